@@ -1,5 +1,7 @@
 package io.tidemark.store;
 
+import io.tidemark.core.ClusterRecord;
+import io.tidemark.encoding.RecordEncoding;
 import io.tidemark.encoding.Schema;
 import io.tidemark.encoding.TableEncoding;
 import java.nio.ByteBuffer;
@@ -14,13 +16,27 @@ import org.lmdbjava.Env;
  * @param meta the cluster's record
  * @param tables one for each table of the schema, in its order
  */
-record LmdbDatabases(Schema schema, Dbi<ByteBuffer> meta, List<Dbi<ByteBuffer>> tables) {
+record LmdbDatabases(
+    Schema schema,
+    Dbi<ByteBuffer> meta,
+    LastRecord<ClusterRecord> cluster,
+    List<OfTable<?, ?>> tables) {
+  /** Where a table's rows are, and how they are written. */
+  record OfTable<K extends Comparable<? super K>, V>(
+      Dbi<ByteBuffer> rows, TableEncoding<K, V> encoding, LastRecord<V> records) {
+    OfTable(Dbi<ByteBuffer> rows, TableEncoding<K, V> encoding) {
+      this(rows, encoding, new LastRecord<>(encoding::decode));
+    }
+  }
 
   static LmdbDatabases open(Env<ByteBuffer> env, Schema schema) {
     return new LmdbDatabases(
         schema,
         open(env, "meta"),
-        schema.tables().stream().map(table -> open(env, table.id().name())).toList());
+        new LastRecord<>(RecordEncoding::decodeCluster),
+        schema.tables().stream()
+            .<OfTable<?, ?>>map(table -> new OfTable<>(open(env, table.id().name()), table))
+            .toList());
   }
 
   /** How many databases {@link #open} opens. */

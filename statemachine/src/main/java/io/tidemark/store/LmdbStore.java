@@ -59,7 +59,7 @@ public final class LmdbStore implements Store {
   private final int pageBytes;
   private final StoreLock lock = new StoreLock();
   private final LmdbReaders readers;
-  private final ClusterBytes clusterBytes = new ClusterBytes();
+
   private final Queue<ByteBuffer> keyBuffers = new ConcurrentLinkedQueue<>();
 
   /** The writer's alone; null until it is needed, and after a transaction that was aborted. */
@@ -212,10 +212,6 @@ public final class LmdbStore implements Store {
       requests = known;
     }
     return known;
-  }
-
-  ClusterBytes clusterBytes() {
-    return clusterBytes;
   }
 
   /** Runs one call to LMDB; what it throws becomes the one exception of the store. */

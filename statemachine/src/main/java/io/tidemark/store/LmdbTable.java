@@ -12,6 +12,7 @@ final class LmdbTable<K extends Comparable<? super K>, V> implements Table<K, V>
 
   private final LmdbRows rows;
   private final TableEncoding<K, V> encoding;
+  private final LastRecord<V> records;
   private final @Nullable Watch<K, V> watch;
 
   /** Takes note of the table's changes. */
@@ -22,16 +23,21 @@ final class LmdbTable<K extends Comparable<? super K>, V> implements Table<K, V>
     void changed(K key, @Nullable V before, @Nullable V after);
   }
 
-  LmdbTable(LmdbRows rows, TableEncoding<K, V> encoding, @Nullable Watch<K, V> watch) {
+  LmdbTable(
+      LmdbRows rows,
+      TableEncoding<K, V> encoding,
+      LastRecord<V> records,
+      @Nullable Watch<K, V> watch) {
     this.rows = rows;
     this.encoding = encoding;
+    this.records = records;
     this.watch = watch;
   }
 
   @Override
   public @Nullable V get(K key) {
     byte[] record = rows.get(encoding.encodeKey(key));
-    return record == null ? null : encoding.decode(record);
+    return record == null ? null : records.decode(record);
   }
 
   @Override

@@ -8,7 +8,6 @@ import io.tidemark.core.Table;
 import io.tidemark.core.TableId;
 import io.tidemark.core.Tables;
 import io.tidemark.encoding.RecordEncoding;
-import io.tidemark.encoding.TableEncoding;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.lmdbjava.Dbi;
@@ -48,12 +47,14 @@ final class LmdbTables implements Tables {
     if (record == null) {
       throw new BrokenInvariantException("the live store holds no cluster");
     }
-    return store.clusterBytes().decode(record);
+    return databases.cluster().decode(record);
   }
 
   @Override
   public void putCluster(ClusterRecord cluster) {
-    meta.put(RecordEncoding.clusterKey(), store.clusterBytes().encode(cluster));
+    byte[] bytes = RecordEncoding.encode(cluster);
+    databases.cluster().expect(bytes, cluster);
+    meta.put(RecordEncoding.clusterKey(), bytes);
   }
 
   @Override
@@ -62,19 +63,19 @@ final class LmdbTables implements Tables {
     int index = databases.schema().indexOf(id);
     LmdbTable<?, ?> opened = tables[index];
     if (opened == null) {
-      TableEncoding<?, ?> encoding = databases.schema().tables().get(index);
-      opened = open(rows(databases.tables().get(index)), encoding);
+      opened = open(databases.tables().get(index));
       tables[index] = opened;
     }
     return (LmdbTable<K, V>) opened;
   }
 
   private <K extends Comparable<? super K>, V> LmdbTable<K, V> open(
-      LmdbRows rows, TableEncoding<K, V> encoding) {
+      LmdbDatabases.OfTable<K, V> table) {
     return new LmdbTable<>(
-        rows,
-        encoding,
-        encoding.id().equals(AnswerBatch.TABLE)
+        rows(table.rows()),
+        table.encoding(),
+        table.records(),
+        table.encoding().id().equals(AnswerBatch.TABLE)
             ? (key, before, after) ->
                 requests().changed((Long) key, (AnswerBatch) before, (AnswerBatch) after)
             : null);
