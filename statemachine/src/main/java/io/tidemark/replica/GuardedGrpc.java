@@ -22,12 +22,15 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
  * Ratis over gRPC, with an {@link AcknowledgementGuard} in front of the log, and a {@link
- * SnapshotTransfer} in front of what is received of snapshots. Ratis makes it by its class name,
- * which {@link RaftSettings} gives.
+ * SnapshotTransfer} in front of what is received of snapshots. A {@link PacedAppender} sends to
+ * each follower. Ratis makes it by its class name, which {@link RaftSettings} gives.
  */
 public final class GuardedGrpc implements RpcType {
 
@@ -44,6 +47,12 @@ public final class GuardedGrpc implements RpcType {
       @Override
       public GrpcServices newRaftServerRpc(RaftServer server) {
         return super.newRaftServerRpc(guard(server));
+      }
+
+      @Override
+      public LogAppender newLogAppender(
+          RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+        return new PacedAppender(server, leader, follower);
       }
     };
   }

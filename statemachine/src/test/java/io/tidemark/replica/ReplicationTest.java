@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.core.LogPosition;
 import io.tidemark.core.NodeName;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -67,6 +68,25 @@ class ReplicationTest {
         RaftClientReply reply = cluster.read(member);
         assertTrue(PositionMessage.decode(reply.getMessage()).index() >= written);
         assertTrue(member.state().index() >= written);
+      }
+    }
+  }
+
+  @Test
+  void commitsGoOnWhicheverFollowerStops(@TempDir Path other) throws Exception {
+    try (TestCluster own = new TestCluster(other, 3).started()) {
+      int registered = 0;
+      List<Member> followers = new ArrayList<>(own.members());
+      followers.remove(own.leader());
+      for (Member follower : followers) {
+        own.register(registered, 20);
+        follower.stop();
+        own.register(registered + 20, 20);
+        follower.start(own.group());
+        registered += 40;
+        own.awaitEqual();
+
+        assertEquals(registered + 1, follower.nextIncarnation());
       }
     }
   }

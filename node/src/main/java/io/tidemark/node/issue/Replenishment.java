@@ -79,7 +79,10 @@ final class Replenishment {
     this.notBeforeNanos = context.nanos().getAsLong();
   }
 
-  /** Starts a reservation unless one is on its way or has just failed. Never blocks. */
+  /**
+   * Starts a reservation unless one is on its way or has just failed. Doesn't wait for it; on the
+   * leader it takes the Raft server's lock.
+   */
   void trigger() {
     long begun = context.nanos().getAsLong();
     if (isOnItsWay() || begun - notBeforeNanos < 0) {
