@@ -42,7 +42,7 @@ final class EventText {
   EventText putAll(EventText other) {
     if (other.text.length() > 1) {
       separate();
-      text.append(other.text, 1, other.text.length());
+      text.append(other.text.substring(1));
     }
     return this;
   }
@@ -61,17 +61,16 @@ final class EventText {
 
   private void quote(String value) {
     text.append('"');
+    int plainFrom = 0;
     for (int i = 0; i < value.length(); i++) {
       char c = value.charAt(i);
-      if (c == '"' || c == '\\') {
-        text.append('\\').append(c);
-      } else if (c < ' ' || c > LAST_ASCII) {
-        text.append("\\u").append("%04x".formatted((int) c));
-      } else {
-        text.append(c);
+      boolean visible = c >= ' ' && c <= LAST_ASCII;
+      if (!visible || c == '"' || c == '\\') {
+        text.append(value, plainFrom, i).append(visible ? "\\" + c : "\\u%04x".formatted((int) c));
+        plainFrom = i + 1;
       }
     }
-    text.append('"');
+    text.append(value.substring(plainFrom)).append('"');
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.tidemark.core;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -46,17 +45,14 @@ public record RequestHash(String hex) implements Comparable<RequestHash> {
 
   /** The hash of texts; lists that differ in any way have different ones. */
   public static RequestHash of(List<String> texts) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      for (String text : texts) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        digest.update((bytes.length + ":").getBytes(StandardCharsets.US_ASCII));
-        digest.update(bytes);
-      }
-      return new RequestHash(HexFormat.of().formatHex(Arrays.copyOf(digest.digest(), BYTES)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+
+    MessageDigest digest = Digests.sha256();
+    for (String text : texts) {
+      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+      digest.update((bytes.length + ":").getBytes(StandardCharsets.US_ASCII));
+      digest.update(bytes);
     }
+    return new RequestHash(HexFormat.of().formatHex(Arrays.copyOf(digest.digest(), BYTES)));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.tidemark.encoding;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,6 +22,8 @@ final class CborReader {
 
   private static final CBORFactory FACTORY =
       CBORFactory.builder()
+          // By default each thread has buffers of its own, and each call has a new virtual thread.
+          .recyclerPool(JsonRecyclerPools.sharedConcurrentDequePool())
           .streamReadConstraints(
               StreamReadConstraints.builder()
                   .maxNestingDepth(NESTING_DEPTH_MAX)

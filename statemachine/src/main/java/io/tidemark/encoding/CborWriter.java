@@ -1,5 +1,6 @@
 package io.tidemark.encoding;
 
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
 import java.io.ByteArrayOutputStream;
@@ -17,7 +18,8 @@ import java.util.function.Consumer;
  */
 final class CborWriter {
 
-  private static final CBORFactory FACTORY = new CBORFactory();
+  private static final CBORFactory FACTORY =
+      CBORFactory.builder().recyclerPool(JsonRecyclerPools.sharedConcurrentDequePool()).build();
 
   private final ByteArrayOutputStream bytes;
   private final CBORGenerator generator;

@@ -10,7 +10,6 @@ import io.tidemark.core.Reply;
 import io.tidemark.core.View;
 import io.tidemark.encoding.EncodingException;
 import io.tidemark.encoding.EntryEncoding;
-import io.tidemark.encoding.ReplyEncoding;
 import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.RaftFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;
@@ -47,8 +46,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine that Ratis drives: turns its calls into the {@link Replica}'s, and its messages
- * into entries and replies. A request's content is an encoded {@link Entry}, a reply's the encoded
- * list of {@link Reply}, a read's answer a {@link PositionMessage}.
+ * into entries and replies. A request's content is an encoded {@link Entry}, its answer a {@link
+ * RepliesMessage}, a read's answer a {@link PositionMessage}.
  *
  * <p>Ratis owns the threads: one initialises, applies, takes note of configurations and loads
  * installed snapshots; others start transactions, prepare installations and notify.
@@ -269,8 +268,9 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     List<Reply> replies =
         replica.apply(position, logEntry.getSerializedSize(), () -> entryOf(transaction, logEntry));
     updateLastAppliedTermIndex(termIndex(position));
+    // Ratis keeps every answer for a while, also where nobody has asked.
     return CompletableFuture.completedFuture(
-        Message.valueOf(ByteString.copyFrom(ReplyEncoding.encode(replies))));
+        transaction.getClientRequest() == null ? Message.EMPTY : new RepliesMessage(replies));
   }
 
   /** The leader has decoded the entry of a request already. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import io.tidemark.http.json.JsonValue.Bool;
 import io.tidemark.http.json.JsonValue.Field;
 import io.tidemark.http.json.JsonValue.Items;
@@ -35,6 +36,8 @@ final class JsonParsing {
    */
   private static final JsonFactory FACTORY =
       new JsonFactoryBuilder()
+          // By default each thread has buffers of its own, and each call has a new virtual thread.
+          .recyclerPool(JsonRecyclerPools.sharedConcurrentDequePool())
           // Names come from strangers; they must not stay in a table of the process.
           .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
           .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)

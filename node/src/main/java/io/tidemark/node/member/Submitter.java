@@ -1,8 +1,8 @@
 package io.tidemark.node.member;
 
-import io.tidemark.encoding.ReplyEncoding;
 import io.tidemark.node.log.Submission;
 import io.tidemark.replica.EntryRefusedException;
+import io.tidemark.replica.RepliesMessage;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.apache.ratis.protocol.Message;
@@ -45,10 +45,8 @@ final class Submitter {
   }
 
   private Submission concluded(RaftClientReply reply) {
-    if (reply.isSuccess()) {
-      return new Submission.Committed(
-          division.positionOf(reply.getLogIndex()),
-          ReplyEncoding.decode(reply.getMessage().getContent().toByteArray()));
+    if (reply.isSuccess() && reply.getMessage() instanceof RepliesMessage(var replies)) {
+      return new Submission.Committed(division.positionOf(reply.getLogIndex()), replies);
     }
     RaftException exception = reply.getException();
     return neverAppended(exception)

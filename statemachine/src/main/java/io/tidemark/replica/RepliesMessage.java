@@ -1,0 +1,18 @@
+package io.tidemark.replica;
+
+import io.tidemark.core.Reply;
+import io.tidemark.encoding.ReplyEncoding;
+import java.util.List;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+
+/**
+ * The replies to an entry, as Ratis passes them on inside the process. They become bytes only on
+ * demand: the leader takes them as they are.
+ */
+public record RepliesMessage(List<Reply> replies) implements Message {
+  @Override
+  public ByteString getContent() {
+    return ByteString.copyFrom(ReplyEncoding.encode(replies));
+  }
+}
