@@ -227,6 +227,8 @@ public final class HttpServer {
         entry("micronaut.server.max-request-size", ServerBounds.BODY_BYTES_MAX),
         entry("micronaut.server.idle-timeout", ServerBounds.IDLE_MILLIS_MAX + "ms"),
         entry(loops + "default.transport", TRANSPORTS),
+        // Twice as many by default, all of which the answers of one entry would wake.
+        entry(loops + "default.num-threads", Runtime.getRuntime().availableProcessors()),
         entry(loops + "parent.transport", TRANSPORTS),
         entry(loops + "parent.num-threads", 1),
         // On the same port as HTTP/1.1, which stays what it was.

@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Puts commands into envelopes and groups those of all threads into log entries: commands gather
- * until there are as many as are on their way, and leave as the next entry. So a lone caller never
- * waits, and a crowd shares entries, whose cost hardly depends on what is in them.
+ * until their number is the square of those on their way, and leave as the next entry. So one or
+ * two callers never wait, and a crowd shares entries, whose cost hardly depends on what is in them.
  *
  * <ol>
  *   <li>A command is submitted at most once; nothing is repeated behind the caller's back.
@@ -158,8 +158,8 @@ public final class Proposer {
   }
 
   /**
-   * Has those leave that wait to be as many as are on their way, which may be held up. To be called
-   * at short intervals.
+   * Has those leave that gather behind entries on their way, which may be held up. To be called at
+   * short intervals.
    */
   public void hurry() {
     synchronized (lock) {
@@ -240,7 +240,7 @@ public final class Proposer {
 
   /** With the lock: whether the next entry may leave. */
   private boolean mayLeave() {
-    int enough = Math.min(commandsInFlight, limits.entryCommandsMax());
+    long enough = Math.min((long) commandsInFlight * commandsInFlight, limits.entryCommandsMax());
     return inFlight < limits.entriesInFlightMax()
         && !queue.isEmpty()
         && (hurried || queue.size() >= enough);

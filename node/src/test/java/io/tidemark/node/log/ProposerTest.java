@@ -113,20 +113,20 @@ final class ProposerTest {
   }
 
   @Test
-  void commandsGatherUntilTheyAreAsManyAsAreOnTheirWay() {
+  void theMoreCommandsAreOnTheirWayTheMoreGatherForTheNextEntry() {
     register("p");
     log.always(Fate.HOLD);
     List<CompletableFuture<Proposal>> proposals =
         IntStream.range(0, 14)
             .mapToObj(i -> proposer.propose(CLOCK, RequestContext.ofNode()))
             .toList();
-    assertEquals(List.of(1, 1, 1, 2, 4), entrySizes());
-    assertEquals(LIMITS.entriesInFlightMax(), log.held());
+    assertEquals(List.of(1, 1, 1, 4), entrySizes());
 
     log.release(0);
-    assertEquals(5, entrySizes().size());
     log.release(0);
-    assertEquals(List.of(1, 1, 1, 2, 4, 6), entrySizes());
+    assertEquals(4, entrySizes().size());
+    log.release(0);
+    assertEquals(List.of(1, 1, 1, 4, 8), entrySizes());
     log.releaseAll();
     proposals.forEach(p -> assertInstanceOf(Proposal.Decided.class, p.join()));
   }
@@ -138,9 +138,9 @@ final class ProposerTest {
     for (int i = 0; i < 5; i++) {
       var _ = proposer.propose(CLOCK, RequestContext.ofNode());
     }
-    assertEquals(List.of(1, 1, 1, 2), entrySizes());
+    assertEquals(List.of(1, 1, 1), entrySizes());
     proposer.hurry();
-    assertEquals(List.of(1, 1, 1, 2, 1), entrySizes());
+    assertEquals(List.of(1, 1, 1, 3), entrySizes());
     log.releaseAll();
   }
 
