@@ -6,6 +6,7 @@ import io.netty.util.AsciiString;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.node.service.IdText;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes answers with IDs as the codec of HTTP/1.1 would write those of {@link HttpReply}. For one
@@ -39,11 +40,15 @@ final class AnswerBytes {
     this.dates = dates;
   }
 
-  /** Writes an answer whose body is the text, to the end of a buffer that grows with it. */
-  void write(ByteBuf out, Ask ask, IdText body) {
+  /**
+   * Writes an answer whose body is the text, to the end of a buffer that grows with it.
+   *
+   * @param requestId the caller's, known to be safe; null to make one
+   */
+  void write(ByteBuf out, Ask ask, @Nullable String requestId, IdText body) {
     out.ensureWritable(HEAD_BYTES_MAX + body.length());
     out.writeBytes(TO_REQUEST_ID);
-    ByteBufUtil.writeAscii(out, requestIds.next());
+    ByteBufUtil.writeAscii(out, requestId == null ? requestIds.next() : requestId);
     out.writeBytes(ask.plain() ? TO_PLAIN_LENGTH : TO_JSON_LENGTH);
     ByteBufUtil.writeAscii(out, HttpReply.length(body.length()));
     out.writeBytes(TO_DATE);

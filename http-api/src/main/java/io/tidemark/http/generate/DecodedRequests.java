@@ -22,11 +22,14 @@ final class DecodedRequests {
     UNKNOWN
   }
 
+  /** A request that may be answered again without being decoded. */
+  record Repeatable(HttpRequest head, Ask ask) {}
+
   private int heads;
   private int parts;
   private int ends;
   private @Nullable HttpRequest head;
-  private @Nullable Ask repeatable;
+  private @Nullable Repeatable repeatable;
 
   /** The next bytes begin a request. */
   void begin() {
@@ -59,12 +62,12 @@ final class DecodedRequests {
   @SuppressWarnings("ReferenceEquality") // This very one, not one like it.
   void markRepeatable(HttpRequest answered, Ask ask) {
     if (answered == head) {
-      repeatable = ask;
+      repeatable = new Repeatable(answered, ask);
     }
   }
 
-  /** What the request asked for, if the same bytes may be answered without decoding them. */
-  @Nullable Ask repeatable() {
+  /** The request, if the same bytes may be answered without decoding them. */
+  @Nullable Repeatable repeatable() {
     return repeatable;
   }
 

@@ -101,7 +101,6 @@ record HttpCall(
   boolean isRepeatable() {
     return keepsConnection()
         && crossOrigin.isEmpty()
-        && !head.headers().contains(HttpReply.REQUEST_ID)
         && !head.headers().contains(HttpHeaderNames.EXPECT);
   }
 

@@ -2,7 +2,6 @@ package io.tidemark.http.generate;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.tidemark.http.edge.AccessLog;
@@ -10,8 +9,9 @@ import io.tidemark.node.service.IdText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers requests whose bytes are those of the one before, without decoding them again: who asks
- * for IDs mostly asks for the same all the time. Stands before the connection's codec of HTTP/1.
+ * Answers requests whose bytes fit the {@link RequestPattern} of the one before, without decoding
+ * them again: who asks for IDs mostly asks for the same all the time. Stands before the
+ * connection's codec of HTTP/1.
  *
  * <ol>
  *   <li>Only bytes that the codec has taken for one whole request are recognised, and only where a
@@ -44,13 +44,18 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
   private final Desk desk;
   private final AnswerBytes answerBytes;
 
-  private ByteBuf last = Unpooled.EMPTY_BUFFER;
-  private @Nullable Ask lastAsk;
+  /**
+   * A request that was answered.
+   *
+   * @param generation under which it was judged
+   */
+  private record Remembered(RequestPattern pattern, Ask ask, long generation) {}
 
-  /** Under which the last request was judged, and the one that is decoded now. */
-  private long lastGeneration;
+  private @Nullable Remembered last;
 
+  /** Under which the request is judged that is decoded now. */
   private long generation;
+
   private int changes;
 
   /** The last four bytes of a head that has begun. */
@@ -120,29 +125,29 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
 
   /** Whether the next bytes were the last request again, and could be answered from memory. */
   private boolean answerLikeLast(ChannelHandlerContext context, ByteBuf bytes) {
-    Ask ask = lastAsk;
-    int length = last.readableBytes();
-    if (ask == null
-        || lastGeneration != desk.generation()
-        || bytes.readableBytes() < length
-        || !ByteBufUtil.equals(last, 0, bytes, bytes.readerIndex(), length)
+    Remembered known = last;
+    if (known == null || known.generation() != desk.generation()) {
+      return false;
+    }
+    RequestPattern.Match match = known.pattern().match(bytes);
+    if (match == null
         || !handler.isAtRest()
         || !context.channel().isWritable()
         || AccessLog.isOn()) {
       return false;
     }
-    IdText text = desk.tryIssueAgain(ask);
+    IdText text = desk.tryIssueAgain(known.ask());
     if (text == null) {
       return false;
     }
-    bytes.skipBytes(length);
+    bytes.skipBytes(match.lengthBytes());
     changes = 0;
     ByteBuf sent = answers;
     if (sent == null) {
       sent = context.alloc().directBuffer(AnswerBytes.HEAD_BYTES_MAX + text.length());
       answers = sent;
     }
-    answerBytes.write(sent, ask, text);
+    answerBytes.write(sent, known.ask(), match.requestId(), text);
     if (sent.readableBytes() >= KEPT_BYTES_MAX) {
       writeAnswers(context);
     }
@@ -225,13 +230,13 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
   /** A request has ended: the next one may be the same. */
   private void remember(ByteBuf bytes, int begin, boolean whole) {
     int length = bytes.readerIndex() - begin;
-    Ask ask = decoded.repeatable();
+    DecodedRequests.Repeatable request = decoded.repeatable();
     if (++changes > CHANGES_MAX) {
       left = true;
-    } else if (ask != null && whole && length <= REMEMBERED_BYTES_MAX) {
-      last = Unpooled.wrappedBuffer(ByteBufUtil.getBytes(bytes, begin, length, true));
-      lastAsk = ask;
-      lastGeneration = generation;
+    } else if (request != null && whole && length <= REMEMBERED_BYTES_MAX) {
+      RequestPattern pattern =
+          RequestPattern.of(ByteBufUtil.getBytes(bytes, begin, length), request.head());
+      last = pattern == null ? null : new Remembered(pattern, request.ask(), generation);
     }
   }
 

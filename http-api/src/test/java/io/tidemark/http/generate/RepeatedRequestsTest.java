@@ -246,11 +246,79 @@ final class RepeatedRequestsTest {
   }
 
   @Test
-  void aRequestWithAnIdOfItsOwnIsNotRecognised() {
-    String own = "POST /generate HTTP/1.1\r\nHost: a\r\nX-Request-Id: mine\r\n\r\n";
-    connection.send(own + own);
-    String received = connection.received();
-    assertEquals(3, received.split("X-Request-Id: mine\r\n", -1).length, received);
+  void requestsThatDifferOnlyInTheirLabelsAreNotDecodedAgain() {
+    connection.send(withBody("{}", "traceparent: 00-a\r\nx-request-id: first\r\n"));
+    connection.decoded.begin();
+
+    connection.send(withBody("{}", "traceparent: 00-bc\r\nx-request-id: 2nd\r\n"));
+
+    assertEquals(DecodedRequests.End.UNKNOWN, connection.decoded.end(), "nothing was decoded");
+    assertEquals(
+        List.of("first", "2nd"),
+        Pattern.compile("X-Request-Id: (\\S+)")
+            .matcher(connection.received())
+            .results()
+            .map(id -> id.group(1))
+            .toList());
+  }
+
+  @Test
+  void aRequestWithAnotherKeyIsDecodedAndJudged() {
+    connection.send(withBody("{}", "X-Request-Id: a\r\nX-API-Key: one\r\n"));
+    connection.decoded.begin();
+
+    connection.send(withBody("{}", "X-Request-Id: b\r\nX-API-Key: two\r\n"));
+
+    assertEquals(DecodedRequests.End.OF_REQUEST, connection.decoded.end(), "it was decoded");
+  }
+
+  @Property(tries = 500)
+  void whateverStandsInALabelTheAnswersAreThoseOfTheCodec(@ForAll long seed) {
+    Random random = new Random(seed);
+    List<String> forms =
+        List.of(
+            "X-Request-Id: %s\r\ntraceparent: %s\r\n",
+            "b3: %s\r\nx-request-id: %s\r\n",
+            "X-Request-Id: %s\r\nX-Request-Id: %s\r\n",
+            "X-Request-Id:%s\r\nOther: X-Request-Id: %s\r\n",
+            "X-Request-Id: %s\r\n \r\nb3: %s \r\n");
+    List<String> labels =
+        List.of(
+            "a",
+            "A",
+            "b-1",
+            "z".repeat(128),
+            "z".repeat(129),
+            "",
+            "a b",
+            "a,b",
+            "a\r\n b",
+            "a\r\nAccept: text/plain",
+            "a\r\n\r\n" + SINGLE,
+            "a\rb",
+            "a\nb",
+            "a\0");
+    String form = forms.get(random.nextInt(forms.size()));
+    int usual = random.nextInt(2, labels.size() + 1);
+    Connection with = new Connection(true);
+    Connection without = new Connection(false);
+
+    for (int i = 0; i < 12; i++) {
+      String request =
+          withBody(
+              "{}",
+              form.formatted(labels.get(random.nextInt(usual)), labels.get(random.nextInt(usual))));
+      int cut = random.nextInt(4) == 0 ? random.nextInt(request.length()) : 0;
+      for (Connection each : List.of(with, without)) {
+        each.send(request.substring(0, cut));
+        each.send(request.substring(cut));
+      }
+    }
+
+    String madeId = "\\p{XDigit}{16}-\\p{XDigit}+";
+    assertEquals(without.received().replaceAll(madeId, ""), with.received().replaceAll(madeId, ""));
+    with.close();
+    without.close();
   }
 
   @Test
