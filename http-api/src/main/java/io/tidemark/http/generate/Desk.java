@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -147,39 +148,39 @@ final class Desk {
    * @param answered gets what came of it, on the connection's event loop
    */
   void issue(ChannelHandlerContext context, HttpCall call, Ask ask, Consumer<HttpReply> answered) {
-    if (ask.request().repetition() != null) {
-      issueOnce(context, call, ask, answered);
-      return;
+    if (ask.request().repetition() == null) {
+      tell(context, call, asked(call, ask), ids -> told(call, ask, ids, context.alloc()), answered);
+    } else {
+      CompletionStage<Answer<OnceIds>> once = askedOnce(call, ask.request().named(call.id()));
+      tell(context, call, once, ids -> toldOnce(call, ask, ids, context.alloc()), answered);
     }
-    var _ =
-        asked(call, ask)
-            .whenComplete(
-                (answer, failure) ->
-                    context
-                        .executor()
-                        .execute(
-                            () ->
-                                answered.accept(
-                                    failure == null
-                                        ? told(call, ask, answer, context.alloc())
-                                        : fault(call, causeOf(failure)))));
   }
 
-  /** The same for a request that may be made again: the headers tell whether it was. */
-  private void issueOnce(
-      ChannelHandlerContext context, HttpCall call, Ask ask, Consumer<HttpReply> answered) {
+  private <T> void tell(
+      ChannelHandlerContext context,
+      HttpCall call,
+      CompletionStage<T> asked,
+      Function<T, HttpReply> writing,
+      Consumer<HttpReply> answered) {
     var _ =
-        askedOnce(call, ask.request().named(call.id()))
-            .whenComplete(
-                (answer, failure) ->
-                    context
-                        .executor()
-                        .execute(
-                            () ->
-                                answered.accept(
-                                    failure == null
-                                        ? toldOnce(call, ask, answer, context.alloc())
-                                        : fault(call, causeOf(failure)))));
+        asked
+            .handleAsync(
+                (answer, failure) -> {
+                  answered.accept(
+                      failure == null ? writing.apply(answer) : fault(call, causeOf(failure)));
+                  return true;
+                },
+                context.executor())
+            .exceptionally(thrown -> abandon(context, call, thrown));
+  }
+
+  /** Without memory, say: an answer is missing, and those behind it would wait for ever. */
+  private static boolean abandon(ChannelHandlerContext context, HttpCall call, Throwable thrown) {
+    if (context.channel().isOpen()) {
+      LOG.warn("request {} got no answer; its connection is closed", call.id(), causeOf(thrown));
+      var _ = context.close();
+    }
+    return false;
   }
 
   private CompletionStage<Answer<OnceIds>> askedOnce(HttpCall call, IssueRequest request) {

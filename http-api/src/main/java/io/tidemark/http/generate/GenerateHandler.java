@@ -85,13 +85,17 @@ final class GenerateHandler extends ChannelDuplexHandler {
   public void channelRead(ChannelHandlerContext context, Object message) {
     inBatch = true;
     decoded.note(message);
+    if (held.isEmpty() && canTake(context, message)) {
+      takeOrClose(context, message);
+    } else {
+      held.add(message);
+    }
+  }
+
+  private void takeOrClose(ChannelHandlerContext context, Object message) {
     boolean done = false;
     try {
-      if (held.isEmpty() && canTake(context, message)) {
-        take(context, message);
-      } else {
-        held.add(message);
-      }
+      take(context, message);
       done = true;
     } finally {
       if (!done) {
@@ -369,7 +373,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
       return false;
     }
     held.remove();
-    take(context, next);
+    takeOrClose(context, next);
     return true;
   }
 

@@ -213,6 +213,23 @@ final class GenerateHandlerTest {
   }
 
   @Test
+  void theConnectionEndsIfALateAnswerCannotBeWritten() {
+    CompletableFuture<Answer<Consumer<IdText>>> late = new CompletableFuture<>();
+    issuing.later.add(late);
+    channel.writeInbound(post(), last(""), post(), last(""));
+
+    late.complete(
+        Answer.of(
+            _ -> {
+              throw new OutOfMemoryError("no direct memory");
+            }));
+    channel.runPendingTasks();
+
+    assertFalse(channel.isOpen());
+    assertEquals(0, channel.outboundMessages().size());
+  }
+
+  @Test
   void whatOneReadBringsIsAnsweredWithOneFlush() {
     channel.writeInbound(post(), last(""), post(), last("{\"count\":2}"), post(), last(""));
     assertEquals(1, socket.flushes);
