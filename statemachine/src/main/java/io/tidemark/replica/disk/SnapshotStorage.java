@@ -53,7 +53,7 @@ public final class SnapshotStorage implements StateMachineStorage {
     this.directory = directory;
   }
 
-  /** Clears up after an interrupted run and finds the newest snapshot, verified. */
+  /** Clears up after an interrupted run and finds the newest snapshot, intact. */
   public synchronized void open() throws IOException {
     undoHalfInstall();
     Files.createDirectories(directory.snapshots());
@@ -150,7 +150,7 @@ public final class SnapshotStorage implements StateMachineStorage {
     }
   }
 
-  /** The renamed directory is in place: makes that durable and finds its snapshot, verified. */
+  /** The renamed directory is in place: makes that durable and finds its snapshot, intact. */
   public synchronized void endInstall() throws IOException {
     DurableFiles.forceDirectory(directory.root());
     loadLatest();
@@ -208,7 +208,8 @@ public final class SnapshotStorage implements StateMachineStorage {
       latest = null;
       return;
     }
-    SnapshotFile.verify(all.getLast());
+    // Its rows are checked while they are loaded, which comes next.
+    SnapshotFile.requireIntact(all.getLast());
     latest = describe(all.getLast());
   }
 
