@@ -20,6 +20,15 @@ public record SnapshotBounds(
   static final long ROWS_PER_ENTRY = 100;
 
   /**
+   * Rows of events and of remembered requests are large, and their bytes are what copying costs:
+   * some 15 nanoseconds each.
+   */
+  static final long BYTES_PER_ENTRY = 2_000;
+
+  /** Bytes put a snapshot off for so many entries at most, which a start replays in seconds. */
+  static final long ENTRIES_BY_BYTES_MAX = 50_000;
+
+  /**
    * @throws IllegalArgumentException if a bound is not positive
    */
   public SnapshotBounds {

@@ -48,8 +48,13 @@ final class SnapshotPace {
   }
 
   boolean isDue(long appliedIndex) {
-    return appliedIndex - snapshotIndex
-            >= Math.max(bounds.entriesMin(), snapshotRows / SnapshotBounds.ROWS_PER_ENTRY)
+    long entriesBySize =
+        Math.max(
+            snapshotRows / SnapshotBounds.ROWS_PER_ENTRY,
+            Math.min(
+                snapshotBytes / SnapshotBounds.BYTES_PER_ENTRY,
+                SnapshotBounds.ENTRIES_BY_BYTES_MAX));
+    return appliedIndex - snapshotIndex >= Math.max(bounds.entriesMin(), entriesBySize)
         || totalBytes - totalBytesAtSnapshot >= Math.max(bounds.bytesMin(), snapshotBytes);
   }
 

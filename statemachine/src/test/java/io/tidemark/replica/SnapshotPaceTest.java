@@ -45,6 +45,19 @@ class SnapshotPaceTest {
   }
 
   @Test
+  void aStateOfLargeRowsIsCopiedLessOftenButAStartReplaysOnlySoMuch() {
+    pace.began(0);
+
+    pace.measured(1_000, 20_000_000);
+    assertFalse(pace.isDue(9_999));
+    assertTrue(pace.isDue(10_000));
+
+    pace.measured(1_000, 2_000_000_000);
+    assertFalse(pace.isDue(49_999));
+    assertTrue(pace.isDue(50_000));
+  }
+
+  @Test
   void ofSmallEntriesSoManyAreKept() {
     applyTo(1, 3_000, 10);
     assertEquals(2_500, pace.purgeable(3_000));
