@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -108,6 +109,7 @@ final class TrainCommand implements Callable<Integer> {
       call(client, "POST", "/generate", "{\"namespace\":\"train\"}");
       call(client, "POST", "/generate", "{\"namespace\":\"orderly\"}");
       call(client, "POST", "/generate", "{\"namespace\":\"nowhere\"}");
+      trainDocuments(client, UUID.randomUUID().toString());
     }
     for (String path :
         List.of("/v1/cluster", "/v1/namespaces", "/health", "/metrics", "/version")) {
@@ -115,6 +117,14 @@ final class TrainCommand implements Callable<Integer> {
     }
     call(client, "DELETE", "/v1/namespaces/train", null);
     return ExitCode.OK;
+  }
+
+  private static void trainDocuments(ApiClient client, String name) {
+    client.call(
+        ApiCall.change("POST", "/generate", "{\"namespace\":\"orderly\"}")
+            .withHeader("Idempotency-Key", name));
+    call(client, "PUT", "/v1/transactions/" + name, "{\"reserve\":[{\"namespace\":\"orderly\"}]}");
+    call(client, "POST", "/v1/transactions/" + name + "/commit", null);
   }
 
   private static boolean awaitReady(ApiClient client) {
