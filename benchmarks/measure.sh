@@ -34,7 +34,7 @@ sample() { # group, contestant, servers (comma list), IDs an answer, command...
 http() { # connections, url, depth, body, accept
   local count=$1 url=$2 threads=2
   shift 2
-  [ "$count" -ge 2 ] || threads=1
+  [ $((count % 2)) = 0 ] || threads=1 # wrk drops the connections that it can't share evenly.
   wrk -t$threads -c"$count" -d"${seconds}s" --latency -s "$here/wrk/post.lua" "$url" -- "$@" |
     sed -n 's/^RESULT //p'
 }

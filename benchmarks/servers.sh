@@ -37,10 +37,11 @@ size=3                              # of the cluster
 launch=("$root/tidemark" server)    # what starts one of its nodes
 
 start_node() { # number
-  local i peers=
+  local i peers= redis=()
+  if wants incr; then redis=(--redis "127.0.0.1:$(redis_port_of "$1")"); fi
   for ((i = 1; i <= size; i++)); do peers+=",n$i=127.0.0.1:$((port + 50 + i))"; done
   start "n$1" "${launch[@]}" --name "n$1" --data-dir "$work/n$1" \
-    --http "$(http_of "$1")" --redis "127.0.0.1:$(redis_port_of "$1")" --raft "127.0.0.1:$((port + 50 + $1))" --peers "${peers#,}"
+    --http "$(http_of "$1")" "${redis[@]}" --raft "127.0.0.1:$((port + 50 + $1))" --peers "${peers#,}"
 }
 
 start_cluster() { # `leader` is the number of the node that leads
