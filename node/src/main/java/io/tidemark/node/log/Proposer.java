@@ -58,9 +58,15 @@ public final class Proposer {
   private final AtomicLong nonces;
   private final Object lock = new Object();
   private final ArrayDeque<Pending> queue = new ArrayDeque<>();
+  private long queuedWeight;
   private int inFlight;
+
+  /** How often {@link #hurry} was called. */
+  private long ticks;
+
+  /** The commands on their way that left since the last tick: only those are waited for. */
   private int commandsInFlight;
-  private boolean hurried;
+
   private boolean flushing;
   private boolean closed;
   private volatile IncarnationNumber incarnation = IncarnationNumber.NONE;
@@ -153,17 +159,19 @@ public final class Proposer {
         return refuse(pending, "%d commands wait already".formatted(queue.size()));
       }
       queue.add(pending);
+      queuedWeight += weightOf(pending.command);
       return !flushing && mayLeave();
     }
   }
 
   /**
-   * Has those leave that gather behind entries on their way, which may be held up. To be called at
+   * Has nobody wait any longer for the entries on their way, which may be held up. To be called at
    * short intervals.
    */
   public void hurry() {
     synchronized (lock) {
-      hurried = !queue.isEmpty();
+      ticks++;
+      commandsInFlight = 0;
     }
     flush();
   }
@@ -192,6 +200,7 @@ public final class Proposer {
       closed = true;
       left = new ArrayList<>(queue);
       queue.clear();
+      queuedWeight = 0;
     }
     left.forEach(pending -> pending.result.complete(new Proposal.Refused("the node is stopping")));
   }
@@ -216,18 +225,19 @@ public final class Proposer {
     try {
       while (!ended) {
         List<Pending> batch;
+        long tick;
         synchronized (lock) {
           if (!mayLeave()) {
             flushing = false;
             ended = true;
             continue;
           }
-          hurried = false;
+          tick = ticks;
           batch = takeBatch();
           inFlight++;
           commandsInFlight += batch.size();
         }
-        submit(batch);
+        submit(batch, tick);
       }
     } finally {
       if (!ended) {
@@ -240,10 +250,10 @@ public final class Proposer {
 
   /** With the lock: whether the next entry may leave. */
   private boolean mayLeave() {
-    long enough = Math.min((long) commandsInFlight * commandsInFlight, limits.entryCommandsMax());
     return inFlight < limits.entriesInFlightMax()
         && !queue.isEmpty()
-        && (hurried || queue.size() >= enough);
+        && (queue.size() >= (long) commandsInFlight * commandsInFlight
+            || queuedWeight >= limits.entryCommandsMax());
   }
 
   private List<Pending> takeBatch() {
@@ -255,6 +265,7 @@ public final class Proposer {
         break;
       }
       batch.add(queue.remove());
+      queuedWeight -= weightOf(next.command);
     }
     return batch;
   }
@@ -267,18 +278,20 @@ public final class Proposer {
     };
   }
 
-  private void submit(List<Pending> batch) {
+  private void submit(List<Pending> batch, long tick) {
     IncarnationNumber as = incarnation;
     long now = wall.millis();
     var _ =
         submitted(batch, as, now)
             .whenComplete(
-                (submission, thrown) ->
-                    conclude(
-                        batch,
-                        as,
-                        now,
-                        thrown == null ? submission : new Submission.Unknown(thrown.toString())));
+                (submission, thrown) -> {
+                  makeRoom(batch, tick);
+                  conclude(
+                      batch,
+                      as,
+                      now,
+                      thrown == null ? submission : new Submission.Unknown(thrown.toString()));
+                });
   }
 
   /** A log that throws has taken nothing or something: nobody knows. */
@@ -307,14 +320,19 @@ public final class Proposer {
         pending.command);
   }
 
-  private void conclude(
-      List<Pending> batch, IncarnationNumber as, long clockMillis, Submission submission) {
+  private void makeRoom(List<Pending> returned, long leftAtTick) {
     synchronized (lock) {
       inFlight--;
-      commandsInFlight -= batch.size();
+      if (leftAtTick == ticks) {
+        commandsInFlight -= returned.size();
+      }
       lock.notifyAll();
     }
     flush();
+  }
+
+  private void conclude(
+      List<Pending> batch, IncarnationNumber as, long clockMillis, Submission submission) {
     switch (submission) {
       case Committed committed -> {
         lastDecidedMillis = clockMillis;

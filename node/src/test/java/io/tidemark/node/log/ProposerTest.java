@@ -145,6 +145,37 @@ final class ProposerTest {
   }
 
   @Test
+  void entriesThatWereHeldUpOnceKeepNobodyWaitingAfterwards() {
+    register("p");
+    log.always(Fate.HOLD);
+    var _ = proposer.propose(CLOCK, RequestContext.ofNode());
+    var _ = proposer.propose(CLOCK, RequestContext.ofNode());
+    proposer.hurry();
+
+    var _ = proposer.propose(CLOCK, RequestContext.ofNode());
+    assertEquals(List.of(1, 1, 1, 1), entrySizes());
+    log.releaseAll();
+    var _ = proposer.propose(CLOCK, RequestContext.ofNode());
+    assertEquals(List.of(1, 1, 1, 1, 1), entrySizes(), "nor once they have returned");
+    log.releaseAll();
+  }
+
+  @Test
+  void aFullEntryLeavesHoweverFewItsCommandsAre() {
+    register("p");
+    log.always(Fate.HOLD);
+    Command put =
+        new Command.PutNamespace(
+            new NamespaceName("a"), NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none());
+    for (int i = 0; i < 26; i++) {
+      var _ = proposer.propose(put, RequestContext.ofNode());
+    }
+
+    assertEquals(List.of(1, 1, 1, 4, 20), entrySizes());
+    log.releaseAll();
+  }
+
+  @Test
   void anEntryHoldsABoundedNumberOfCommandsAndFewerWithText() {
     register("p");
     var _ = holdUp(CLOCK);
