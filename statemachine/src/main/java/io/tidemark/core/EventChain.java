@@ -1,6 +1,5 @@
 package io.tidemark.core;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HexFormat;
 
@@ -103,7 +102,7 @@ public final class EventChain {
   /** SHA-256 of a text, such as a line without its end, in hexadecimal. */
   public static String hash(String text) {
 
-    return HexFormat.of().formatHex(Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
+    return HexFormat.of().formatHex(Sha256.of(text));
   }
 
   private static boolean isTooLong(Transition transition) {

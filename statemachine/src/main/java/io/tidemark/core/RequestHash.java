@@ -46,7 +46,7 @@ public record RequestHash(String hex) implements Comparable<RequestHash> {
   /** The hash of texts; lists that differ in any way have different ones. */
   public static RequestHash of(List<String> texts) {
 
-    MessageDigest digest = Digests.sha256();
+    MessageDigest digest = Sha256.begin();
     for (String text : texts) {
       byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
       digest.update((bytes.length + ":").getBytes(StandardCharsets.US_ASCII));

@@ -1,5 +1,6 @@
 package io.tidemark.snapshot;
 
+import io.tidemark.core.Sha256;
 import io.tidemark.core.View;
 import io.tidemark.encoding.Schema;
 import java.io.BufferedOutputStream;

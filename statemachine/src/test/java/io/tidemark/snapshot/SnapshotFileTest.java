@@ -18,6 +18,7 @@ import io.tidemark.core.RandomTraffic;
 import io.tidemark.core.RangeKey;
 import io.tidemark.core.RangeRecord;
 import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.Sha256;
 import io.tidemark.core.Store;
 import io.tidemark.core.TenantId;
 import io.tidemark.encoding.Schema;

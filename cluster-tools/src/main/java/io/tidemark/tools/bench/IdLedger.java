@@ -1,9 +1,7 @@
 package io.tidemark.tools.bench;
 
+import io.tidemark.core.Sha256;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -38,7 +36,7 @@ final class IdLedger {
   }
 
   Entry add(String id) {
-    ByteBuffer hash = ByteBuffer.wrap(sha256().digest(id.getBytes(StandardCharsets.UTF_8)));
+    ByteBuffer hash = ByteBuffer.wrap(Sha256.of(id));
     long high = hash.getLong();
     long low = hash.getLong() | 1; // Never zero, which marks a free slot.
     if (ids.incrementAndGet() > idsMax) {
@@ -55,14 +53,6 @@ final class IdLedger {
   /** How many different ones were received. */
   long size() {
     return ids.get();
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
   }
 
   /** Open addressing, half full at most. */

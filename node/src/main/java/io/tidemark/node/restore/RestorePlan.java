@@ -3,12 +3,12 @@ package io.tidemark.node.restore;
 import io.tidemark.core.NodeName;
 import io.tidemark.core.Restoration;
 import io.tidemark.core.RootKey;
+import io.tidemark.core.Sha256;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.snapshot.SnapshotContent;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -104,12 +104,7 @@ public record RestorePlan(
    * the plan, and of the version of what a restore does to the state.
    */
   public String clusterId() {
-    MessageDigest digest;
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this Java has no SHA-256", e);
-    }
+    MessageDigest digest = Sha256.begin();
     String text =
         "tidemark restore 2\n%s\n%s\n%d\n%d\n%d\n%d\n"
                 .formatted(

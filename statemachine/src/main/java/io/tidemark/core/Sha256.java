@@ -1,15 +1,28 @@
 package io.tidemark.core;
 
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** Begins hashes. A copy of an unused digest costs far less than a search among the providers. */
-final class Digests {
+/**
+ * SHA-256 (FIPS 180-4). A copy of an unused digest costs far less than a search among the
+ * providers.
+ */
+public final class Sha256 {
+  /** How long a hash is. */
+  public static final int BYTES = 32;
+
   private static final MessageDigest UNUSED = find();
 
-  private Digests() {}
+  private Sha256() {}
 
-  static MessageDigest sha256() {
+  /** The hash of a text in UTF-8. */
+  public static byte[] of(String text) {
+    return begin().digest(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** A digest that has seen nothing. */
+  public static MessageDigest begin() {
     try {
       return (MessageDigest) UNUSED.clone();
     } catch (CloneNotSupportedException e) {
