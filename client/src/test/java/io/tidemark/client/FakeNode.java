@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -35,6 +36,7 @@ final class FakeNode implements AutoCloseable {
   private final List<String> keys = new CopyOnWriteArrayList<>();
   private final AtomicInteger calls = new AtomicInteger();
   private volatile Behaviour behaviour = Behaviour.ANSWERS;
+  private volatile long retrySeconds = 1;
 
   FakeNode(FakeCluster cluster) {
     this(cluster, 0);
@@ -63,6 +65,11 @@ final class FakeNode implements AutoCloseable {
   FakeNode that(Behaviour does) {
     behaviour = does;
     return this;
+  }
+
+  void refuseFor(Duration time) {
+    retrySeconds = time.toSeconds();
+    behaviour = Behaviour.REFUSES;
   }
 
   /** How many calls came, questions about its health aside. */
@@ -101,7 +108,7 @@ final class FakeNode implements AutoCloseable {
       }
       byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
       if (now == Behaviour.REFUSES) {
-        exchange.getResponseHeaders().set("Retry-After", "1");
+        exchange.getResponseHeaders().set("Retry-After", Long.toString(retrySeconds));
       }
       exchange.sendResponseHeaders(answer.status(), bytes.length);
       boolean whole = now == Behaviour.ANSWERS || now == Behaviour.REFUSES;

@@ -143,21 +143,19 @@ final class TidemarkClientTest {
 
   @Test
   void aRefusalSaysWhatTheNodesSaid() {
-    client.generate("orders"); // The first call of a JVM takes long.
-    int calls = one.calls() + other.calls();
-    one.that(Behaviour.REFUSES);
-    other.that(Behaviour.REFUSES);
+    one.refuseFor(Duration.ofMinutes(1));
+    other.refuseFor(Duration.ofMinutes(1));
     TidemarkException refused =
         assertThrows(
             TidemarkException.class,
-            () -> client.within(Duration.ofMillis(900)).generate("orders"));
+            () -> client.within(Duration.ofSeconds(30)).generate("orders"));
 
     assertEquals("draining", refused.code());
     assertEquals(503, refused.status());
     assertEquals("as told", refused.detail());
-    assertEquals(Optional.of(Duration.ofSeconds(1)), refused.retryAfter());
+    assertEquals(Optional.of(Duration.ofMinutes(1)), refused.retryAfter());
     assertFalse(refused.isOutcomeUnknown());
-    assertEquals(calls + 2, one.calls() + other.calls());
+    assertEquals(2, one.calls() + other.calls());
   }
 
   @Test

@@ -11,7 +11,6 @@ import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.store.LmdbStore;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -165,7 +164,7 @@ class BoundedLogTest {
   private static long bound(Member member) throws IOException {
     long snapshot = 0;
     for (Path file : DurableFiles.list(member.replicaDirectory().resolve("snapshots"))) {
-      snapshot = Math.max(snapshot, Files.size(file));
+      snapshot = Math.max(snapshot, file.toFile().length()); // 0 if it has gone meanwhile.
     }
     return BOUNDS.logBytesMax(Member.SEGMENT_BYTES, snapshot) + 5 * (LARGE_BYTES + 200);
   }

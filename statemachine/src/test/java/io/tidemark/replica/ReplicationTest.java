@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -79,14 +80,28 @@ class ReplicationTest {
       List<Member> followers = new ArrayList<>(own.members());
       followers.remove(own.leader());
       for (Member follower : followers) {
-        own.register(registered, 20);
+        registerWithoutPause(own, registered, 20);
         follower.stop();
-        own.register(registered + 20, 20);
+        registerWithoutPause(own, registered + 20, 20);
         follower.start(own.group());
         registered += 40;
         own.awaitEqual();
 
         assertEquals(registered + 1, follower.nextIncarnation());
+      }
+    }
+  }
+
+  /** So quickly that one follower is spare. A registration that is repeated counts once. */
+  private static void registerWithoutPause(TestCluster cluster, int first, int count)
+      throws Exception {
+    Member leader = cluster.leader();
+    for (int i = first; i < first + count; i++) {
+      while (!cluster
+          .submitTo(leader, Proposal.registration(i))
+          .get(1, TimeUnit.MINUTES)
+          .isSuccess()) {
+        leader = cluster.leader();
       }
     }
   }

@@ -57,9 +57,18 @@ final class BenchCommandTest {
   }
 
   private static CommandRun bench(Server server, String... more) {
+    return benchFor("1", server, more);
+  }
+
+  /** Ends by its {@code --count-max}, however slow the machine is. */
+  private static CommandRun benchToTheBound(Server server, String... more) {
+    return benchFor("60", server, more);
+  }
+
+  private static CommandRun benchFor(String seconds, Server server, String... more) {
     String[] all = new String[more.length + 9];
     String[] first = {
-      "bench", "--duration", "1", "--warm-up", "0", "-o", "json", "--endpoints", server.url()
+      "bench", "--duration", seconds, "--warm-up", "0", "-o", "json", "--endpoints", server.url()
     };
     System.arraycopy(first, 0, all, 0, first.length);
     System.arraycopy(more, 0, all, first.length, more.length);
@@ -77,7 +86,8 @@ final class BenchCommandTest {
   @Test
   void whatIsAnsweredIsCountedAndChecked() throws IOException {
     try (Server server = Server.answering(n -> "a" + n + "\nb" + n + "\n")) {
-      CommandRun run = bench(server, "-n", "2", "--connections", "2");
+      CommandRun run =
+          benchToTheBound(server, "--count-max", "40", "-n", "2", "--connections", "2");
       assertEquals(0, run.exit(), run.err());
       JsonNode result = json(run);
       assertTrue(result.path("calls").asLong() > 10, run.out());
@@ -90,7 +100,7 @@ final class BenchCommandTest {
   @Test
   void oneIdThatComesTwiceIsFoundAndNamed() throws IOException {
     try (Server server = Server.answering(n -> (n == 50 ? "id7" : "id" + n) + "\n")) {
-      CommandRun run = bench(server);
+      CommandRun run = benchToTheBound(server, "--count-max", "200");
       assertEquals(1, run.exit());
       assertEquals(1, json(run).path("repeated").asLong());
       assertTrue(run.err().contains("issued twice: id7"), run.err());
@@ -122,7 +132,7 @@ final class BenchCommandTest {
   @Test
   void atTheBoundOfWhatCanBeCheckedItEndsAndSaysSo() throws IOException {
     try (Server server = Server.answering(n -> n + "\n")) {
-      CommandRun run = bench(server, "--count-max", "20");
+      CommandRun run = benchToTheBound(server, "--count-max", "20");
       assertEquals(0, run.exit(), run.err());
       assertEquals(20, json(run).path("ids_checked").asLong());
       assertTrue(run.err().contains("ended early: 20 IDs"), run.err());

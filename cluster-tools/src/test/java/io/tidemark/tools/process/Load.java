@@ -202,6 +202,9 @@ final class Load implements AutoCloseable {
           }
           counts.fail(kind + ": " + e);
           LockSupport.parkNanos(RECONNECT_PAUSE_NANOS);
+        } catch (RuntimeException e) {
+          violate("%s gave an answer that can't be read: %s".formatted(node, e));
+          return;
         }
       }
     }

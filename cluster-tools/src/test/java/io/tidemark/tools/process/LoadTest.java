@@ -67,6 +67,13 @@ final class LoadTest {
   }
 
   @Test
+  void aMalformedAnswerIsNoticed() {
+    status = 7;
+
+    assertViolation("an answer that can't be read");
+  }
+
+  @Test
   void aRefusedRequestIsAFailureAndIsNotRepeatedSilently() {
     try (Load load = running()) {
       load.awaitMore(node, 10);
@@ -130,12 +137,13 @@ final class LoadTest {
           "/generate",
           exchange -> {
             exchange.getRequestBody().readAllBytes();
-            if (status == STATUS_HANG_UP) {
+            int answered = status; // Once: the test changes it at any moment.
+            if (answered == STATUS_HANG_UP) {
               exchange.close();
               return;
             }
             byte[] bytes = body.apply(calls.incrementAndGet()).getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(status, bytes.length);
+            exchange.sendResponseHeaders(answered, bytes.length);
             exchange.getResponseBody().write(bytes);
             exchange.close();
           });

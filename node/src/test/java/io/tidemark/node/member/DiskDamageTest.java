@@ -196,8 +196,15 @@ class DiskDamageTest {
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
         .until(() -> Files.exists(victim.config.dataDir().resolve("sightings")));
-    delete(image);
-    copy(victim.config.dataDir(), image);
+    // The node runs, and may rename a file between the look at its directory and the copy.
+    Awaitility.await()
+        .atMost(LocalCluster.WAIT_MAX)
+        .ignoreExceptions()
+        .untilAsserted(
+            () -> {
+              delete(image);
+              copy(victim.config.dataDir(), image);
+            });
     victim.close();
   }
 

@@ -300,7 +300,7 @@ class MemberStartTest {
 
   /** Waits until the other nodes have written down how far this one is. */
   private void requireSeen(LocalNode node) {
-    long held = node.member().raftState().commitIndex();
+    long held = cluster.leader().member().raftState().commitIndex();
     for (LocalNode other : cluster.nodes) {
       if (other != node) {
         Awaitility.await()
