@@ -13,8 +13,8 @@ import java.util.List;
  */
 public record RequestHash(String hex) implements Comparable<RequestHash> {
 
-  /** Which characters from 0 and from 64 on are digits, a bit for each. */
-  private static final long[] DIGITS = {0x3ffL << '0', 0x3fL << 'a'};
+  /** Which characters of ASCII are digits. */
+  private static final boolean[] DIGITS = digits();
 
   /** How many bytes there are. */
   public static final int BYTES = 20;
@@ -31,16 +31,23 @@ public record RequestHash(String hex) implements Comparable<RequestHash> {
     }
   }
 
-  /** Without branches, which would mostly be guessed wrong: a start checks millions of hashes. */
+  private static boolean[] digits() {
+    boolean[] digits = new boolean[128];
+    "0123456789abcdef".chars().forEach(digit -> digits[digit] = true);
+    return digits;
+  }
+
+  /**
+   * By a table, because a start checks millions of hashes, and comparisons would be guessed wrong.
+   */
   private static boolean isHex(String text) {
-    long digits = 1;
-    int all = 0;
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
-      digits &= DIGITS[(c >>> 6) & 1] >>> c;
-      all |= c;
+      if (c >= DIGITS.length || !DIGITS[c]) {
+        return false;
+      }
     }
-    return digits == 1 && all < 128;
+    return true;
   }
 
   /** The hash of texts; lists that differ in any way have different ones. */

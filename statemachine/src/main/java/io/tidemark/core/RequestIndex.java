@@ -1,6 +1,8 @@
 package io.tidemark.core;
 
 import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +52,7 @@ public final class RequestIndex {
       before.items().forEach(item -> remove(item.key(), batch));
     }
     if (after != null) {
-      after.items().forEach(item -> add(item.key(), batch));
+      add(after.items(), batch);
       lowest = last == 0 ? batch : Math.min(lowest, batch);
       last = Math.max(last, batch);
     }
@@ -90,16 +92,27 @@ public final class RequestIndex {
     }
   }
 
-  private void add(AnswerKey key, long batch) {
-    long hash = hash(key);
+  /** The slots are filled in a loop of their own, so that the waits for their memory overlap. */
+  private void add(List<AnswerBatch.Item> items, long batch) {
+    long[] hashes = new long[items.size()];
+    for (int i = 0; i < hashes.length; i++) {
+      AnswerKey key = items.get(i).key();
+      hashes[i] = hash(key);
+      sizes.merge(key.tenant(), 1L, Long::sum);
+    }
+    size += hashes.length;
+    for (long hash : hashes) {
+      add(hash, batch);
+    }
+  }
+
+  private void add(long hash, long batch) {
     RequestSlots part = parts[part(hash)];
     if (part == null) {
       part = new RequestSlots();
       parts[part(hash)] = part;
     }
     part.add(slot(hash, batch));
-    size++;
-    sizes.merge(key.tenant(), 1L, Long::sum);
   }
 
   private void remove(AnswerKey key, long batch) {
@@ -114,7 +127,7 @@ public final class RequestIndex {
 
   /** The hash of the request is random already. */
   private static long hash(AnswerKey key) {
-    return Long.parseUnsignedLong(key.request().hex(), 0, 16, 16) ^ key.tenant().hashCode();
+    return HexFormat.fromHexDigitsToLong(key.request().hex(), 0, 16) ^ key.tenant().hashCode();
   }
 
   private static int part(long hash) {

@@ -68,15 +68,6 @@ public final class SnapshotFile {
   }
 
   /**
-   * Compares the file with its checksum, and decodes nothing.
-   *
-   * @throws BrokenSnapshotException if they differ
-   */
-  public static void requireIntact(Path file) throws IOException {
-    SnapshotInput.requireIntact(SnapshotSource.of(file));
-  }
-
-  /**
    * Reads the whole file, checks all of it, and tells what it is of.
    *
    * @throws BrokenSnapshotException if it can't be believed

@@ -19,7 +19,9 @@ import java.util.function.Consumer;
 final class SnapshotLoad implements SnapshotInput.Rows, AutoCloseable {
 
   private static final int BATCH_ROWS_MAX = 10_000;
-  private static final int BATCH_BYTES_MAX = 8 << 20;
+
+  /** Few, because each collection copies the decoded rows that are not stored yet. */
+  private static final int BATCH_BYTES_MAX = 512 << 10;
 
   private final Store store;
   private final Schema schema;

@@ -53,7 +53,7 @@ public final class SnapshotStorage implements StateMachineStorage {
     this.directory = directory;
   }
 
-  /** Clears up after an interrupted run and finds the newest snapshot, intact. */
+  /** Clears up after an interrupted run and finds the newest snapshot. */
   public synchronized void open() throws IOException {
     undoHalfInstall();
     Files.createDirectories(directory.snapshots());
@@ -150,7 +150,7 @@ public final class SnapshotStorage implements StateMachineStorage {
     }
   }
 
-  /** The renamed directory is in place: makes that durable and finds its snapshot, intact. */
+  /** The renamed directory is in place: makes that durable and finds its snapshot. */
   public synchronized void endInstall() throws IOException {
     DurableFiles.forceDirectory(directory.root());
     loadLatest();
@@ -202,15 +202,10 @@ public final class SnapshotStorage implements StateMachineStorage {
     }
   }
 
+  /** The file is checked when it is loaded, which comes next. */
   private void loadLatest() throws IOException {
     List<Path> all = snapshotsIn(directory.snapshots());
-    if (all.isEmpty()) {
-      latest = null;
-      return;
-    }
-    // Its rows are checked while they are loaded, which comes next.
-    SnapshotFile.requireIntact(all.getLast());
-    latest = describe(all.getLast());
+    latest = all.isEmpty() ? null : describe(all.getLast());
   }
 
   private void deleteOld() throws IOException {

@@ -16,7 +16,7 @@ public final class StartCheck {
   private final LogPosition snapshot;
 
   /**
-   * @param snapshot the newest snapshot, verified; {@link LogPosition#NOTHING} if there is none
+   * @param snapshot the newest snapshot, by its name; {@link LogPosition#NOTHING} if there is none
    */
   public StartCheck(RaftFiles raft, LogPosition snapshot) {
     this.raft = raft;
