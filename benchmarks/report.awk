@@ -39,6 +39,7 @@ function shown(column, unit, name,   m) {
   return m ? sprintf("%.2f%s", m / unit, name) : ""
 }
 function durability(name) {
+  if (name ~ /(full|empty) node$/) return "fsync of one process"
   if (name ~ /^etcd/) return "fsync of a majority of 3"
   if (name ~ /monotonic|with a key|transactions/) return "fsync of a majority of 3"
   if (name ~ /appendfsync/) return "fsync of one process"
@@ -109,6 +110,7 @@ END {
   compare("their p99", "hot\tTidemark uuid7", "hot\tbare Netty", 5, "1.5 or less")
   compare("uuid7 to bare Netty, pipelined by 16", "hot\tTidemark uuid7, pipelined by 16", "hot\tbare Netty, pipelined by 16", 3, "0.8 or more")
   compare("the same with a request id of its own each", "hot\tTidemark uuid7, no two requests alike, pipelined by 16", "hot\tbare Netty, pipelined by 16", 3, "0.8 or more")
+  compare("the same with another header that differs", "hot\tTidemark uuid7, each request decoded, pipelined by 16", "hot\tbare Netty, pipelined by 16", 3, "")
   compare("uuid7 pipelined to bare Netty that flushes each answer", "hot\tTidemark uuid7, pipelined by 16", "hot\tbare Netty that flushes each answer, pipelined by 16", 3, "")
   compare("uuid7 to a controller of Micronaut", "hot\tTidemark uuid7", "hot\tMicronaut controller", 3, "")
   compare("INCR to Redis, single", "incr\tTidemark sequence, pipelined by 1", "incr\tRedis, in memory, pipelined by 1", 3, "0.9 or more")
@@ -119,8 +121,10 @@ END {
   compare("their p50 at one connection", "durable\tTidemark monotonic, 1 connections", "durable\tetcd put, 1 connections", 4, (long_warm ? 1.35 : 1.5) " or less")
   compare("requests with keys to monotonic, 64 connections", "durable\tTidemark with a key for each request, 64 connections", "durable\tTidemark monotonic, 64 connections", 3, "0.8 or more")
   compare("transactions to monotonic, 64 connections", "durable\tTidemark transactions, reserved and committed, 64 connections", "durable\tTidemark monotonic, 64 connections", 3, "0.45 or more")
-  compare("monotonic in the first 15 seconds to the version before, 9 callers", "cold\tmonotonic, 9 callers", "cold\tmonotonic, 9 callers, before", 3, "")
-  compare("the same, 64 callers", "cold\tmonotonic, 64 callers", "cold\tmonotonic, 64 callers, before", 3, "")
+  compare("requests with keys, a full node to an empty one", "remembered\twith a key for each request, full node", "remembered\twith a key for each request, empty node", 3, "about 1")
+  compare("transactions, a full node to an empty one", "remembered\ttransactions, full node", "remembered\ttransactions, empty node", 3, "about 1")
+  compare("monotonic in the first 15 seconds to the version before, 9 callers", "cold\tmonotonic for 15 s, 9 callers", "cold\tmonotonic for 15 s, 9 callers, before", 3, "")
+  compare("the same, 64 callers", "cold\tmonotonic for 15 s, 64 callers", "cold\tmonotonic for 15 s, 64 callers, before", 3, "")
   compare("uuid7 in the first 5 seconds to later", "warm-up\tuuid7, the first 5 seconds", "warm-up\tuuid7, later", 3, "0.5 or more")
   for (i = 1; i <= 2; i++) {
     of = ", " i (i == 1 ? " thread" : " threads")

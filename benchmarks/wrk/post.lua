@@ -1,6 +1,9 @@
 -- POST with the body and the Accept header given after "--", so many requests in a row as given.
--- Arguments: depth, body, accept, and "varied" if no two requests are to have the same bytes, "keyed"
--- if each is to have an Idempotency-Key of its own, or "transactions" to open some and commit them
+-- Arguments: depth, body, accept, and one of DIFFERING, or "transactions" to open some and commit them.
+
+-- The header that no two requests have alike.
+local DIFFERING = { varied = "X-Request-Id", keyed = "Idempotency-Key", decoded = "X-Order" }
+
 local requests
 local depth
 local head, tail -- Around what differs.
@@ -26,8 +29,8 @@ function init(arguments)
   end
   if arguments[4] == "transactions" then
     transactions = run
-  elseif arguments[4] == "varied" or arguments[4] == "keyed" then
-    wrk.headers[arguments[4] == "varied" and "X-Request-Id" or "Idempotency-Key"] = run .. "@"
+  elseif DIFFERING[arguments[4]] then
+    wrk.headers[DIFFERING[arguments[4]]] = run .. "@"
     head, tail = wrk.format():match("^(.*)@(.*)$")
   else
     requests = string.rep(wrk.format(), depth)
