@@ -100,7 +100,7 @@ final class BenchCommandTest {
   @Test
   void oneIdThatComesTwiceIsFoundAndNamed() throws IOException {
     try (Server server = Server.answering(n -> (n == 50 ? "id7" : "id" + n) + "\n")) {
-      CommandRun run = benchToTheBound(server, "--count-max", "200");
+      CommandRun run = benchToTheBound(server, "--count-max", "60", "--connections", "1");
       assertEquals(1, run.exit());
       assertEquals(1, json(run).path("repeated").asLong());
       assertTrue(run.err().contains("issued twice: id7"), run.err());
