@@ -19,8 +19,10 @@ final class LmdbTable<K extends Comparable<? super K>, V> implements Table<K, V>
   @FunctionalInterface
   interface Watch<K, V> {
 
-    /** The row of this key was another one, or none, and is what it is after. */
-    void changed(K key, @Nullable V before, @Nullable V after);
+    /**
+     * Called before the row is written, so that a look at the table doesn't show the change yet.
+     */
+    void changes(K key, @Nullable V before, @Nullable V after);
   }
 
   LmdbTable(
@@ -68,19 +70,17 @@ final class LmdbTable<K extends Comparable<? super K>, V> implements Table<K, V>
 
   @Override
   public void put(K key, V value) {
-    V before = watch == null ? null : get(key);
-    rows.put(encoding.encodeKey(key), encoding.encode(value));
     if (watch != null) {
-      watch.changed(key, before, value);
+      watch.changes(key, get(key), value);
     }
+    rows.put(encoding.encodeKey(key), encoding.encode(value));
   }
 
   @Override
   public void delete(K key) {
-    V before = watch == null ? null : get(key);
-    rows.delete(encoding.encodeKey(key));
     if (watch != null) {
-      watch.changed(key, before, null);
+      watch.changes(key, get(key), null);
     }
+    rows.delete(encoding.encodeKey(key));
   }
 }

@@ -151,6 +151,16 @@ abstract class StoreConformance {
     assertEquals(List.of(7L), store.write(tables -> batchesOf(tables, "b")));
   }
 
+  /** As when a snapshot is loaded. A tenant's share would end sooner here than on other nodes. */
+  @Test
+  void requestsThatAreStoredBeforeAnyIsLookedForCountOnce() {
+    store.writeOnly(tables -> tables.table(AnswerBatch.TABLE).put(7L, answerTo("a")));
+    assertEquals(List.of(7L), store.write(tables -> batchesOf(tables, "a")));
+
+    store.writeOnly(tables -> tables.table(AnswerBatch.TABLE).delete(7L));
+    assertEquals(List.of(), store.write(tables -> batchesOf(tables, "a")));
+  }
+
   private static AnswerKey request(String name) {
     return new AnswerKey(TenantId.DEFAULT, RequestHash.of(List.of(name)));
   }
