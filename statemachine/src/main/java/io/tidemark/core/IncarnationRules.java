@@ -55,16 +55,24 @@ final class IncarnationRules {
     return new Outcome.IncarnationRegistered(number, transition.cluster().epoch());
   }
 
-  /** A new command may be proposed once the current process of every voter knows it. */
+  /**
+   * A new command may be proposed once the current process of every voter knows it. The level
+   * follows from the log alone: a listener, or a voter that was put back to an earlier version, may
+   * know less.
+   */
   private static void raiseFeatureLevel(Transition transition) {
-    int level = ReplicatedState.FEATURE_LEVEL;
+    if (transition.voters().isEmpty()) {
+      return;
+    }
+    int level = Integer.MAX_VALUE;
     for (NodeName voter : transition.voters()) {
       IncarnationRecord current = transition.view().incarnations().get(transition.currentOf(voter));
       level = Math.min(level, current == null ? 0 : current.knownLevel());
     }
-    if (!transition.voters().isEmpty()) {
-      transition.raiseFeatureLevel(level);
+    if (level > ReplicatedState.FEATURE_LEVEL) {
+      throw new LaterLevelException(level);
     }
+    transition.raiseFeatureLevel(level);
   }
 
   static Rejected notAMember(Transition transition, Envelope envelope) {

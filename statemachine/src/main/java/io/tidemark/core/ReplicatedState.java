@@ -75,6 +75,8 @@ public final class ReplicatedState {
    * @param position where the entry stands; must be after the last applied one
    * @return a reply per command, in order
    * @throws BrokenInvariantException if the stored state contradicts itself
+   * @throws LaterLevelException if the cluster is at a level that this version doesn't know, or
+   *     rises to one
    */
   public static List<Reply> apply(Tables tables, LogPosition position, Entry entry) {
     return apply(tables, position, entry, ReplicatedState::decide);
@@ -148,9 +150,7 @@ public final class ReplicatedState {
               .formatted(position, cluster.applied()));
     }
     if (cluster.featureLevel() > FEATURE_LEVEL) {
-      throw new BrokenInvariantException(
-          "the cluster is at feature level %d, this version knows %d; upgrade this node"
-              .formatted(cluster.featureLevel(), FEATURE_LEVEL));
+      throw new LaterLevelException(cluster.featureLevel());
     }
     return new Transition(cluster, tables);
   }

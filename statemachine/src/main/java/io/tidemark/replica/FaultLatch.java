@@ -3,6 +3,7 @@ package io.tidemark.replica;
 import io.tidemark.core.BrokenInvariantException;
 import io.tidemark.core.Fault;
 import io.tidemark.core.FaultHandler;
+import io.tidemark.core.LaterLevelException;
 import io.tidemark.core.LogPosition;
 import io.tidemark.encoding.EncodingException;
 import io.tidemark.snapshot.BrokenSnapshotException;
@@ -72,6 +73,7 @@ final class FaultLatch {
   static Fault.Cause causeOf(RuntimeException thrown) {
     return switch (thrown) {
       case BrokenInvariantException ignored -> Fault.Cause.STATE_BROKEN;
+      case LaterLevelException ignored -> Fault.Cause.STATE_BROKEN;
       case EncodingException ignored -> Fault.Cause.STATE_BROKEN;
       case StoreFailedException ignored -> Fault.Cause.STORE_FAILED;
       default -> Fault.Cause.UNEXPECTED;

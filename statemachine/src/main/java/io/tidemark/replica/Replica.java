@@ -3,6 +3,7 @@ package io.tidemark.replica;
 import io.tidemark.core.ClusterRecord;
 import io.tidemark.core.Entry;
 import io.tidemark.core.Fault;
+import io.tidemark.core.LaterLevelException;
 import io.tidemark.core.LogPosition;
 import io.tidemark.core.Membership;
 import io.tidemark.core.ReplicatedState;
@@ -10,6 +11,7 @@ import io.tidemark.core.Reply;
 import io.tidemark.core.Store;
 import io.tidemark.core.Tables;
 import io.tidemark.core.View;
+import io.tidemark.encoding.UnsupportedVersionException;
 import io.tidemark.replica.disk.RaftFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.replica.disk.SkippedEntries;
@@ -176,9 +178,14 @@ final class Replica {
     return replies;
   }
 
-  /** For the way past an entry that fails everywhere; a store that fails is no such entry. */
+  /**
+   * For the way past an entry that fails everywhere. A store that fails is no such entry, nor is
+   * one of a later version, which may have applied and answered it.
+   */
   private void recordFailure(LogPosition position, RuntimeException thrown) {
-    if (FaultLatch.causeOf(thrown) == Fault.Cause.STORE_FAILED) {
+    if (FaultLatch.causeOf(thrown) == Fault.Cause.STORE_FAILED
+        || thrown instanceof LaterLevelException
+        || thrown instanceof UnsupportedVersionException) {
       return;
     }
     try {

@@ -4,6 +4,7 @@ import static io.tidemark.core.TestCluster.assertRejected;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -173,12 +174,16 @@ final class IncarnationRulesTest {
     assertEquals(2, cluster.cluster().featureLevel(), "it never sinks");
   }
 
+  /** As a listener that was not upgraded sees it: it would refuse what the voters carry out. */
   @Test
-  void noProcessMakesTheClusterRiseAboveWhatThisVersionKnows() {
+  void aVersionHaltsWhereAllVotersKnowMoreThanItDoes() {
     TestCluster cluster = new TestCluster();
-    for (String node : List.of("n1", "n2", "n3")) {
-      registerAt(cluster, node, "p", 9);
-    }
+    int later = ReplicatedState.FEATURE_LEVEL + 1;
+    registerAt(cluster, "n1", "p", later);
+    registerAt(cluster, "n2", "p", later);
+    registerAt(cluster, "n3", "p", ReplicatedState.FEATURE_LEVEL);
+
+    assertThrows(LaterLevelException.class, () -> registerAt(cluster, "n3", "upgraded", later));
     assertEquals(ReplicatedState.FEATURE_LEVEL, cluster.cluster().featureLevel());
   }
 

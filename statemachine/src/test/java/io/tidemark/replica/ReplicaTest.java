@@ -10,9 +10,11 @@ import io.tidemark.core.Fault;
 import io.tidemark.core.LogPosition;
 import io.tidemark.core.Membership;
 import io.tidemark.core.NodeName;
+import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.RaftFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;
+import io.tidemark.replica.disk.SkippedEntries;
 import io.tidemark.replica.disk.Witness;
 import io.tidemark.replica.disk.WitnessFile;
 import io.tidemark.store.MemoryStore;
@@ -21,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -98,6 +101,19 @@ class ReplicaTest {
     replica.advance(new LogPosition(1, 1));
 
     assertEquals(List.of(new LogPosition(1, 0), new LogPosition(1, 1)), told);
+  }
+
+  @Test
+  void anEntryOfALaterVersionHaltsAndCanNotBeSkipped() throws IOException {
+    byte[] later = EntryEncoding.encode(Proposal.registration(1));
+    later[1] = EntryEncoding.VERSION + 1;
+
+    assertThrows(
+        IllegalStateException.class,
+        () -> replica.apply(next(), 0, () -> EntryEncoding.decode(later)));
+
+    assertTrue(faults.all().getFirst().detail().endsWith("upgrade this node"));
+    assertEquals(Optional.empty(), SkippedEntries.open(directory.root()).failed());
   }
 
   @Test
