@@ -14,7 +14,6 @@ import io.tidemark.core.PeriodLabel;
 import io.tidemark.core.RefKey;
 import io.tidemark.core.RefRecord;
 import io.tidemark.core.RejectionReason;
-import io.tidemark.core.RequestHash;
 import io.tidemark.core.SequenceRule;
 import io.tidemark.core.TenantId;
 import io.tidemark.node.log.Proposal;
@@ -52,7 +51,6 @@ import org.jspecify.annotations.Nullable;
 public final class OnceNumbers {
 
   private static final long RETRY_NANOS = 20_000_000;
-  private static final String CALL = "generate";
 
   /** To print more takes too long for the threads that decisions arrive on. */
   private static final int LATER_COUNT_MAX = 10;
@@ -68,6 +66,7 @@ public final class OnceNumbers {
               "the number was given before by a rule that this node does not know yet; ask again",
               true));
 
+  private final Fingerprints fingerprints = new Fingerprints();
   private final IssuingContext context;
   private final Function<NamespaceKey, @Nullable NamespaceRecord> rules;
 
@@ -151,7 +150,7 @@ public final class OnceNumbers {
     return !again || namespace.isFrozen();
   }
 
-  private static Command command(
+  private Command command(
       IssueRequest request, NamespaceRecord namespace, SequenceRule rule, PeriodSpan span) {
     Command.ReserveRange reservation =
         new Command.ReserveRange(
@@ -242,17 +241,13 @@ public final class OnceNumbers {
     };
   }
 
-  private static Command once(IssueRequest request, Command command) {
+  private Command once(IssueRequest request, Command command) {
     if (!(request.repetition() instanceof Repetition.ByKey(String key))) {
       throw new IllegalStateException("the request has no key");
     }
     return new OnceCommand.Once(
-        RequestHash.of(List.of(request.context().principal(), CALL, key)),
-        RequestHash.of(
-            List.of(
-                request.source().toString(),
-                Integer.toString(request.count()),
-                String.valueOf(request.date()))),
+        Fingerprints.ofKey(request.context().principal(), key),
+        fingerprints.ofAsked(request),
         command);
   }
 
