@@ -5,6 +5,7 @@ import io.tidemark.period.Recurrence;
 import io.tidemark.period.Reset;
 import io.tidemark.period.YearStart;
 import io.tidemark.template.MalformedTemplateException;
+import io.tidemark.template.RecentTemplates;
 import io.tidemark.template.Template;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,6 +64,8 @@ public record SequenceRule(
   /** Mode {@code range}, 1, 2, 3, ... */
   public static final SequenceRule DEFAULT =
       new SequenceRule(SequenceMode.RANGE, 1, 1, VALUE_MAX, 100, 10_000_000);
+
+  private static final RecentTemplates TEMPLATES = new RecentTemplates();
 
   /** A rule in the calendar's own years. */
   public SequenceRule(
@@ -197,7 +200,7 @@ public record SequenceRule(
       return null;
     }
     try {
-      return Template.compile(template, recurrence());
+      return TEMPLATES.compile(template, recurrence());
     } catch (MalformedTemplateException e) {
       throw new IllegalStateException("the rule was never checked: " + e.getMessage(), e);
     }
