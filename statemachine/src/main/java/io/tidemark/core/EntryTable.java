@@ -2,10 +2,8 @@ package io.tidemark.core;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +23,8 @@ final class EntryTable<K extends Comparable<? super K>, V> implements Table<K, V
   private static final int GAPS_MAX = 8;
 
   private final Table<K, V> stored;
-  private final Map<K, @Nullable V> known = new HashMap<>();
-  private final Set<K> changed = new LinkedHashSet<>();
+  private final Map<K, Row> known = new HashMap<>();
+  private final List<Row> changed = new ArrayList<>();
   private final List<Gap<K>> gaps = new ArrayList<>();
   private long rows = -1;
 
@@ -46,37 +44,68 @@ final class EntryTable<K extends Comparable<? super K>, V> implements Table<K, V
     }
   }
 
+  /** What a key has; null if it has no row. */
+  private final class Row {
+    final K key;
+    @Nullable V value;
+    boolean isStored = true;
+
+    Row(K key, @Nullable V value) {
+      this.key = key;
+      this.value = value;
+    }
+
+    void change(@Nullable V next) {
+      value = next;
+      if (isStored) {
+        isStored = false;
+        changed.add(this);
+      }
+    }
+  }
+
   EntryTable(Table<K, V> stored) {
     this.stored = stored;
   }
 
   @Override
   public @Nullable V get(K key) {
-    V value = known.get(key);
-    if (value == null && !known.containsKey(key)) {
-      value = stored.get(key);
-      known.put(key, value);
+    return row(key).value;
+  }
+
+  private Row row(K key) {
+    Row row = known.get(key);
+    if (row == null) {
+      row = new Row(key, stored.get(key));
+      known.put(key, row);
     }
-    return value;
+    return row;
   }
 
   @Override
   public void put(K key, V value) {
-    if (get(key) == null) {
+    exchange(key, value);
+  }
+
+  /** Puts the value, and returns the one before; null if there was none. */
+  @Nullable V exchange(K key, V value) {
+    Row row = row(key);
+    V last = row.value;
+    if (last == null) {
       rows = rows() + 1;
       gaps.replaceAll(gap -> gap.has(key) ? new Gap<>(gap.from(), key) : gap);
     }
-    known.put(key, value);
-    changed.add(key);
+    row.change(value);
+    return last;
   }
 
   @Override
   public void delete(K key) {
-    if (get(key) != null) {
+    Row row = row(key);
+    if (row.value != null) {
       rows = rows() - 1;
       gaps.removeIf(gap -> key.equals(gap.next()));
-      known.put(key, null);
-      changed.add(key);
+      row.change(null);
     }
   }
 
@@ -118,7 +147,7 @@ final class EntryTable<K extends Comparable<? super K>, V> implements Table<K, V
     List<K> found = new ArrayList<>(1);
     BiPredicate<K, V> one =
         (key, value) -> {
-          known.put(key, value);
+          known.put(key, new Row(key, value));
           found.add(key);
           return false;
         };
@@ -145,13 +174,13 @@ final class EntryTable<K extends Comparable<? super K>, V> implements Table<K, V
 
   /** Stores what has changed. */
   void store() {
-    for (K key : changed) {
-      V value = known.get(key);
-      if (value == null) {
-        stored.delete(key);
+    for (Row row : changed) {
+      if (row.value == null) {
+        stored.delete(row.key);
       } else {
-        stored.put(key, value);
+        stored.put(row.key, row.value);
       }
+      row.isStored = true;
     }
     changed.clear();
   }

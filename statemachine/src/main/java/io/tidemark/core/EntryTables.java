@@ -1,7 +1,5 @@
 package io.tidemark.core;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +10,9 @@ final class EntryTables implements View {
 
   private final Tables stored;
   private @Nullable EntryAnswers answers;
-  private final Map<TableId<?, ?>, EntryTable<?, ?>> tables = new LinkedHashMap<>();
+
+  /** By their tags; null until one is asked for. */
+  private final @Nullable EntryTable<?, ?>[] tables = new EntryTable<?, ?>[TableId.TAG_MAX + 1];
 
   EntryTables(Tables stored) {
     this.stored = stored;
@@ -27,10 +27,10 @@ final class EntryTables implements View {
   @Override
   @SuppressWarnings("unchecked") // It was made for this very id.
   public <K extends Comparable<? super K>, V> EntryTable<K, V> table(TableId<K, V> id) {
-    EntryTable<?, ?> known = tables.get(id);
+    EntryTable<?, ?> known = tables[id.tag()];
     if (known == null) {
       known = new EntryTable<>(stored.table(id));
-      tables.put(id, known);
+      tables[id.tag()] = known;
     }
     return (EntryTable<K, V>) known;
   }
@@ -54,7 +54,11 @@ final class EntryTables implements View {
     if (answers != null) {
       answers.store(cluster.epoch(), servedMillis);
     }
-    tables.values().forEach(EntryTable::store);
+    for (EntryTable<?, ?> table : tables) {
+      if (table != null) {
+        table.store();
+      }
+    }
     stored.putCluster(cluster);
   }
 }

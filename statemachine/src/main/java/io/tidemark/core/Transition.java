@@ -46,6 +46,9 @@ final class Transition {
   private @Nullable EventHead events;
   private boolean told;
 
+  /** Whether replicated time has followed the clocks in this entry. */
+  private boolean timed;
+
   Transition(ClusterRecord before, Tables tables) {
     this.tables = new EntryTables(tables);
     this.before = before;
@@ -206,7 +209,11 @@ final class Transition {
     if (!voters().contains(node) || millis < 0 || millis > CLOCK_MILLIS_MAX) {
       return;
     }
-    clockMillis.put(node, millis);
+    Long known = clockMillis.put(node, millis);
+    if (timed && known != null && known == millis) {
+      return; // The commands of an entry carry the same clock.
+    }
+    timed = true;
     long last = replicatedTimeMillis;
     replicatedTimeMillis =
         Math.max(last, ReplicatedState.majorityTimeMillis(voters(), clockMillis.values()));
@@ -245,9 +252,8 @@ final class Transition {
           "table %s can have rows from feature level %d on, the cluster is at %d"
               .formatted(id, id.featureLevel(), featureLevel));
     }
-    Table<K, V> table = tables.table(id);
-    V last = table.get(key);
-    table.put(key, value);
+    EntryTable<K, V> table = tables.table(id);
+    V last = table.exchange(key, value);
     if (last == null) {
       count(id, 1);
       undo.push(

@@ -1,7 +1,6 @@
 package io.tidemark.http.generate;
 
 import io.netty.util.AsciiString;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -14,8 +13,6 @@ import java.util.Map;
 
 /** The {@code Date} header (RFC 9110 section 6.6.1), written once a second. For many threads. */
 final class Dates {
-
-  private static final long MILLIS_PER_SECOND = 1_000;
 
   /** With names of its own: Netty's has Java look at all its locales, at each start of a node. */
   private static final DateTimeFormatter FORMAT =
@@ -35,27 +32,14 @@ final class Dates {
           .withZone(ZoneOffset.UTC);
 
   private final InstantSource wall;
-  private volatile Second last;
-
-  private record Second(long number, AsciiString text) {}
+  private final SecondText text = new SecondText(FORMAT);
 
   Dates(InstantSource wall) {
     this.wall = wall;
-    this.last = written(Math.floorDiv(wall.millis(), MILLIS_PER_SECOND));
   }
 
   AsciiString now() {
-    long second = Math.floorDiv(wall.millis(), MILLIS_PER_SECOND);
-    Second known = last;
-    if (known.number() != second) {
-      known = written(second);
-      last = known;
-    }
-    return known.text();
-  }
-
-  private static Second written(long second) {
-    return new Second(second, new AsciiString(FORMAT.format(Instant.ofEpochSecond(second))));
+    return text.of(wall.millis());
   }
 
   private static Map<Long, String> numbered(List<String> names) {

@@ -23,7 +23,7 @@ import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.OnceIds;
 import io.tidemark.node.service.Repetition;
 import java.nio.charset.StandardCharsets;
-import java.time.temporal.ChronoUnit;
+import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -57,6 +57,7 @@ final class Desk {
   private final RequestIds requestIds;
   private final WaitingCalls waitingCalls;
   private final CrossOrigin crossOrigin;
+  private final SecondText expiries = new SecondText(DateTimeFormatter.ISO_INSTANT);
   private final FastThreadLocal<IdText> texts =
       new FastThreadLocal<>() {
         @Override
@@ -211,10 +212,7 @@ final class Desk {
           headers.put(IdempotencyKey.REPLAYED, "true");
         }
         once.until()
-            .ifPresent(
-                end ->
-                    headers.put(
-                        IdempotencyKey.EXPIRES, end.truncatedTo(ChronoUnit.SECONDS).toString()));
+            .ifPresent(end -> headers.put(IdempotencyKey.EXPIRES, expiries.of(end.toEpochMilli())));
         yield told(call, ask, Answer.of(text -> text.addAll(once.ids())), allocator).with(headers);
       }
     };

@@ -3,12 +3,13 @@ package io.tidemark.http.generate;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpHeadersFactory;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.ReadOnlyHttpHeaders;
@@ -46,6 +47,10 @@ record HttpReply(
   static final AsciiString NO_STORE = AsciiString.cached("no-store");
   static final AsciiString TYPE_OPTIONS = AsciiString.cached("X-Content-Type-Options");
   static final AsciiString NO_SNIFF = AsciiString.cached("nosniff");
+
+  /** The names of headers are our own constants; values are checked. */
+  private static final HttpHeadersFactory TRUSTED_NAMES =
+      DefaultHttpHeadersFactory.headersFactory().withNameValidation(false);
 
   /** Lengths below this are written as text once for all. */
   private static final int USUAL_LENGTH_END = 512;
@@ -146,7 +151,7 @@ record HttpReply(
   }
 
   private HttpHeaders rareHeaders(HttpCall call, AsciiString date, boolean last) {
-    HttpHeaders headers = new DefaultHttpHeaders();
+    HttpHeaders headers = TRUSTED_NAMES.newHeaders();
     headers.set(REQUEST_ID, call.id());
     if (!status.equals(HttpResponseStatus.NO_CONTENT)) {
       headers.set(CONTENT_TYPE, contentType);

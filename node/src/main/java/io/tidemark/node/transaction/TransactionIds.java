@@ -5,6 +5,7 @@ import io.tidemark.core.TransactionRecord;
 import io.tidemark.node.issue.RandomBits;
 import io.tidemark.node.service.RequestContext;
 import io.tidemark.node.service.Transactions.Name;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +16,7 @@ import java.util.regex.Pattern;
  */
 final class TransactionIds {
 
+  private static final HexFormat HEX = HexFormat.of();
   private static final Pattern DRAWN = Pattern.compile("tx_([0-9a-f]{12})[0-9a-f]{16}");
 
   private final RandomBits random;
@@ -28,7 +30,7 @@ final class TransactionIds {
       case Name.Given(String id) -> id;
       case Name.ByKey(String key) ->
           "tk_" + RequestHash.of(List.of(context.principal(), "transactions", key)).hex();
-      case Name.Drawn _ -> "tx_%012x%016x".formatted(nowMillis, random.next());
+      case Name.Drawn _ -> "tx_" + HEX.toHexDigits(nowMillis, 12) + HEX.toHexDigits(random.next());
     };
   }
 
