@@ -28,6 +28,14 @@ public record SnapshotBounds(
   /** Bytes put a snapshot off for so many entries at most, which a start replays in seconds. */
   static final long ENTRIES_BY_BYTES_MAX = 50_000;
 
+  /** So much log a start replays in seconds. */
+  private static final long REPLAYED_BYTES = 256 << 20;
+
+  /**
+   * With less log than such a part of a snapshot between two, copying would be most of the work.
+   */
+  private static final long SNAPSHOT_PARTS = 5;
+
   /**
    * @throws IllegalArgumentException if a bound is not positive
    */
@@ -40,14 +48,22 @@ public record SnapshotBounds(
   }
 
   /**
+   * After how many bytes of entries the next snapshot is due: as many as the newest has, but fewer
+   * once a start would take long. A byte takes three times as long to replay as to load.
+   */
+  long bytesDue(long snapshotBytes) {
+    long replayed = Math.max(REPLAYED_BYTES, snapshotBytes / SNAPSHOT_PARTS);
+    return Math.max(bytesMin, Math.min(snapshotBytes, replayed));
+  }
+
+  /**
    * The most bytes that the log takes on disk: what is kept, twice because a start begins to count
    * anew; what comes before the next snapshot; and the segments at both ends, which go as a whole.
    * While a snapshot is being written the log grows on.
    *
-   * @param snapshotBytes size of the newest snapshot; where it is larger than {@code bytesMin}, the
-   *     next one waits for as many bytes
+   * @param snapshotBytes size of the newest snapshot
    */
   public long logBytesMax(long segmentBytesMax, long snapshotBytes) {
-    return 2 * keptBytesMax + Math.max(bytesMin, snapshotBytes) + 3 * segmentBytesMax;
+    return 2 * keptBytesMax + bytesDue(snapshotBytes) + 3 * segmentBytesMax;
   }
 }

@@ -55,7 +55,7 @@ final class SnapshotPace {
                 snapshotBytes / SnapshotBounds.BYTES_PER_ENTRY,
                 SnapshotBounds.ENTRIES_BY_BYTES_MAX));
     return appliedIndex - snapshotIndex >= Math.max(bounds.entriesMin(), entriesBySize)
-        || totalBytes - totalBytesAtSnapshot >= Math.max(bounds.bytesMin(), snapshotBytes);
+        || totalBytes - totalBytesAtSnapshot >= bounds.bytesDue(snapshotBytes);
   }
 
   /** The last entry that need not be kept, given that a snapshot covers those up to the index. */

@@ -6,12 +6,26 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SnapshotPaceTest {
 
   private static final SnapshotBounds BOUNDS = new SnapshotBounds(2_000, 1_000_000, 500, 100_000);
 
   private final SnapshotPace pace = new SnapshotPace(BOUNDS);
+
+  @ParameterizedTest
+  @CsvSource({"10, 32", "100, 100", "1000, 256", "5000, 1000"})
+  void theLogThatAStartReplaysGrowsMoreSlowlyThanALargeState(long snapshotMib, int logMib) {
+    SnapshotPace large = new SnapshotPace(new SnapshotBounds(1_000, 32 << 20, 0, 0));
+    large.measured(1, snapshotMib << 20);
+
+    large.applied(0, (logMib << 20) - 1);
+    assertFalse(large.isDue(0));
+    large.applied(1, 1);
+    assertTrue(large.isDue(1));
+  }
 
   @Test
   void aSmallStateIsCopiedAfterSoManyEntries() {
