@@ -140,6 +140,7 @@ class BoundedLogTest {
   /** A snapshot is written beside the log, and what it covers goes with a later entry. */
   private void awaitBound(Member member) {
     soon()
+        .pollInterval(Duration.ofMillis(100)) // Each look makes the log longer.
         .until(
             () -> {
               cluster.propose(large());

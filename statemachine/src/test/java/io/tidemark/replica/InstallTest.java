@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -191,6 +192,7 @@ class InstallTest {
     try (TestCluster cluster = threeOnLmdb()) {
       Member follower = cluster.follower();
       cluster.register(0, 5);
+      cluster.awaitEqual();
       LogPosition before = follower.machine().takeSnapshotNow().get();
       // Without a file there is nothing to be renamed.
       var piece = SnapshotChunkProto.newBuilder().setRequestId("empty").setDone(true);
@@ -300,6 +302,7 @@ class InstallTest {
   /** Stops the member and lets the others purge what it has not seen. */
   private static void fallBehind(TestCluster cluster, Member behind) throws Exception {
     cluster.register(0, 5);
+    cluster.awaitEqual();
     behind.stop();
     fallBehindFurther(cluster, behind);
   }
@@ -309,12 +312,15 @@ class InstallTest {
     Member leader = cluster.leader();
     cluster.register(5, 40);
     await()
+        .pollInterval(Duration.ofMillis(5))
         .atMost(TestCluster.PATIENCE)
         .until(
             () -> {
               cluster.register(50, 1);
               return leader.division().getRaftLog().getStartIndex() > seen + 1;
             });
+    // After this one, no snapshot is being written that would take its place.
+    leader.machine().takeSnapshotNow().get(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** Reads without a pause; the places that it sees only rise. */

@@ -30,6 +30,9 @@ class RecoveryTest {
 
   private static final int REGISTERED = 60;
 
+  /** So many entries make one snapshot due, and twice as many two. */
+  private static final int PAST_A_SNAPSHOT = 22;
+
   @TempDir static Path kept;
   static long keptIndex;
   static LogPosition keptSnapshot;
@@ -41,8 +44,13 @@ class RecoveryTest {
   static void runTwice() throws Exception {
     try (TestCluster cluster = new TestCluster(kept, 1).started()) {
       Member member = cluster.only();
-      cluster.register(0, REGISTERED - 5);
-      assertTrue(member.division().getRaftLog().getStartIndex() > 0, "the log was not purged");
+      registerPastASnapshot(cluster, 0);
+      registerPastASnapshot(cluster, PAST_A_SNAPSHOT);
+      cluster.register(2 * PAST_A_SNAPSHOT, REGISTERED - 2 * PAST_A_SNAPSHOT - 5);
+      long older = member.listener().snapshots().getFirst();
+      await("the purge")
+          .atMost(TestCluster.PATIENCE)
+          .until(() -> member.division().getRaftLog().getStartIndex() > older + 1);
       member.stop();
       member.startWithoutSnapshots(cluster.group());
       cluster.register(REGISTERED - 5, 5);
@@ -50,6 +58,13 @@ class RecoveryTest {
       keptIndex = member.applied().index();
     }
     assertEquals(2, snapshotsOf(kept.resolve("n1")).size());
+  }
+
+  private static void registerPastASnapshot(TestCluster cluster, int first) throws Exception {
+    RecordingListener listener = cluster.only().listener();
+    int taken = listener.snapshots().size();
+    cluster.register(first, PAST_A_SNAPSHOT);
+    await().atMost(TestCluster.PATIENCE).until(() -> listener.snapshots().size() > taken);
   }
 
   /** What is done to the directory of a member that was stopped. */

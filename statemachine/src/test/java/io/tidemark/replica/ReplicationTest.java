@@ -27,7 +27,10 @@ class ReplicationTest {
 
   @BeforeAll
   static void start() throws Exception {
-    cluster = new TestCluster(home, 3).started();
+    cluster = new TestCluster(home, 3);
+    for (Member member : cluster.members()) {
+      member.startWithoutSnapshots(cluster.group());
+    }
     cluster.register(0, 30);
   }
 
@@ -97,10 +100,12 @@ class ReplicationTest {
       throws Exception {
     Member leader = cluster.leader();
     for (int i = first; i < first + count; i++) {
+      int refusals = 0;
       while (!cluster
           .submitTo(leader, Proposal.registration(i))
           .get(1, TimeUnit.MINUTES)
           .isSuccess()) {
+        assertTrue(++refusals < 1_000, "no leader takes the entry");
         leader = cluster.leader();
       }
     }

@@ -83,6 +83,7 @@ class RestoredReplicaTest {
       }
       cluster.started();
       cluster.register(0, 5);
+      cluster.awaitEqual();
       Member behind = cluster.follower();
       behind.stop();
       long seen = behind.applied().index();

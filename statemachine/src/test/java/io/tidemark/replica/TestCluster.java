@@ -79,6 +79,7 @@ final class TestCluster implements AutoCloseable {
 
   Member leader() {
     return await()
+        .pollDelay(Duration.ZERO)
         .atMost(PATIENCE)
         .until(() -> members.stream().filter(TestCluster::leads).findFirst(), f -> f.isPresent())
         .orElseThrow();
