@@ -39,8 +39,11 @@ public final class ReplicatedState {
   /** From which on a cluster knows keys and tenants. */
   public static final int ACCESS_LEVEL = 5;
 
+  /** Enables the rules of the registry. Entries logged below it replay as they were decided. */
+  public static final int REGISTRY_LEVEL = 6;
+
   /** The highest feature level that this version knows. */
-  public static final int FEATURE_LEVEL = ACCESS_LEVEL;
+  public static final int FEATURE_LEVEL = REGISTRY_LEVEL;
 
   /** How long before a period begins its values may be reserved. */
   public static final long PERIOD_AHEAD_MILLIS_MAX = 60_000;
