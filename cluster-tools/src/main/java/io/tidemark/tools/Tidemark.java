@@ -37,6 +37,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Spec;
 
 /** The {@code tidemark} command: reads the command line and runs the subcommand that it names. */
@@ -179,6 +180,7 @@ public final class Tidemark implements Runnable {
                   .description("Show this help and exit.")
                   .build());
     }
+    command.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_FOOTER, new HelpFooter());
     command.getSubcommands().values().forEach(Tidemark::addHelp);
   }
 

@@ -52,6 +52,26 @@ final class HelpTest {
   }
 
   @Test
+  void examplesAreNeverWrappedButProseIs() {
+    int wide = 0;
+    for (CommandLine command : all()) {
+      int width = command.getUsageHelpWidth();
+      List<String> printed = command.getUsageMessage(CommandLine.Help.Ansi.OFF).lines().toList();
+      for (String line : command.getCommandSpec().usageMessage().footer()) {
+        String text = line.replace("%%", "%");
+        if (line.startsWith(" ")) {
+          assertTrue(printed.contains(text), () -> "wrapped: " + text);
+          wide += text.length() > width ? 1 : 0;
+        } else {
+          assertFalse(line.startsWith("tidemark "), () -> "indent this example: " + text);
+          assertFalse(text.length() > width && printed.contains(text), () -> "wide: " + text);
+        }
+      }
+    }
+    assertTrue(wide > 0, "some examples are wider than the help text");
+  }
+
+  @Test
   void theExampleOfARollingRestartCanBeTypedAsItStands() {
     String help = CommandRun.run("cluster", "rolling-restart", "--help").out();
     assertTrue(help.contains("'ssh \"${TIDEMARK_NODE_RAFT%:*}\" systemctl restart"), help);
