@@ -3,8 +3,14 @@ package io.tidemark.http;
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.NamePattern;
+import io.tidemark.access.Role;
+import io.tidemark.core.TenantId;
 import io.tidemark.http.RunningServer.Reply;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -57,5 +63,37 @@ final class EventsTest {
   @Test
   void aWaitThatIsTooLongIsRefused() throws Exception {
     assertProblem(server.get("/v1/events?wait=1h"), 422, "request_invalid");
+  }
+
+  @Test
+  void responsesStateTheScopeThatTheyWereReadWith() throws Exception {
+    TenantId beta = new TenantId("beta");
+    server.node.admission.make("root", TenantId.DEFAULT, Grants.ROOT);
+    server.node.admission.make("all", TenantId.DEFAULT, grants(new Grant(Role.CLUSTER_AUDITOR)));
+    server.node.admission.make("own", TenantId.DEFAULT, grants(new Grant(Role.AUDITOR)));
+    server.node.admission.make("beta", beta, grants(new Grant(Role.AUDITOR)));
+    assertScope("cluster", "root", "");
+    assertScope("cluster", "all", "");
+    assertScope("tenant:default", "own", "");
+    assertScope("tenant:beta", "beta", "");
+    assertScope("tenant:beta", "root", "?tenant=beta");
+  }
+
+  @Test
+  void aKeyThatIsLimitedToSomeNamespacesReadsNoEvents() throws Exception {
+    Grant some = new Grant(Role.AUDITOR, List.of(new NamePattern("orders*")));
+    server.node.admission.make("some", TenantId.DEFAULT, grants(some));
+    assertProblem(server.get("/v1/events", "Authorization", "Bearer some"), 403, "not_allowed");
+  }
+
+  private static Grants grants(Grant grant) {
+    return new Grants(List.of(grant));
+  }
+
+  private void assertScope(String scope, String key, String query) throws Exception {
+    String[] header = {"Authorization", "Bearer " + key};
+    assertEquals(scope, server.get("/v1/events" + query, header).header("Tidemark-Scope"));
+    assertEquals(
+        scope, server.get("/v1/events/checkpoint" + query, header).json().path("scope").asText());
   }
 }

@@ -29,6 +29,8 @@ final class PermissionsPageTest {
           Role.READER,
           Role.ADMIN,
           Role.AUDITOR,
+          Role.CLUSTER_AUDITOR,
+          Role.BACKUP,
           Role.MONITOR,
           Role.OPERATOR,
           Role.ROOT);

@@ -18,7 +18,11 @@ public enum Permission {
   MONITOR(Reach.CLUSTER),
   /** Change the members and their duties, and look into nodes. */
   OPERATE(Reach.CLUSTER),
-  /** Decide who has access at all, and take the whole state out of the cluster. */
+  /** Read the events of all tenants, wherever {@link #AUDIT} reads those of one. */
+  CLUSTER_AUDIT(Reach.CLUSTER),
+  /** Download a copy of the whole state. */
+  BACKUP(Reach.CLUSTER),
+  /** Decide who has access at all. */
   ROOT(Reach.CLUSTER);
 
   /** What a permission is about. */

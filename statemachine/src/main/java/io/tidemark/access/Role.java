@@ -27,7 +27,11 @@ public enum Role {
   /** Sees who did what, and changes nothing. */
   AUDITOR(EnumSet.of(READ, AUDIT)),
   /** A program that watches the cluster. */
-  MONITOR(EnumSet.of(Permission.MONITOR));
+  MONITOR(EnumSet.of(Permission.MONITOR)),
+  /** An auditor of the default tenant that also reads the events of all other tenants. */
+  CLUSTER_AUDITOR(EnumSet.of(READ, AUDIT, Permission.CLUSTER_AUDIT)),
+  /** A job that saves backups. */
+  BACKUP(EnumSet.of(Permission.BACKUP));
 
   @SuppressWarnings("ImmutableEnumChecker") // Nobody can change it.
   private final Set<Permission> permissions;
@@ -49,6 +53,6 @@ public enum Role {
 
   /** As people write it. */
   public String word() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

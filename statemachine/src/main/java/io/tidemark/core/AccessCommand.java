@@ -46,6 +46,11 @@ public sealed interface AccessCommand extends Command
     public CreateKey {
       networks = List.copyOf(networks);
     }
+
+    @Override
+    public int featureLevel() {
+      return ClusterRoles.featureLevel(grants);
+    }
   }
 
   /**

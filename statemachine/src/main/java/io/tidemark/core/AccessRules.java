@@ -67,6 +67,10 @@ final class AccessRules {
           RejectionReason.NOT_ALLOWED,
           "%s can't give away more than it has".formatted(new Principal(envelope.principal())));
     }
+    Rejected misplaced = ClusterRoles.refusal(transition, envelope.tenant(), command.grants());
+    if (misplaced != null) {
+      return misplaced;
+    }
     if (!isWithinBounds(command)) {
       return Rejected.of(RejectionReason.BAD_COMMAND, "a field of the key is out of bounds");
     }
@@ -101,6 +105,10 @@ final class AccessRules {
     if (!own.cover(stored.grants())) {
       return Rejected.of(
           RejectionReason.NOT_ALLOWED, "key %s may do more than yours".formatted(command.id()));
+    }
+    Rejected misplaced = ClusterRoles.refusal(transition, stored.tenant(), stored.grants());
+    if (misplaced != null) {
+      return misplaced;
     }
     if (command.overlapMillis() < 0 || command.overlapMillis() > LIFE_MILLIS_MAX) {
       return Rejected.of(RejectionReason.BAD_COMMAND, "the overlap is out of bounds");

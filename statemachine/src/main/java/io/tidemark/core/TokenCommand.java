@@ -25,6 +25,11 @@ public sealed interface TokenCommand extends AccessCommand {
     public PutTokenIssuer {
       keys = List.copyOf(keys);
     }
+
+    @Override
+    public int featureLevel() {
+      return ClusterRoles.featureLevel(trusted.grants());
+    }
   }
 
   /** Trusts an issuer no longer. */

@@ -61,6 +61,11 @@ final class TokenRules {
     if (TenantRecord.of(transition.view(), envelope.tenant()) == null) {
       return TenantRules.unknown(envelope.tenant());
     }
+    Rejected misplaced =
+        ClusterRoles.refusal(transition, envelope.tenant(), command.trusted().grants());
+    if (misplaced != null) {
+      return misplaced;
+    }
     TokenIssuerRecord stored = transition.view().table(TokenIssuerRecord.TABLE).get(command.name());
     if (stored == null && transition.isNearlyFull(TokenIssuerRecord.TABLE)) {
       return Rejected.of(RejectionReason.LIMIT_REACHED, "there is no room for another issuer");

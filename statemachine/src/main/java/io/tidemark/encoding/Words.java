@@ -154,6 +154,8 @@ final class Words<E extends Enum<E>> {
                 case READER -> "reader";
                 case AUDITOR -> "auditor";
                 case MONITOR -> "monitor";
+                case CLUSTER_AUDITOR -> "cluster-auditor";
+                case BACKUP -> "backup";
               });
 
   static final Words<RejectionReason> REASON =

@@ -122,8 +122,8 @@ final class AccessSamples {
         new TokenOutcome.TokenIssuerDeleted(ISSUER));
   }
 
-  /** Every role and mode has its word. */
-  static List<Command> everyWord() {
+  /** Every role and mode that came with a feature level has its word. */
+  static List<Command> everyWord(int level) {
     return java.util.stream.Stream.concat(
             Arrays.stream(Role.values())
                 .<Command>map(
@@ -137,6 +137,7 @@ final class AccessSamples {
                             0,
                             0)),
             Arrays.stream(AccessMode.values()).<Command>map(AccessCommand.SetAccessMode::new))
+        .filter(command -> command.featureLevel() == level)
         .toList();
   }
 }

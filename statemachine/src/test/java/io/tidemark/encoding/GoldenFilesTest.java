@@ -21,6 +21,7 @@ import io.tidemark.core.Outcome;
 import io.tidemark.core.Precondition;
 import io.tidemark.core.RangeKey;
 import io.tidemark.core.RejectionReason;
+import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.Reply;
 import io.tidemark.core.SequenceMode;
 import io.tidemark.core.SequenceRule;
@@ -292,13 +293,18 @@ final class GoldenFilesTest {
     return goldens;
   }
 
+  private static Golden<?> accessWords(String name, int level) throws IOException {
+    Entry words =
+        new Entry(AccessSamples.everyWord(level).stream().map(Samples::envelope).toList());
+    return cbor(name, words, EntryEncoding.encode(words), EntryEncoding::decode);
+  }
+
   private static void addAccess(List<Golden<?>> goldens) throws IOException {
     for (Command command : AccessSamples.commands()) {
       goldens.add(entry("entry-access-" + nameOf(command), command));
     }
-    Entry words = new Entry(AccessSamples.everyWord().stream().map(Samples::envelope).toList());
-    goldens.add(
-        cbor("entry-access-words", words, EntryEncoding.encode(words), EntryEncoding::decode));
+    goldens.add(accessWords("entry-access-words", ReplicatedState.ACCESS_LEVEL));
+    goldens.add(accessWords("entry-access-words-level6", ReplicatedState.REGISTRY_LEVEL));
     for (Outcome outcome : AccessSamples.outcomes()) {
       goldens.add(replies("reply-access-" + nameOf(outcome), List.of(outcome)));
     }

@@ -43,8 +43,8 @@ final class KeyCreateCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "ROLE",
       description =
-          "What it may do: root, operator, admin, issuer, reader, auditor or monitor; several with"
-              + " commas between.")
+          "What it may do: admin, issuer, reader or auditor; in tenant default also root, operator,"
+              + " monitor, cluster-auditor or backup. Separate several with commas.")
   private List<String> roles = List.of();
 
   @Option(

@@ -1,5 +1,6 @@
 package io.tidemark.http.edge;
 
+import io.tidemark.access.Role;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NodeName;
 import io.tidemark.core.TenantId;
@@ -170,6 +171,6 @@ public final class Requests {
 
   /** How a constant is written. */
   public static String word(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT);
+    return constant instanceof Role role ? role.word() : constant.name().toLowerCase(Locale.ROOT);
   }
 }

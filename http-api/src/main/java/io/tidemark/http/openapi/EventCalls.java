@@ -9,6 +9,8 @@ final class EventCalls {
 
   private static final Field LAST = Field.text("Last-Event-ID", "What to go on from");
 
+  private static final String SCOPE = "Whose events the caller reads: `cluster` or `tenant:NAME`";
+
   private static final Model EVENT =
       Model.answer(
           "Event",
@@ -36,6 +38,7 @@ final class EventCalls {
               .givesLines(EVENT)
               .givesText("text/event-stream")
               .tells(LAST)
+              .tells(Field.text("Tidemark-Scope", SCOPE))
               .refuses(Code.EVENT_NOT_FOUND),
           Call.of("GET /v1/events/checkpoint", "getCheckpoint", "Vouches for all events up to one")
               .query(Field.text("event", "The last one if left out"))
@@ -45,7 +48,8 @@ final class EventCalls {
                       Field.text("event", "Its id"),
                       Field.text("hash", "SHA-256 of its line"),
                       Field.time("time", "When this was signed"),
-                      Field.text("signature", "A token that holds the same")))
+                      Field.text("signature", "A token that holds the same"),
+                      Field.text("scope", SCOPE).atTimes()))
               .refuses(Code.EVENT_NOT_FOUND),
           Call.of("GET /v1/events/persons/{name}", "getPerson", "Tells who a `person:...` is")
               .gives(

@@ -14,6 +14,7 @@ import io.tidemark.http.edge.Exchanges;
 import io.tidemark.http.edge.Needs;
 import io.tidemark.http.edge.RefusedException;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.node.service.EventScope;
 import io.tidemark.node.service.Events;
 import io.tidemark.node.service.Events.Checkpoint;
 import io.tidemark.node.service.Events.Event;
@@ -34,6 +35,9 @@ final class EventsResource {
 
   /** Says where to go on; a browser that connects again sends it back. */
   private static final String LAST_EVENT = "Last-Event-ID";
+
+  /** A header, because existing readers take every line of the body for an event or a gap. */
+  private static final String SCOPE = "Tidemark-Scope";
 
   /** Whoever reads a stream connects again and again; nothing is missed in between. */
   private static final Duration STREAM_WAIT = Duration.ofSeconds(30);
@@ -73,7 +77,8 @@ final class EventsResource {
             exchange,
             (stream ? STREAM : LINES) + "; charset=utf-8",
             stream ? stream(page) : lines(page))
-        .header(LAST_EVENT, page.last());
+        .header(LAST_EVENT, page.last())
+        .header(SCOPE, EventScope.of(exchange.context().caller()));
   }
 
   private static String lines(Page page) {
@@ -163,6 +168,7 @@ final class EventsResource {
                 json.writeStringField("hash", checkpoint.hash());
                 json.writeStringField("time", checkpoint.time().toString());
                 json.writeStringField("signature", checkpoint.signature());
+                json.writeStringField("scope", EventScope.of(exchange.context().caller()));
               });
         });
   }

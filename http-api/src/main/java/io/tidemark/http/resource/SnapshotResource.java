@@ -38,7 +38,7 @@ final class SnapshotResource {
   }
 
   @Get(uri = "/v1/cluster/snapshot", headRoute = false)
-  @Needs(Permission.ROOT)
+  @Needs(Permission.BACKUP)
   CompletionStage<HttpResponse<?>> snapshot(HttpRequest<?> request) {
     return exchanges.streamed(
         request,

@@ -142,6 +142,10 @@ public final class AccessDesk implements AccessControl {
       List<String> networks,
       long idsPerSecond,
       Optional<Duration> life) {
+    Problem refusal = GrantCheck.refusal(context.tenant(), grants, featureLevel());
+    if (refusal != null) {
+      return Answer.denied(refusal);
+    }
     KeyDraw draw = draw();
     if (draw == null) {
       return Answer.denied(secretless());
@@ -162,6 +166,15 @@ public final class AccessDesk implements AccessControl {
 
   @Override
   public Answer<Issued> rotateKey(RequestContext context, KeyId id, Duration overlap) {
+    Problem refusal =
+        state
+            .read(view -> Optional.ofNullable(view.table(KeyRecord.TABLE).get(id)))
+            .filter(stored -> stored.tenant().equals(context.tenant()))
+            .map(stored -> GrantCheck.refusal(stored.tenant(), stored.grants(), featureLevel()))
+            .orElse(null);
+    if (refusal != null) {
+      return Answer.denied(refusal);
+    }
     KeyText key = KeyDraw.secretFor(id, random);
     return issued(context, key, new AccessCommand.RotateKey(id, key.hash(), overlap.toMillis()));
   }
@@ -319,6 +332,10 @@ public final class AccessDesk implements AccessControl {
     return stored == null
         ? answer
         : Answer.of(new Issued(key, stored, inForce(state.read(view -> view.cluster().applied()))));
+  }
+
+  private int featureLevel() {
+    return state.read(view -> view.cluster().featureLevel());
   }
 
   private @Nullable KeyDraw draw() {

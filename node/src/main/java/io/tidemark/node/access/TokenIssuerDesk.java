@@ -44,6 +44,10 @@ final class TokenIssuerDesk implements TokenIssuers {
   @Override
   public Answer<Changed<TokenIssuerRecord>> put(
       RequestContext context, IssuerName name, TokenIssuer trusted, String given) {
+    Problem refusal = GrantCheck.refusal(context.tenant(), trusted.grants(), tokens.featureLevel());
+    if (refusal != null) {
+      return Answer.denied(refusal);
+    }
     String from = trusted.keysFrom();
     if (!from.isEmpty() && !KeyFetch.isAllowed(from)) {
       return missing("the keys of an issuer are fetched by https only, or by http from localhost");

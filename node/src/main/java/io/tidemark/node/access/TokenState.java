@@ -15,6 +15,9 @@ public interface TokenState {
   /** For whom the tokens of this cluster are. */
   String clusterId();
 
+  /** The cluster's feature level. */
+  int featureLevel();
+
   /** The key by which a process signs; null if there is none, or no longer. */
   @Nullable SigningKeyRecord signingKey(KeyId id);
 

@@ -6,7 +6,6 @@ import io.tidemark.core.EventHead;
 import io.tidemark.core.EventRecord;
 import io.tidemark.core.Outcome;
 import io.tidemark.core.PersonRecord;
-import io.tidemark.core.TenantId;
 import io.tidemark.core.TenantRecord;
 import io.tidemark.core.View;
 import io.tidemark.node.log.CallerCommands;
@@ -15,6 +14,7 @@ import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Caller;
+import io.tidemark.node.service.EventScope;
 import io.tidemark.node.service.Events;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
@@ -171,7 +171,7 @@ public final class EventDesk implements Events {
 
   /** Adds what the caller may read, and tells where to go on. */
   private static long collect(View view, Caller caller, long from, int limit, List<Event> events) {
-    boolean all = caller.grants().isRoot() && caller.tenant().equals(TenantId.DEFAULT);
+    boolean all = EventScope.isCluster(caller);
     TenantRecord tenant = TenantRecord.of(view, caller.tenant());
     // Another tenant may have had the name before.
     long since = tenant == null ? 0 : tenant.createdMillis();

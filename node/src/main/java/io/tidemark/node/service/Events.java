@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tells what people and programs have changed. Whoever reaches their own tenant reads its events;
- * with a root key, those of all tenants.
+ * Tells what people and programs have changed. {@link EventScope} says whose events a caller reads.
  */
 public interface Events {
 

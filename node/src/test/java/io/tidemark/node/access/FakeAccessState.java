@@ -8,6 +8,7 @@ import io.tidemark.core.AccessRecord;
 import io.tidemark.core.ClusterSecret;
 import io.tidemark.core.IncarnationNumber;
 import io.tidemark.core.KeyRecord;
+import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.SigningKeyRecord;
 import io.tidemark.core.TenantId;
 import io.tidemark.core.TenantLimits;
@@ -159,6 +160,11 @@ final class FakeAccessState implements AccessState, TokenState, Freshness {
   @Override
   public boolean hasTenants() {
     return !tenants.isEmpty();
+  }
+
+  @Override
+  public int featureLevel() {
+    return ReplicatedState.FEATURE_LEVEL;
   }
 
   @Override

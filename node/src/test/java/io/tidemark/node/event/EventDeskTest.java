@@ -6,6 +6,10 @@ import static io.tidemark.node.issue.TestingNode.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.Principal;
+import io.tidemark.access.Role;
 import io.tidemark.core.EventChain;
 import io.tidemark.core.EventCommand;
 import io.tidemark.core.PersonRecord;
@@ -18,10 +22,12 @@ import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.service.Answer;
+import io.tidemark.node.service.Caller;
 import io.tidemark.node.service.Events.Checkpoint;
 import io.tidemark.node.service.Events.Event;
 import io.tidemark.node.service.Events.Missing;
 import io.tidemark.node.service.Events.Page;
+import io.tidemark.node.service.IdAllowance;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
 import java.time.Duration;
@@ -117,6 +123,25 @@ final class EventDeskTest {
     assertEquals(
         List.of(),
         granted(() -> desk.after(elsewhere, Optional.empty(), ALL, Duration.ZERO)).events());
+  }
+
+  @Test
+  void aClusterAuditorReadsTheEventsOfAllTenants() {
+    RequestContext elsewhere = new RequestContext(new TenantId("other"), "shop", "r-2");
+    var _ = get(node.proposer.propose(new EventCommand.TellBackup(), elsewhere));
+    assertEquals(all(), readAs(Role.AUDITOR));
+    List<Event> events = readAs(Role.CLUSTER_AUDITOR);
+    assertEquals(all(), events.subList(0, events.size() - 1));
+    assertTrue(events.getLast().line().contains("\"tenant\":\"other\""), events::toString);
+  }
+
+  private List<Event> readAs(Role role) {
+    Grants grants = new Grants(List.of(new Grant(role)));
+    Caller caller =
+        new Caller(
+            new Principal("key:a"), TenantId.DEFAULT, grants, false, "", "", IdAllowance.UNLIMITED);
+    RequestContext context = new RequestContext(caller, "r-3");
+    return granted(() -> desk.after(context, Optional.empty(), ALL, Duration.ZERO)).events();
   }
 
   @Test

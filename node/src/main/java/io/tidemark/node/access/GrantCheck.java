@@ -1,0 +1,36 @@
+package io.tidemark.node.access;
+
+import io.tidemark.access.Grants;
+import io.tidemark.core.ClusterRoles;
+import io.tidemark.core.Outcome.Rejected;
+import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.TenantId;
+import io.tidemark.node.service.Problem;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the grants of a new credential before anything is proposed. */
+final class GrantCheck {
+
+  private GrantCheck() {}
+
+  /**
+   * Why the tenant gets no credential with these grants; null if it may have one.
+   *
+   * @param level the cluster's feature level. A member of an older version could not decode an
+   *     entry with a role that it doesn't know, so such an entry must not reach the log
+   */
+  static @Nullable Problem refusal(TenantId tenant, Grants grants, int level) {
+    Rejected misplaced = ClusterRoles.refusal(tenant, grants);
+    if (misplaced != null) {
+      return Problem.of(misplaced);
+    }
+    int needed = ClusterRoles.featureLevel(grants);
+    return needed > Math.max(level, ReplicatedState.ACCESS_LEVEL)
+        ? Problem.refused(
+            Problem.Code.UNKNOWN_FEATURE,
+            ("the roles cluster-auditor and backup need feature level %d, the cluster is at %d;"
+                    + " upgrade every member first")
+                .formatted(needed, level))
+        : null;
+  }
+}

@@ -1,0 +1,57 @@
+package io.tidemark.core;
+
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.Role;
+import io.tidemark.core.Outcome.Rejected;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Roles that reach the whole cluster belong to the default tenant: in any other, they would show
+ * one tenant the data of the rest.
+ *
+ * <p>The log enforces this from {@link ReplicatedState#REGISTRY_LEVEL} on, and nodes check it
+ * before they propose, at every level. Credentials that were created earlier keep working.
+ */
+public final class ClusterRoles {
+
+  private ClusterRoles() {}
+
+  /** The cluster-wide roles among the grants that this tenant should not have. */
+  public static List<Role> misplaced(TenantId tenant, Grants grants) {
+    return tenant.equals(TenantId.DEFAULT)
+        ? List.of()
+        : grants.list().stream().map(Grant::role).filter(Role::isWhole).distinct().toList();
+  }
+
+  /** Why the tenant gets no new credential with these grants; null if it may have one. */
+  public static @Nullable Rejected refusal(TenantId tenant, Grants grants) {
+    List<Role> roles = misplaced(tenant, grants);
+    return roles.isEmpty()
+        ? null
+        : Rejected.of(
+            RejectionReason.NOT_ALLOWED,
+            ("tenant %s gets no new key, secret, token or token issuer with a cluster-wide role"
+                 + " (%s), which reaches other tenants; grant that role in tenant default instead")
+                .formatted(
+                    tenant, roles.stream().map(Role::word).collect(Collectors.joining(", "))));
+  }
+
+  /** The same, as the log decides it at the cluster's current level. */
+  static @Nullable Rejected refusal(Transition transition, TenantId tenant, Grants grants) {
+    return transition.featureLevel() < ReplicatedState.REGISTRY_LEVEL
+        ? null
+        : refusal(tenant, grants);
+  }
+
+  /** The lowest feature level that knows all of these roles. */
+  public static int featureLevel(Grants grants) {
+    return grants.list().stream()
+            .map(Grant::role)
+            .anyMatch(role -> role == Role.CLUSTER_AUDITOR || role == Role.BACKUP)
+        ? ReplicatedState.REGISTRY_LEVEL
+        : ReplicatedState.ACCESS_LEVEL;
+  }
+}
