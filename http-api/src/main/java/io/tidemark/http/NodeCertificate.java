@@ -36,8 +36,9 @@ final class NodeCertificate implements CertificateProvider {
   NodeCertificate(TlsFiles files, Duration interval) {
     this.files = files;
     this.interval = interval;
-    this.served = TlsFiles.certificates(files.certificate());
-    this.first = files.read();
+    TlsFiles.Identity identity = files.identity();
+    this.served = identity.chain();
+    this.first = identity.keyStore();
   }
 
   @Override
@@ -56,18 +57,20 @@ final class NodeCertificate implements CertificateProvider {
   /** Null while there is nothing new, or nothing that can be used: one file may come first. */
   private @Nullable KeyStore renewed() {
     try {
-      List<X509Certificate> found = TlsFiles.certificates(files.certificate());
+      TlsFiles.Identity identity = files.identity();
+      List<X509Certificate> found = identity.chain();
       if (found.equals(served)) {
         return null;
       }
-      KeyStore store = files.read();
+      KeyStore store = identity.keyStore();
       served = found;
       LOG.info(
           "new connections get the new certificate in {}, valid until {}",
           files.certificate(),
           found.getFirst().getNotAfter().toInstant());
       return store;
-    } catch (IllegalArgumentException e) {
+    } catch (RuntimeException e) {
+      // An exception that escaped would end the stream, and all later reloads with it.
       LOG.warn("the certificate stays as it was: {}", e.getMessage());
       return null;
     }

@@ -50,10 +50,11 @@ final class ServerCertificate {
     return served;
   }
 
-  private void renew() {
+  /** Reads the files again. If they are unusable, the current certificate stays. */
+  void renew() {
     try {
       served = read();
-    } catch (IOException | IllegalArgumentException | GeneralSecurityException e) {
+    } catch (IOException | RuntimeException | GeneralSecurityException e) {
       LOG.warn("the certificate for Redis clients stays as it was: {}", e.getMessage());
     }
   }

@@ -169,4 +169,37 @@ final class TlsTest {
       serving.dispose();
     }
   }
+
+  @Test
+  void reloadingContinuesAfterBadFilesAndAcceptsAnUnorderedChainWithItsKey(@TempDir Path renewed)
+      throws Exception {
+    TlsFiles first = certificate(renewed);
+    BlockingQueue<KeyStore> served = new LinkedBlockingQueue<>();
+    Disposable serving =
+        Flux.from(new NodeCertificate(first, Duration.ofMillis(5)).getKeyStore())
+            .subscribe(served::add);
+    try {
+      served.remove();
+      Files.writeString(first.certificate(), "-----BEGIN CERTIFICATE-----\nMAA=");
+      assertNull(served.poll(100, TimeUnit.MILLISECONDS));
+
+      Instant now = Instant.now();
+      CertificateAuthority authority = CertificateAuthority.create(now, Duration.ofDays(1));
+      KeyPair pair = CertificateAuthority.newKey();
+      X509Certificate leaf =
+          authority.issue(new NodeName("n1"), pair.getPublic(), now, Duration.ofDays(1));
+      String all =
+          PemText.of(authority.certificate())
+              + PemText.of(pair.getPrivate())
+              + PemText.of(leaf).repeat(2);
+      Files.writeString(first.certificate(), all);
+      Files.writeString(first.key(), all);
+      KeyStore after = served.poll(RunningServer.REQUEST_MILLIS_MAX, TimeUnit.MILLISECONDS);
+      assertNotNull(after);
+      assertEquals(
+          List.of(leaf, authority.certificate()), List.of(after.getCertificateChain("node")));
+    } finally {
+      serving.dispose();
+    }
+  }
 }

@@ -4,6 +4,7 @@ import io.tidemark.core.NodeName;
 import io.tidemark.node.config.NodeUri;
 import io.tidemark.node.config.TlsFiles;
 import io.tidemark.node.tls.CertificateAuthority;
+import io.tidemark.node.tls.HostNames;
 import io.tidemark.node.tls.PemText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,18 +13,19 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * An authority with what it issued: {@code authority.crt} and {@code authority.key}, and for each
- * node a folder of its name that has all that the node needs, under the same names everywhere.
+ * node a folder of its name that has all that the node needs, under the same names everywhere. A
+ * certificate for HTTPS has a folder of its own, {@code https-NAME}.
  */
 final class CertificateFolder {
 
@@ -33,6 +35,9 @@ final class CertificateFolder {
   private static final String AUTHORITY_KEY = "authority.key";
   private static final String NODE = "node.crt";
   private static final String NODE_KEY = "node.key";
+  private static final String HTTPS_PREFIX = "https-";
+  private static final String HTTPS = "https.crt";
+  private static final String HTTPS_KEY = "https.key";
 
   private final Path folder;
 
@@ -43,9 +48,15 @@ final class CertificateFolder {
   /** Of whom a certificate is: an authority, or a node. */
   record Found(Path file, X509Certificate certificate) {
 
-    /** {@code authority}, or the name of the node. */
+    /** {@code authority}, the name of the node, or {@code https-NAME}. */
     String owner() {
-      return NodeUri.in(certificate).map(NodeName::value).orElse("authority");
+      return isHttps()
+          ? file.getName(file.getNameCount() - 2).toString()
+          : NodeUri.in(certificate).map(NodeName::value).orElse("authority");
+    }
+
+    boolean isHttps() {
+      return file.endsWith(HTTPS);
     }
 
     Instant end() {
@@ -92,7 +103,8 @@ final class CertificateFolder {
     requireNew(node);
     CertificateAuthority authority = authority();
     KeyPair pair = CertificateAuthority.newKey();
-    X509Certificate certificate = issue(authority, node, pair.getPublic(), life);
+    X509Certificate certificate =
+        signed(() -> authority.issue(node, pair.getPublic(), Instant.now(), life));
     Path begun = Files.createTempDirectory(folder, "." + node + "-");
     CertificateFiles.writePublic(begun.resolve(AUTHORITY), PemText.of(authority.certificate()));
     CertificateFiles.writePublic(begun.resolve(NODE), PemText.of(certificate));
@@ -102,8 +114,67 @@ final class CertificateFolder {
     return new Found(own.resolve(NODE), certificate);
   }
 
-  /** Replaces a node's certificate by one for the same key, so that one file is all to copy. */
-  Found renew(NodeName node, Duration life) throws RefusedException, IOException {
+  /** Creates the folder of an HTTPS certificate atomically. */
+  Found issueHttps(NodeName name, HostNames hosts, Duration life)
+      throws RefusedException, IOException {
+    Path own = httpsFolder(name);
+    if (Files.exists(own)) {
+      throw new RefusedException(
+          RefusedException.CONFLICT,
+          "%s exists already; 'tidemark certs renew %s' extends the certificate, and for other hosts or a new key move the folder away first"
+              .formatted(own, name));
+    }
+    CertificateAuthority authority = authority();
+    KeyPair pair = CertificateAuthority.newKey();
+    X509Certificate certificate =
+        signed(() -> authority.issueHttps(name, hosts, pair.getPublic(), Instant.now(), life));
+    Path begun = Files.createTempDirectory(folder, "." + name + "-");
+    CertificateFiles.writePublic(begun.resolve(AUTHORITY), PemText.of(authority.certificate()));
+    CertificateFiles.writePublic(begun.resolve(HTTPS), PemText.of(certificate));
+    CertificateFiles.writeSecret(begun.resolve(HTTPS_KEY), PemText.of(pair.getPrivate()));
+    CertificateFiles.move(begun, own);
+    return new Found(own.resolve(HTTPS), certificate);
+  }
+
+  private Path httpsFolder(NodeName name) {
+    return folder.resolve(HTTPS_PREFIX + name);
+  }
+
+  /** Renews the certificates of a name: for peers, for HTTPS, or both. The keys stay the same. */
+  List<Found> renew(NodeName name, Duration life) throws RefusedException, IOException {
+    boolean https = Files.exists(httpsFolder(name).resolve(HTTPS));
+    List<Found> renewed = new ArrayList<>();
+    if (!https || Files.exists(folder.resolve(name.value()).resolve(NODE))) {
+      renewed.add(renewPeer(name, life));
+    }
+    if (https) {
+      renewed.add(renewHttps(name, life));
+    }
+    return renewed;
+  }
+
+  private Found renewHttps(NodeName name, Duration life) throws RefusedException, IOException {
+    CertificateAuthority authority = authority();
+    Path file = httpsFolder(name).resolve(HTTPS);
+    X509Certificate old = read(file);
+    HostNames hosts = hostsOf(file, old);
+    X509Certificate certificate =
+        signed(() -> authority.issueHttps(name, hosts, old.getPublicKey(), Instant.now(), life));
+    CertificateFiles.replacePublic(file, PemText.of(certificate));
+    return new Found(file, certificate);
+  }
+
+  private static HostNames hostsOf(Path file, X509Certificate certificate) throws RefusedException {
+    try {
+      return HostNames.in(certificate);
+    } catch (IllegalArgumentException e) {
+      throw new RefusedException(
+          RefusedException.FAILED,
+          "%s is not an HTTPS certificate: %s".formatted(file, e.getMessage()));
+    }
+  }
+
+  private Found renewPeer(NodeName node, Duration life) throws RefusedException, IOException {
     CertificateAuthority authority = authority();
     Path file = folder.resolve(node.value()).resolve(NODE);
     if (!Files.exists(file)) {
@@ -117,18 +188,19 @@ final class CertificateFolder {
       throw new RefusedException(
           RefusedException.FAILED, "%s is no certificate of node %s".formatted(file, node));
     }
-    X509Certificate certificate = issue(authority, node, old.getPublicKey(), life);
+    X509Certificate certificate =
+        signed(() -> authority.issue(node, old.getPublicKey(), Instant.now(), life));
     CertificateFiles.replacePublic(file, PemText.of(certificate));
     return new Found(file, certificate);
   }
 
-  /** The nodes that have a certificate here, by their names. */
+  /** The names that have a certificate here, for peers or for HTTPS. */
   List<NodeName> nodes() throws RefusedException, IOException {
     requireAuthority();
     try (Stream<Path> entries = Files.list(folder)) {
       return entries
-          .filter(entry -> Files.exists(entry.resolve(NODE)))
-          .map(entry -> entry.getFileName().toString())
+          .map(CertificateFolder::nameOf)
+          .distinct()
           .filter(NodeName::isValid)
           .map(NodeName::new)
           .sorted()
@@ -136,23 +208,34 @@ final class CertificateFolder {
     }
   }
 
+  /** Empty if the entry holds no certificate. */
+  private static String nameOf(Path entry) {
+    String name = entry.getFileName().toString();
+    if (name.startsWith(HTTPS_PREFIX) && Files.exists(entry.resolve(HTTPS))) {
+      return name.substring(HTTPS_PREFIX.length());
+    }
+    return Files.exists(entry.resolve(NODE)) ? name : "";
+  }
+
   /** All certificates, the authority's first. */
   List<Found> all() throws RefusedException, IOException {
     List<Found> found = new ArrayList<>();
     for (NodeName node : nodes()) {
-      Path file = folder.resolve(node.value()).resolve(NODE);
-      found.add(new Found(file, read(file)));
+      for (Path file :
+          List.of(folder.resolve(node.value()).resolve(NODE), httpsFolder(node).resolve(HTTPS))) {
+        if (Files.exists(file)) {
+          found.add(new Found(file, read(file)));
+        }
+      }
     }
     Path authority = folder.resolve(AUTHORITY);
     found.addFirst(new Found(authority, read(authority)));
     return found;
   }
 
-  private static X509Certificate issue(
-      CertificateAuthority authority, NodeName node, PublicKey key, Duration life)
-      throws RefusedException {
+  private static X509Certificate signed(Supplier<X509Certificate> signing) throws RefusedException {
     try {
-      return authority.issue(node, key, Instant.now(), life);
+      return signing.get();
     } catch (IllegalArgumentException e) {
       throw new RefusedException(
           RefusedException.FAILED,

@@ -6,11 +6,12 @@ import picocli.CommandLine.Command;
 @Command(
     name = "certs",
     description =
-        "Make and renew the certificates by which nodes know one another; needs no cluster.",
+        "Make and renew certificates for TLS between nodes and for HTTPS; needs no cluster.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       CertsInitCommand.class,
       CertsIssueCommand.class,
+      CertsHttpsCommand.class,
       CertsRenewCommand.class,
       CertsShowCommand.class
     },

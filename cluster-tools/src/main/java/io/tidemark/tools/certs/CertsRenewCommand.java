@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
     name = "renew",
     description = {
       "Replace certificates of nodes by new ones for the same keys.",
-      "Copy each node.crt to its node, which takes it without a restart."
+      "Copy each node.crt and https.crt to its node, which takes it without a restart."
     },
     footer = {"", "Examples:", "  tidemark certs renew", "  tidemark certs renew n2"})
 final class CertsRenewCommand extends FolderCommand {
@@ -33,7 +33,7 @@ final class CertsRenewCommand extends FolderCommand {
   @Override
   void run(CertificateFolder folder) throws RefusedException, IOException {
     for (NodeName node : names.isEmpty() ? folder.nodes() : nodes(names)) {
-      print(folder.renew(node, life(days)));
+      folder.renew(node, life(days)).forEach(this::print);
     }
   }
 }

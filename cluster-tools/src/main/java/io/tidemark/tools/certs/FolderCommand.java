@@ -1,6 +1,7 @@
 package io.tidemark.tools.certs;
 
 import io.tidemark.core.NodeName;
+import io.tidemark.node.tls.HostNames;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -55,6 +56,12 @@ abstract class FolderCommand implements Callable<Integer> {
   }
 
   final void print(CertificateFolder.Found made) {
+    if (made.isHttps()) {
+      print(
+          "%s is the HTTPS certificate for %s, until %s"
+              .formatted(made.file(), HostNames.in(made.certificate()), date(made)));
+      return;
+    }
     print(
         "%s is the certificate of node %s, until %s"
             .formatted(made.file(), made.owner(), date(made)));
@@ -79,6 +86,17 @@ abstract class FolderCommand implements Callable<Integer> {
       }
     }
     return nodes.stream().distinct().toList();
+  }
+
+  /**
+   * @throws ParameterException if one is neither a DNS name nor an IP address
+   */
+  final HostNames hosts(List<String> hosts) {
+    try {
+      return new HostNames(hosts);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), "--host: " + e.getMessage(), e);
+    }
   }
 
   /**

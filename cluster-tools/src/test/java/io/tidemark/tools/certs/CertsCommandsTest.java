@@ -9,12 +9,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.node.config.Authorities;
+import io.tidemark.node.config.NodeUri;
 import io.tidemark.node.config.TlsFiles;
+import io.tidemark.node.tls.HostNames;
 import io.tidemark.tools.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,5 +102,46 @@ final class CertsCommandsTest {
     assertEquals(2, run("issue", "N 1").exit());
     assertEquals(2, run("issue", "n1", "--days", "0").exit());
     assertEquals(2, run("issue").exit());
+  }
+
+  @Test
+  void anHttpsCertificateNamesHostsButNoNodeAndIsRenewedWithTheOthers() throws Exception {
+    run("init");
+    CommandRun issued =
+        run("https", "n1", "--host", "N1.example.com,10.0.0.1", "--host", "::1", "--days", "3");
+    assertEquals(0, issued.exit(), issued.err());
+    assertEquals("rw-------", permissions("https-n1/https.key"));
+    assertEquals(6, run("https", "n1", "--host", "other").exit());
+    assertEquals(1, run("renew", "n1").out().lines().count());
+    assertEquals(0, run("issue", "n1").exit());
+    assertEquals(2, run("renew").out().lines().count());
+
+    List<X509Certificate> chain =
+        new TlsFiles(folder().resolve("https-n1/https.crt"), folder().resolve("https-n1/https.key"))
+            .identity()
+            .chain();
+    Authorities.read(folder().resolve("https-n1/authority.crt"))
+        .requireVouched(chain, Instant.now());
+    assertEquals(
+        List.of("n1.example.com", "10.0.0.1", "0:0:0:0:0:0:0:1"),
+        HostNames.in(chain.getFirst()).values());
+    assertEquals(Optional.empty(), NodeUri.in(chain.getFirst()), "peers require this name");
+    assertEquals(
+        List.of("1.3.6.1.5.5.7.3.1"), chain.getFirst().getExtendedKeyUsage(), "serverAuth only");
+
+    JsonNode shown = new JsonMapper().readTree(run("show", "-o", "json").out());
+    assertEquals("https-n1", shown.path(2).path("owner").asText());
+    assertEquals(364, shown.path(2).path("days_left").asInt());
+  }
+
+  @Test
+  void malformedHostsAreRefused() {
+    run("init");
+    assertEquals(2, run("https", "n1").exit());
+    for (String host :
+        List.of("tidemark:node:n1", "https://a.example", "a:8080", "10.0.0.256", "a b", "")) {
+      assertEquals(2, run("https", "n1", "--host", host).exit(), host);
+    }
+    assertFalse(Files.exists(folder().resolve("https-n1")));
   }
 }

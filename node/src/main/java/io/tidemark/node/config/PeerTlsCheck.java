@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -68,8 +69,14 @@ final class PeerTlsCheck {
     List<X509Certificate> chain = read(ConfigKey.PEER_TLS_CERTIFICATE, own::chain);
     boolean hasKey = read(ConfigKey.PEER_TLS_KEY, own::privateKey) != null;
     Authorities authorities = read(ConfigKey.PEER_TLS_AUTHORITY, () -> Authorities.read(authority));
-    if (chain != null && hasKey) {
-      var _ = read(ConfigKey.PEER_TLS_KEY, own::read);
+    TlsFiles.Identity identity =
+        chain != null && hasKey ? read(ConfigKey.PEER_TLS_KEY, own::identity) : null;
+    if (identity != null) {
+      chain = identity.chain();
+    } else if (chain != null) {
+      // Without the key, the node's certificate is recognized by its name.
+      chain =
+          chain.stream().sorted(Comparator.comparing(one -> NodeUri.in(one).isEmpty())).toList();
     }
     if (chain != null && node != null) {
       requireNamed(certificate, chain.getFirst(), node);

@@ -2,7 +2,8 @@ package io.tidemark.node.config;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
+import java.io.InputStream;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -12,14 +13,15 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.DERNull;
@@ -33,14 +35,48 @@ import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemReader;
 
 /**
- * What a node proves itself by to HTTP clients, both in PEM.
+ * A node's TLS certificate and private key, both in PEM. They may be the same file.
  *
- * @param certificate the node's own certificate, and behind it those that vouch for it
+ * @param certificate the node's own certificate and those of its issuers, in any order
  * @param key the private key of the node's own certificate, not encrypted
  */
 public record TlsFiles(Path certificate, Path key) {
 
-  private static final byte[] PROBE = {1};
+  /** Far more than a bundle of all public CAs needs. */
+  private static final int BYTES_MAX = 16 << 20;
+
+  private static final Set<String> CERTIFICATE_TYPES =
+      Set.of(
+          "CERTIFICATE", "X509 CERTIFICATE", "X.509 CERTIFICATE", "TRUSTED CERTIFICATE", "PKCS7");
+
+  /**
+   * A private key with its certificates.
+   *
+   * @param chain the key's certificate, followed by its issuers
+   */
+  public record Identity(PrivateKey key, List<X509Certificate> chain) {
+
+    /** Returns a key store without a password that has this as its only entry. */
+    public KeyStore keyStore() {
+      try {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        store.setKeyEntry("node", key, null, chain.toArray(X509Certificate[]::new));
+        return store;
+      } catch (GeneralSecurityException | IOException e) {
+        throw new IllegalArgumentException(
+            "the certificate of %s can't be used: %s; issue a new one"
+                .formatted(chain.getFirst().getSubjectX500Principal(), e.getMessage()),
+            e);
+      }
+    }
+
+    /** Omits the key. */
+    @Override
+    public String toString() {
+      return chain.getFirst().getSubjectX500Principal().toString();
+    }
+  }
 
   /**
    * Reads both.
@@ -49,51 +85,66 @@ public record TlsFiles(Path certificate, Path key) {
    * @throws IllegalArgumentException if they can't be used; names the file and the way out
    */
   public KeyStore read() {
-    List<X509Certificate> chain = chain();
-    PrivateKey secret = privateKey();
-    if (!fit(secret, chain.getFirst().getPublicKey())) {
-      throw new IllegalArgumentException(
-          "%s is not the key of the first certificate in %s; give the key that this was made for, and put the node's own certificate first"
-              .formatted(key, certificate));
-    }
-    try {
-      KeyStore store = KeyStore.getInstance("PKCS12");
-      store.load(null, null);
-      store.setKeyEntry("node", secret, null, chain.toArray(X509Certificate[]::new));
-      return store;
-    } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("a key store in memory can't be filled", e);
-    }
+    return identity().keyStore();
   }
 
-  /** As {@link #read}, but for the certificates alone: at least one, the node's own first. */
+  /**
+   * Reads both files, and puts the certificates in order.
+   *
+   * @throws IllegalArgumentException if they can't be used; names the file and the way out
+   */
+  public Identity identity() {
+    List<X509Certificate> certificates = chain();
+    PrivateKey secret = privateKey();
+    List<X509Certificate> chain = CertificateChain.of(secret, certificates, Instant.now());
+    if (chain.isEmpty()) {
+      throw new IllegalArgumentException(
+          "%s is not the key of the first certificate in %s, or of any other there; give the key that the node's certificate was issued for"
+              .formatted(key, certificate));
+    }
+    return new Identity(secret, chain);
+  }
+
+  /** As {@link #read}, but only the certificates: at least one, in the order of the file. */
   List<X509Certificate> chain() {
     return certificates(certificate);
   }
 
   /**
-   * Reads all certificates of a PEM file.
+   * Reads the distinct certificates of a PEM or DER file. Keys and other PEM blocks are skipped.
    *
    * @return at least one
    * @throws IllegalArgumentException if there is none; names the file and the way out
    */
   public static List<X509Certificate> certificates(Path file) {
+    byte[] content = bytes(file);
+    Set<X509Certificate> certificates = new LinkedHashSet<>();
     try {
-      List<X509Certificate> certificates =
-          CertificateFactory.getInstance("X.509")
-              .generateCertificates(new ByteArrayInputStream(bytes(file)))
-              .stream()
-              .map(X509Certificate.class::cast)
-              .toList();
-      if (certificates.isEmpty()) {
-        throw new IllegalArgumentException(
-            "%s has no certificate; give a PEM file with '-----BEGIN CERTIFICATE-----'"
-                .formatted(file));
+      CertificateFactory factory = CertificateFactory.getInstance("X.509");
+      for (byte[] der : encodedCertificates(content)) {
+        factory
+            .generateCertificates(new ByteArrayInputStream(der))
+            .forEach(one -> certificates.add((X509Certificate) one));
       }
-      return certificates;
-    } catch (CertificateException e) {
+    } catch (CertificateException | IOException | RuntimeException e) {
       throw damaged(file, "certificates", e);
     }
+    if (certificates.isEmpty()) {
+      throw new IllegalArgumentException(
+          "%s has no certificate; give a PEM file with '-----BEGIN CERTIFICATE-----'"
+              .formatted(file));
+    }
+    return List.copyOf(certificates);
+  }
+
+  private static List<byte[]> encodedCertificates(byte[] content) throws IOException {
+    List<PemObject> blocks = pemBlocks(content);
+    return blocks.isEmpty()
+        ? List.of(content)
+        : blocks.stream()
+            .filter(block -> CERTIFICATE_TYPES.contains(block.getType()))
+            .map(PemObject::getContent)
+            .toList();
   }
 
   /** As {@link #read}, but for the key alone. */
@@ -110,7 +161,7 @@ public record TlsFiles(Path certificate, Path key) {
           PrivateKeyInfo info = keyInfo(object);
           return KeyFactory.getInstance(info.getPrivateKeyAlgorithm().getAlgorithm().getId())
               .generatePrivate(new PKCS8EncodedKeySpec(info.getEncoded()));
-        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
+        } catch (GeneralSecurityException | IOException | RuntimeException e) {
           throw damaged(key, "a key", e);
         }
       }
@@ -141,46 +192,39 @@ public record TlsFiles(Path certificate, Path key) {
     return new PrivateKeyInfo(new AlgorithmIdentifier(algorithm, parameters), key);
   }
 
-  private static boolean fit(PrivateKey secret, PublicKey published) {
-    String algorithm =
-        switch (secret.getAlgorithm()) {
-          case "RSA" -> "SHA256withRSA";
-          case "EC" -> "SHA256withECDSA";
-          default -> secret.getAlgorithm();
-        };
-    try {
-      Signature signature = Signature.getInstance(algorithm);
-      signature.initSign(secret);
-      signature.update(PROBE);
-      byte[] signed = signature.sign();
-      signature.initVerify(published);
-      signature.update(PROBE);
-      return signature.verify(signed);
-    } catch (GeneralSecurityException e) {
-      return false; // They are of different kinds.
-    }
-  }
-
   private List<PemObject> keyObjects() {
-    List<PemObject> objects = new ArrayList<>();
-    try (PemReader reader =
-        new PemReader(
-            new InputStreamReader(
-                new ByteArrayInputStream(bytes(key)), StandardCharsets.US_ASCII))) {
-      for (PemObject object = reader.readPemObject();
-          object != null;
-          object = reader.readPemObject()) {
-        objects.add(object);
-      }
-      return objects;
-    } catch (IOException | IllegalStateException e) {
+    byte[] content = bytes(key);
+    try {
+      return pemBlocks(content);
+    } catch (IOException | RuntimeException e) {
       throw damaged(key, "a key", e);
     }
   }
 
+  private static List<PemObject> pemBlocks(byte[] content) throws IOException {
+    // Editors add byte order marks, and 'cat' joins files that lack a final newline.
+    String text =
+        new String(content, StandardCharsets.UTF_8)
+            .replace("\uFEFF", "")
+            .replace("----------BEGIN ", "-----\n-----BEGIN ");
+    List<PemObject> blocks = new ArrayList<>();
+    try (PemReader reader = new PemReader(new StringReader(text))) {
+      for (PemObject block = reader.readPemObject();
+          block != null;
+          block = reader.readPemObject()) {
+        blocks.add(block);
+      }
+    }
+    return blocks;
+  }
+
   private static byte[] bytes(Path file) {
-    try {
-      return Files.readAllBytes(file);
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] content = in.readNBytes(BYTES_MAX + 1);
+      if (content.length > BYTES_MAX) {
+        throw new IOException("it is larger than %d MiB".formatted(BYTES_MAX >> 20));
+      }
+      return content;
     } catch (NoSuchFileException e) {
       throw new IllegalArgumentException(
           "there is no file %s; give the path of one, as this machine sees it".formatted(file), e);

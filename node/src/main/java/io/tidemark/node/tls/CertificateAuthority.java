@@ -8,6 +8,7 @@ import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
@@ -21,10 +22,12 @@ import java.util.Date;
 import java.util.HexFormat;
 import org.bouncycastle.asn1.ASN1EncodableVector;
 import org.bouncycastle.asn1.ASN1Integer;
+import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.DERBitString;
 import org.bouncycastle.asn1.DERSequence;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -33,6 +36,7 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.asn1.x509.TBSCertificate;
 import org.bouncycastle.asn1.x509.Time;
@@ -73,6 +77,12 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
     ExtensionsGenerator extensions = new ExtensionsGenerator();
     add(extensions, Extension.basicConstraints, true, new BasicConstraints(0));
     add(extensions, Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign));
+    // Strict verifiers, such as Python's since 3.13, require key identifiers.
+    add(
+        extensions,
+        Extension.subjectKeyIdentifier,
+        false,
+        new SubjectKeyIdentifier(keyIdentifier(pair.getPublic())));
     return new CertificateAuthority(
         signed(name, name, pair.getPublic(), pair.getPrivate(), now, now.plus(life), extensions),
         pair.getPrivate());
@@ -97,6 +107,42 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
    * @throws IllegalArgumentException if this authority has ended
    */
   public X509Certificate issue(NodeName node, PublicKey key, Instant now, Duration life) {
+    return issue(
+        new X500Name("CN=" + node),
+        new GeneralNames(new GeneralName(GeneralName.uniformResourceIdentifier, NodeUri.of(node))),
+        new ExtendedKeyUsage(
+            new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth}),
+        key,
+        now,
+        life);
+  }
+
+  /**
+   * Issues a server certificate for HTTPS and the Redis port. It has no {@link NodeUri}, so peers
+   * refuse it.
+   *
+   * @param life how long it is valid, but never longer than this CA
+   * @throws IllegalArgumentException if this CA has expired
+   */
+  public X509Certificate issueHttps(
+      NodeName node, HostNames hosts, PublicKey key, Instant now, Duration life) {
+    // Clients may fall back to the common name, so it must not look like a host name.
+    return issue(
+        new X500Name("OU=" + node + ",CN=Tidemark HTTPS"),
+        hosts.alternativeNames(),
+        new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth),
+        key,
+        now,
+        life);
+  }
+
+  private X509Certificate issue(
+      X500Name subject,
+      GeneralNames names,
+      ExtendedKeyUsage usage,
+      PublicKey key,
+      Instant now,
+      Duration life) {
     Instant last = certificate.getNotAfter().toInstant();
     if (!now.isBefore(last)) {
       throw new IllegalArgumentException("the authority ended at " + last);
@@ -104,25 +150,31 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
     Instant end = now.plus(life);
     ExtensionsGenerator extensions = new ExtensionsGenerator();
     add(extensions, Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
-    add(
-        extensions,
-        Extension.extendedKeyUsage,
-        false,
-        new ExtendedKeyUsage(
-            new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth}));
-    add(
-        extensions,
-        Extension.subjectAlternativeName,
-        false,
-        new GeneralNames(new GeneralName(GeneralName.uniformResourceIdentifier, NodeUri.of(node))));
+    add(extensions, Extension.extendedKeyUsage, false, usage);
+    add(extensions, Extension.subjectAlternativeName, false, names);
+    byte[] identifier = certificate.getExtensionValue(Extension.subjectKeyIdentifier.getId());
+    if (identifier != null) {
+      byte[] octets =
+          SubjectKeyIdentifier.getInstance(ASN1OctetString.getInstance(identifier).getOctets())
+              .getKeyIdentifier();
+      add(extensions, Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(octets));
+    }
     return signed(
         X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()),
-        new X500Name("CN=" + node),
+        subject,
         key,
         this.key,
         now,
         end.isBefore(last) ? end : last,
         extensions);
+  }
+
+  private static byte[] keyIdentifier(PublicKey key) {
+    try {
+      return MessageDigest.getInstance("SHA-256").digest(key.getEncoded());
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("this JDK has no SHA-256", e);
+    }
   }
 
   private static X509Certificate signed(

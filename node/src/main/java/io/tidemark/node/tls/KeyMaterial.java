@@ -1,19 +1,20 @@
 package io.tidemark.node.tls;
 
+import io.tidemark.core.NodeName;
 import io.tidemark.node.config.Authorities;
+import io.tidemark.node.config.NodeUri;
 import io.tidemark.node.config.PeerTls;
 import io.tidemark.node.config.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,8 +26,6 @@ import org.slf4j.LoggerFactory;
 final class KeyMaterial {
 
   private static final Logger LOG = LoggerFactory.getLogger(KeyMaterial.class);
-
-  private static final String ALIAS = "node";
 
   private final TlsFiles own;
   private final Path authority;
@@ -66,6 +65,7 @@ final class KeyMaterial {
   private void renew() {
     try {
       Held found = read();
+      requireSameNode(found);
       if (!found.equals(held)) {
         held = found;
         LOG.info(
@@ -75,22 +75,25 @@ final class KeyMaterial {
             found.chain().getFirst().getNotAfter().toInstant(),
             found.authorities().certificates().size());
       }
-    } catch (IllegalArgumentException e) {
+    } catch (RuntimeException e) {
       // One file may come before the other.
       LOG.warn("what peers know this node by stays as it was: {}", e.getMessage());
     }
   }
 
-  private Held read() {
-    KeyStore store = own.read();
-    try {
-      return new Held(
-          (PrivateKey) store.getKey(ALIAS, null),
-          Arrays.stream(store.getCertificateChain(ALIAS)).map(X509Certificate.class::cast).toList(),
-          Authorities.read(authority));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("a key store in memory can't be read", e);
+  /** Peers would refuse another node's certificate, or one for HTTPS. */
+  private void requireSameNode(Held found) {
+    Optional<NodeName> node = NodeUri.in(held.chain().getFirst());
+    if (node.isPresent() && !node.equals(NodeUri.in(found.chain().getFirst()))) {
+      throw new IllegalArgumentException(
+          "%s is not a peer certificate of node %s; give each node its own"
+              .formatted(own.certificate(), node.get()));
     }
+  }
+
+  private Held read() {
+    TlsFiles.Identity identity = own.identity();
+    return new Held(identity.key(), identity.chain(), Authorities.read(authority));
   }
 
   /** What differs once a file was replaced; a file that is gone has a mark, too. */
@@ -101,7 +104,9 @@ final class KeyMaterial {
   private static Object mark(Path file) {
     try {
       BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
-      return Arrays.asList(found.fileKey(), found.lastModifiedTime(), found.size());
+      // Repairing the owner or the permissions changes none of the other attributes.
+      return Arrays.asList(
+          found.fileKey(), found.lastModifiedTime(), found.size(), Files.isReadable(file));
     } catch (IOException e) {
       return "gone";
     }

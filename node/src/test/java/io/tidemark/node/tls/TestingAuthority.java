@@ -11,6 +11,7 @@ import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 
 /** An authority with the files of the nodes that it vouches for, each in a folder of its name. */
 public final class TestingAuthority {
@@ -57,5 +58,22 @@ public final class TestingAuthority {
     Files.writeString(own.resolve("node.crt"), PemText.of(certificate));
     Files.writeString(own.resolve("node.key"), PemText.of(pair.getPrivate()));
     return certificate;
+  }
+
+  /** Issues a server certificate for a host, in one file with its key. */
+  public TlsFiles https(String host) throws IOException {
+    KeyPair pair = CertificateAuthority.newKey();
+    X509Certificate certificate =
+        authority.issueHttps(
+            new NodeName("n1"),
+            new HostNames(List.of(host)),
+            pair.getPublic(),
+            Instant.now(),
+            LIFE);
+    Path file =
+        Files.writeString(
+            directory.resolve(host + ".pem"),
+            PemText.of(pair.getPrivate()) + PemText.of(certificate));
+    return new TlsFiles(file, file);
   }
 }
