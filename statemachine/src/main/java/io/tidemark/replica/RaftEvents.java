@@ -25,6 +25,9 @@ public interface RaftEvents {
   /** This node leads, and the follower has not answered for {@link RaftSettings#SLOW_MILLIS}. */
   default void followerSlow(NodeName follower) {}
 
+  /** A peer request, sent or received by this node, reached another node than its addressee. */
+  default void peerMismatch() {}
+
   /** A snapshot is durable and verified, and the log before it may go. */
   default void snapshotTaken(SnapshotSummary snapshot) {}
 

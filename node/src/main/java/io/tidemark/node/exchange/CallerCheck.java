@@ -4,12 +4,7 @@ import io.tidemark.core.NodeName;
 import io.tidemark.node.tls.PeerTransport;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -52,19 +47,11 @@ final class CallerCheck implements ServerInterceptor {
 
   /** Whom a request says it is from; null if it says nothing. */
   private static @Nullable String claimed(Object request) {
-    return switch (request) {
-      case AppendEntriesRequestProto append -> requestor(append.getServerRequest());
-      case RequestVoteRequestProto vote -> requestor(vote.getServerRequest());
-      case InstallSnapshotRequestProto install -> requestor(install.getServerRequest());
-      case ReadIndexRequestProto read -> requestor(read.getServerRequest());
-      case StartLeaderElectionRequestProto start -> requestor(start.getServerRequest());
-      case Probe.Request probe -> probe.node();
-      default -> null;
-    };
-  }
-
-  private static String requestor(RaftRpcRequestProto request) {
-    return request.getRequestorId().toStringUtf8();
+    if (request instanceof Probe.Request probe) {
+      return probe.node();
+    }
+    RaftRpcRequestProto header = RaftMessages.requestHeader(request);
+    return header == null ? null : header.getRequestorId().toStringUtf8();
   }
 
   /** Lets requests pass that are from whom they say. */

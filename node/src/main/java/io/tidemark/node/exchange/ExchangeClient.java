@@ -3,24 +3,27 @@ package io.tidemark.node.exchange;
 import io.tidemark.core.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.tls.PeerTransport;
+import java.net.SocketAddress;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.ClientCall;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
+import org.apache.ratis.thirdparty.io.grpc.Deadline;
+import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls to peers. One connection per address is kept; every call has a deadline, so a dead peer
- * slows nobody else. Names are resolved anew whenever a connection is made. Safe for use by many
- * threads.
+ * Sends requests to peers, and returns only responses that come from the addressee. One connection
+ * per address is kept; every request has a deadline, so a dead peer slows nobody else. Names are
+ * resolved anew whenever a connection is made. Thread-safe.
  */
 public final class ExchangeClient implements AutoCloseable {
 
@@ -28,30 +31,45 @@ public final class ExchangeClient implements AutoCloseable {
   private static final long KEEP_ALIVE_TIMEOUT_MILLIS = 2_000;
 
   private final Map<HostPort, ManagedChannel> channels = new ConcurrentHashMap<>();
+
+  /** The latest probe of each address where an older version runs. */
+  private final Map<HostPort, Response<Probe.Answer>> probed = new ConcurrentHashMap<>();
+
   private final PeerTransport transport;
+  private final PeerIdentity identity;
   private volatile boolean closed;
 
-  public ExchangeClient(PeerTransport transport) {
-    this.transport = transport;
+  /**
+   * @param responder null if the response names none
+   * @param socket the local end of the connection; gRPC keeps one instance for each connection
+   */
+  private record Response<A>(A body, @Nullable PeerId responder, @Nullable SocketAddress socket) {
+
+    @SuppressWarnings("ReferenceEquality") // A later connection can get an equal address.
+    boolean sharesConnectionWith(Response<?> other) {
+      return socket != null && socket == other.socket;
+    }
   }
 
-  /** From now on only this node, or another that was expected, is believed to be at the address. */
-  public void expect(NodeName node, HostPort address) {
-    transport.expect(node, address);
+  public ExchangeClient(PeerTransport transport, PeerIdentity identity) {
+    this.transport = transport;
+    this.identity = identity;
   }
 
   /**
-   * Calls a peer.
+   * Sends a request to a node.
    *
-   * @return fails if the peer did not answer within the deadline, with a {@link TimeoutException};
-   *     whether it acted is then unknown
+   * @return fails with a {@link WrongPeerException} if the address leads to another node, or, for
+   *     any request but a probe, to another cluster. Fails with a {@link TimeoutException} at the
+   *     deadline; whether the peer acted is then unknown
    */
   public <Q, A> CompletableFuture<A> call(
-      HostPort peer, Call<Q, A> call, Q request, long deadlineMillis) {
+      NodeName node, HostPort address, Call<Q, A> call, Q request, long deadlineMillis) {
     if (closed) {
       return CompletableFuture.failedFuture(new IllegalStateException("the node is closing"));
     }
-    ManagedChannel channel = channels.computeIfAbsent(peer, this::connect);
+    transport.expect(node, address);
+    ManagedChannel channel = channels.computeIfAbsent(address, this::connect);
     if (channel.getState(true) == ConnectivityState.TRANSIENT_FAILURE) {
       // gRPC would wait up to two minutes; a peer that has just come back must be seen at once.
       channel.resetConnectBackoff();
@@ -60,14 +78,8 @@ public final class ExchangeClient implements AutoCloseable {
       // Closed while the channel was being made: nobody else would end it.
       channel.shutdownNow();
     }
-    CompletableFuture<A> future = new CompletableFuture<>();
-    CallOptions options =
-        CallOptions.DEFAULT
-            .withDeadlineAfter(deadlineMillis, TimeUnit.MILLISECONDS)
-            .withMaxInboundMessageSize(Call.PAYLOAD_BYTES_MAX);
-    ClientCalls.asyncUnaryCall(
-        channel.newCall(call.descriptor(), options), request, new Answer<>(future, deadlineMillis));
-    return future;
+    Attempt attempt = new Attempt(identity.member(node), address, channel, deadlineMillis);
+    return attempt.send(call, request).thenCompose(attempt::verify);
   }
 
   @Override
@@ -87,38 +99,132 @@ public final class ExchangeClient implements AutoCloseable {
         .build();
   }
 
-  /** Completes a future with a unary call's answer. */
-  private static final class Answer<A> implements StreamObserver<A> {
+  /** One request, and the check of who responded. */
+  private final class Attempt {
 
-    private final CompletableFuture<A> future;
+    private final PeerId addressee;
+    private final HostPort address;
+    private final ManagedChannel channel;
     private final long deadlineMillis;
-    private @Nullable A value;
+    private final CallOptions options;
 
-    Answer(CompletableFuture<A> future, long deadlineMillis) {
-      this.future = future;
+    Attempt(PeerId addressee, HostPort address, ManagedChannel channel, long deadlineMillis) {
+      this.addressee = addressee;
+      this.address = address;
+      this.channel = channel;
       this.deadlineMillis = deadlineMillis;
+      this.options =
+          CallOptions.DEFAULT.withDeadline(Deadline.after(deadlineMillis, TimeUnit.MILLISECONDS));
     }
 
-    @Override
-    public void onNext(A answer) {
-      value = answer;
+    <Q, A> CompletableFuture<Response<A>> send(Call<Q, A> method, Q request) {
+      CompletableFuture<Response<A>> response = new CompletableFuture<>();
+      ClientCall<Q, A> call = channel.newCall(method.descriptor(), options);
+      Metadata headers = new Metadata();
+      headers.put(PeerId.ADDRESSEE, addressee);
+      call.start(new Receiver<>(call, response), headers);
+      call.request(1);
+      call.sendMessage(request);
+      call.halfClose();
+      return response;
     }
 
-    @Override
-    public void onError(Throwable thrown) {
-      future.completeExceptionally(
-          Status.fromThrowable(thrown).getCode() == Status.Code.DEADLINE_EXCEEDED
-              ? new TimeoutException("no answer within %d ms".formatted(deadlineMillis))
-              : thrown);
+    <A> CompletableFuture<A> verify(Response<A> response) {
+      return responderOf(response)
+          .thenApply(
+              responder -> {
+                if (!addressee.matches(responder)) {
+                  WrongPeerException mismatch = mismatch(responder, false);
+                  // The sender of a probe decides what another cluster means.
+                  if (!(response.body() instanceof Probe.Answer)
+                      || !responder.node().equals(addressee.node())) {
+                    throw mismatch;
+                  }
+                }
+                return response.body();
+              });
     }
 
-    @Override
-    public void onCompleted() {
-      A answer = value;
-      if (answer == null) {
-        future.completeExceptionally(new IllegalStateException("an answer without content"));
-      } else {
-        future.complete(answer);
+    /** An older version names itself only in probes, so one is sent over the same connection. */
+    private CompletableFuture<PeerId> responderOf(Response<?> response) {
+      if (response.responder() != null) {
+        return CompletableFuture.completedFuture(response.responder());
+      }
+      if (response.body() instanceof Probe.Answer probe) {
+        return CompletableFuture.completedFuture(authorOf(probe));
+      }
+      Response<Probe.Answer> known = probed.get(address);
+      if (known != null && known.sharesConnectionWith(response)) {
+        return CompletableFuture.completedFuture(authorOf(known.body()));
+      }
+      return send(Call.PROBE, new Probe.Request(identity.self().node()))
+          .thenApply(
+              probe -> {
+                if (!probe.sharesConnectionWith(response)) {
+                  throw new IllegalStateException("the connection to %s broke".formatted(address));
+                }
+                if (probe.body().phase() == Probe.Phase.FORMED) {
+                  probed.put(address, probe); // From now on its cluster can't change.
+                }
+                return authorOf(probe.body());
+              });
+    }
+
+    private static PeerId authorOf(Probe.Answer probe) {
+      return new PeerId(probe.node(), probe.clusterId());
+    }
+
+    private WrongPeerException mismatch(PeerId responder, boolean rejected) {
+      identity.reportMismatch(addressee, responder);
+      channel.enterIdle(); // The next request resolves the name and connects again.
+      return new WrongPeerException(addressee, responder, rejected);
+    }
+
+    /** Completes a future with the outcome of a unary call. */
+    private final class Receiver<A> extends ClientCall.Listener<A> {
+
+      private final ClientCall<?, A> call;
+      private final CompletableFuture<Response<A>> future;
+      private @Nullable PeerId responder;
+      private @Nullable Response<A> response;
+
+      Receiver(ClientCall<?, A> call, CompletableFuture<Response<A>> future) {
+        this.call = call;
+        this.future = future;
+      }
+
+      @Override
+      public void onHeaders(Metadata headers) {
+        responder = headers.get(PeerId.RESPONDER);
+      }
+
+      @Override
+      public void onMessage(A body) {
+        response =
+            new Response<>(
+                body, responder, call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR));
+      }
+
+      @Override
+      public void onClose(Status status, Metadata trailers) {
+        if (status.isOk() && response != null) {
+          future.complete(response);
+        } else {
+          future.completeExceptionally(failure(status, trailers));
+        }
+      }
+
+      private Exception failure(Status status, Metadata trailers) {
+        PeerId rejectedBy = trailers.get(PeerId.RESPONDER);
+        if (rejectedBy != null) {
+          return mismatch(rejectedBy, true);
+        }
+        return switch (status.getCode()) {
+          case OK -> new IllegalStateException("an answer without content");
+          case DEADLINE_EXCEEDED ->
+              new TimeoutException("no answer within %d ms".formatted(deadlineMillis));
+          default -> status.asRuntimeException(trailers);
+        };
       }
     }
   }

@@ -25,14 +25,16 @@ public final class ExchangeServer implements AutoCloseable {
    * @throws IOException if the port is taken, or the host is not one of this machine
    */
   public static ExchangeServer start(
-      HostPort address, PeerExchange exchange, PeerTransport transport) throws IOException {
+      HostPort address, PeerExchange exchange, PeerTransport transport, PeerIdentity identity)
+      throws IOException {
     InetSocketAddress socket = new InetSocketAddress(address.host(), address.port());
     if (socket.isUnresolved()) {
       throw new IOException("host '%s' can't be resolved".formatted(address.host()));
     }
     NettyServerBuilder builder =
         NettyServerBuilder.forAddress(socket).maxInboundMessageSize(Call.PAYLOAD_BYTES_MAX);
-    return new ExchangeServer(ExchangeService.addTo(builder, exchange, transport).build().start());
+    return new ExchangeServer(
+        ExchangeService.addTo(builder, exchange, transport, identity).build().start());
   }
 
   /** The port that it listens on. */

@@ -19,22 +19,29 @@ public final class ExchangeService {
   private ExchangeService() {}
 
   /** Adds the exchange to the server that Ratis builds for its peers. */
-  public static GrpcServices.Customizer customizer(PeerExchange exchange, PeerTransport transport) {
+  public static GrpcServices.Customizer customizer(
+      PeerExchange exchange, PeerTransport transport, PeerIdentity identity) {
     return (builder, types) ->
-        types.contains(GrpcServices.Type.SERVER) ? addTo(builder, exchange, transport) : builder;
+        types.contains(GrpcServices.Type.SERVER)
+            ? addTo(builder, exchange, transport, identity)
+            : builder;
   }
 
   /** Keeps gRPC's pool of threads: Ratis' own calls, which the server also takes, may block. */
   static NettyServerBuilder addTo(
-      NettyServerBuilder builder, PeerExchange exchange, PeerTransport transport) {
+      NettyServerBuilder builder,
+      PeerExchange exchange,
+      PeerTransport transport,
+      PeerIdentity identity) {
     return transport
         .take(builder)
-        .intercept(new CallerCheck())
+        .intercept(new AddresseeCheck(identity, transport))
+        .intercept(new CallerCheck()) // The last interceptor runs first.
         .permitKeepAliveTime(KEEP_ALIVE_PERMITTED_MILLIS_MIN, TimeUnit.MILLISECONDS)
         .addService(definition(exchange));
   }
 
-  private static ServerServiceDefinition definition(PeerExchange exchange) {
+  static ServerServiceDefinition definition(PeerExchange exchange) {
     ServerServiceDefinition.Builder builder = ServerServiceDefinition.builder(Call.SERVICE);
     addMethod(builder, Call.PROBE, exchange);
     addMethod(builder, Call.PROPOSE, exchange);

@@ -7,6 +7,7 @@ import io.tidemark.node.exchange.Admit;
 import io.tidemark.node.exchange.Call;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.Probe;
+import io.tidemark.node.exchange.WrongPeerException;
 import io.tidemark.node.peer.MemberChange.Verdict;
 import io.tidemark.node.peer.MemberStatus;
 import java.util.List;
@@ -51,20 +52,25 @@ final class LeaderSurroundings implements ChangePlan.Surroundings {
   @Override
   public ChangePlan.@Nullable Refused admit(
       NodeName node, HostPort address, boolean listener, Membership members) {
-    client.expect(node, address);
     Probe.Answer answer;
     try {
       answer =
           client
-              .call(address, Call.PROBE, new Probe.Request(division.self().value()), ASK_MILLIS_MAX)
+              .call(
+                  node,
+                  address,
+                  Call.PROBE,
+                  new Probe.Request(division.self().value()),
+                  ASK_MILLIS_MAX)
               .join();
     } catch (CompletionException e) {
+      if (e.getCause() instanceof WrongPeerException wrong) {
+        return unfit(
+            "the node at %s is %s, not %s".formatted(address, wrong.actual().node(), node));
+      }
       return notYet(
           "nothing answers at %s; start node %s there with --join %s"
               .formatted(address, node, division.clusterId()));
-    }
-    if (!answer.node().equals(node.value())) {
-      return unfit("the node at %s is %s, not %s".formatted(address, answer.node(), node));
     }
     boolean ours = division.clusterId().equals(answer.clusterId());
     return switch (answer.phase()) {
@@ -107,6 +113,7 @@ final class LeaderSurroundings implements ChangePlan.Surroundings {
       Admit.Answer answer =
           client
               .call(
+                  node,
                   address,
                   Call.ADMIT,
                   new Admit.Request(

@@ -45,7 +45,7 @@ final class Leadership {
     HandOver.Request request =
         new HandOver.Request(division.clusterId(), to == null ? null : to.value(), timeoutMillis);
     return client
-        .call(address, Call.HAND_OVER, request, timeoutMillis)
+        .call(leader, address, Call.HAND_OVER, request, timeoutMillis)
         .exceptionally(
             thrown ->
                 failed("leader %s did not answer: %s".formatted(leader, thrown.getMessage())));

@@ -9,6 +9,7 @@ import io.tidemark.node.config.HostPort;
 import io.tidemark.node.exchange.Call;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.Propose;
+import io.tidemark.node.exchange.WrongPeerException;
 import io.tidemark.node.log.Submission;
 import java.net.ConnectException;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +60,7 @@ final class LogRoute {
     return answers.of(
         leader,
         client
-            .call(address, Call.PROPOSE, request, timeoutMillis)
+            .call(leader, address, Call.PROPOSE, request, timeoutMillis)
             .thenApply(LogRoute::concluded)
             .exceptionally(thrown -> failed(leader, thrown)),
         timeoutMillis);
@@ -78,11 +79,12 @@ final class LogRoute {
     };
   }
 
-  /** A call for which no connection could be made was never sent; of any other it isn't known. */
+  /** The entry is in no log if the connection failed or a wrong node rejected it; else unknown. */
   private static Submission failed(NodeName leader, Throwable thrown) {
     String detail = "leader %s did not answer: %s".formatted(leader, thrown.getMessage());
     for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-      if (cause instanceof ConnectException) {
+      if (cause instanceof ConnectException
+          || (cause instanceof WrongPeerException wrong && wrong.wasRejected())) {
         return new Submission.Refused(detail);
       }
     }

@@ -99,7 +99,7 @@ final class MemberChanges implements Roster {
       return not(Verdict.NO_LEADER, "the address of leader %s is not known yet".formatted(leader));
     }
     return client
-        .call(address, Call.CHANGE_MEMBERS, request(change, timeoutMillis), timeoutMillis)
+        .call(leader, address, Call.CHANGE_MEMBERS, request(change, timeoutMillis), timeoutMillis)
         .thenApply(answer -> new Result(answer.verdict(), answer.membersIndex(), answer.detail()))
         .exceptionally(
             thrown ->
@@ -167,6 +167,7 @@ final class MemberChanges implements Roster {
     ChangePlan.Joining newcomer = now.newcomer();
     return client
         .call(
+            newcomer.node(),
             newcomer.address(),
             Call.STATUS,
             new Inquiry.Request(division.clusterId()),
@@ -262,6 +263,7 @@ final class MemberChanges implements Roster {
       var _ =
           client
               .call(
+                  change.node(),
                   left,
                   Call.DISMISS,
                   new Dismiss.Request(

@@ -7,6 +7,7 @@ import io.tidemark.node.config.KeyFile;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.ExchangeServer;
+import io.tidemark.node.exchange.PeerIdentity;
 import io.tidemark.node.exchange.Probe;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
@@ -47,13 +48,19 @@ public final class MemberStart {
   private final MemberPorts ports;
   private final StartProgress progress;
   private final PeerTransport transport;
+  private final PeerIdentity peerIdentity;
 
   public MemberStart(NodeConfig config, MemberPorts ports, StartProgress progress) {
     this.config = config;
     this.ports = ports;
     this.progress = progress;
     this.transport =
-        new PeerTransport(config.peerTls(), () -> Instant.ofEpochMilli(ports.self().clockMillis()));
+        new PeerTransport(
+            config.peerTls(),
+            () -> Instant.ofEpochMilli(ports.self().clockMillis()),
+            ports.events()::peerMismatch);
+    this.peerIdentity = new PeerIdentity(config.name(), ports.events()::peerMismatch);
+    transport.expect(config.name(), config.peers().getOrDefault(config.name(), config.raft()));
   }
 
   /**
@@ -71,7 +78,7 @@ public final class MemberStart {
     try {
       RaftMember.Setup setup;
       try (ExchangeServer server = bind(exchange);
-          ExchangeClient client = new ExchangeClient(transport)) {
+          ExchangeClient client = new ExchangeClient(transport, peerIdentity)) {
         directory = DataDirectory.open(config.dataDir(), config.name());
         setup = prepare(directory, exchange, client);
         LOG.info("node {} leaves port {} to Raft", config.name(), server.port());
@@ -96,7 +103,7 @@ public final class MemberStart {
 
   private ExchangeServer bind(StartExchange exchange) throws StartRefusedException {
     try {
-      return ExchangeServer.start(config.raft(), exchange, transport);
+      return ExchangeServer.start(config.raft(), exchange, transport, peerIdentity);
     } catch (IOException e) {
       throw new StartRefusedException(
           Kind.CONFLICT,
@@ -113,6 +120,9 @@ public final class MemberStart {
     if (past.isPresent()) {
       requireSameCluster(past.get());
       requireSamePeers(past.get());
+      if (past.get().phase() != Identity.Phase.PREPARED) {
+        peerIdentity.setCluster(past.get().clusterId());
+      }
     }
     SightingBook book = SightingBook.open(directory.sightings());
     boolean founding = past.isEmpty() && config.join() == null;
@@ -128,6 +138,7 @@ public final class MemberStart {
       first.form(rootKey);
     }
     Identity identity = directory.identity().orElseThrow();
+    peerIdentity.setCluster(identity.clusterId());
     RaftStorageFiles files =
         new RaftStorageFiles(directory.raft(), directory.replica(), identity.clusterId());
     if (!files.exists()) {
@@ -163,7 +174,7 @@ public final class MemberStart {
           "the log's end is torn, or a purge was interrupted; cleaning up behind {}", log.last());
     }
     log.repair();
-    return new RaftMember.Setup(config, ports, directory, book, transport);
+    return new RaftMember.Setup(config, ports, directory, book, transport, peerIdentity);
   }
 
   private void requireSameCluster(Identity identity) throws StartRefusedException {
@@ -215,7 +226,6 @@ public final class MemberStart {
     }
     if (response instanceof ProbeRounds.Response.Answered(Probe.Answer answer)
         && !exchange.wasAskedBySelf()
-        && answer.node().equals(config.name().value())
         && identity.clusterId().equals(answer.clusterId())) {
       throw new StartRefusedException(
           Kind.CONFLICT,

@@ -97,7 +97,7 @@ final class PeerSurvey implements Peers {
               CompletableFuture<Applied.Answer> answer =
                   name.equals(division.self())
                       ? own.applied(request)
-                      : client.call(address, Call.APPLIED, request, timeoutMillis);
+                      : client.call(name, address, Call.APPLIED, request, timeoutMillis);
               reached.add(
                   answer
                       .thenApply(a -> a.reached() ? List.of(name) : List.<NodeName>of())
@@ -163,7 +163,7 @@ final class PeerSurvey implements Peers {
     @Nullable HostPort address = everyone().get(member);
     return address == null
         ? CompletableFuture.failedFuture(new IllegalArgumentException(member + " is not a member"))
-        : client.call(address, call, request, timeoutMillis);
+        : client.call(member, address, call, request, timeoutMillis);
   }
 
   @Override
@@ -205,7 +205,7 @@ final class PeerSurvey implements Peers {
     Inquiry.Request request = new Inquiry.Request(division.clusterId());
     return name.equals(division.self())
         ? own.status(request)
-        : client.call(address, Call.STATUS, request, timeoutMillis);
+        : client.call(name, address, Call.STATUS, request, timeoutMillis);
   }
 
   private long sinceMillis(long nanos) {

@@ -6,7 +6,9 @@ import io.tidemark.core.RootKey;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.exchange.Call;
 import io.tidemark.node.exchange.ExchangeClient;
+import io.tidemark.node.exchange.PeerId;
 import io.tidemark.node.exchange.Probe;
+import io.tidemark.node.exchange.WrongPeerException;
 import io.tidemark.node.formation.Sight;
 import io.tidemark.node.formation.Stage;
 import java.util.Collections;
@@ -28,6 +30,9 @@ final class ProbeRounds {
   sealed interface Response {
     record Answered(Probe.Answer answer) implements Response {}
 
+    /** The address leads to a node with another name. */
+    record WrongNode(PeerId actual) implements Response {}
+
     record Failed(String reason) implements Response {}
   }
 
@@ -35,7 +40,6 @@ final class ProbeRounds {
     this.self = self;
     this.peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
     this.client = client;
-    peers.forEach(client::expect);
   }
 
   /** One round; lasts no longer than the slowest answer, or its deadline. */
@@ -44,7 +48,7 @@ final class ProbeRounds {
     peers.forEach(
         (name, address) -> {
           if (!name.equals(self)) {
-            calls.put(name, ask(address));
+            calls.put(name, ask(name, address));
           }
         });
     SortedMap<NodeName, Response> responses = new TreeMap<>();
@@ -52,9 +56,9 @@ final class ProbeRounds {
     return responses;
   }
 
-  /** One question, whoever it may be that answers there. */
+  /** Probes an address for a node with this node's own name. */
   Response askAt(HostPort address) {
-    return ask(address).join();
+    return ask(self, address).join();
   }
 
   /**
@@ -65,28 +69,33 @@ final class ProbeRounds {
   SortedMap<NodeName, Sight> sights(
       SortedMap<NodeName, Response> responses, @Nullable RootKey rootKey) {
     SortedMap<NodeName, Sight> sights = new TreeMap<>();
-    responses.forEach((name, response) -> sights.put(name, sight(name, response, rootKey)));
+    responses.forEach((name, response) -> sights.put(name, sight(response, rootKey)));
     return sights;
   }
 
-  private CompletableFuture<Response> ask(HostPort address) {
+  private CompletableFuture<Response> ask(NodeName name, HostPort address) {
     return client
-        .call(address, Call.PROBE, new Probe.Request(self.value()), ANSWER_MILLIS_MAX)
+        .call(name, address, Call.PROBE, new Probe.Request(self.value()), ANSWER_MILLIS_MAX)
         .<Response>thenApply(Response.Answered::new)
-        .exceptionally(thrown -> new Response.Failed(RootCause.message(thrown)));
+        .exceptionally(ProbeRounds::failed);
   }
 
-  private Sight sight(NodeName name, Response response, @Nullable RootKey rootKey) {
+  private static Response failed(Throwable thrown) {
+    return thrown.getCause() instanceof WrongPeerException wrong
+        ? new Response.WrongNode(wrong.actual())
+        : new Response.Failed(RootCause.message(thrown));
+  }
+
+  private Sight sight(Response response, @Nullable RootKey rootKey) {
     return switch (response) {
       case Response.Failed(String reason) -> new Sight.Silent(reason);
-      case Response.Answered(Probe.Answer answer) -> sight(name, answer, rootKey);
+      case Response.WrongNode(PeerId actual) ->
+          new Sight.Stranger("answers as node " + actual.node());
+      case Response.Answered(Probe.Answer answer) -> sight(answer, rootKey);
     };
   }
 
-  private Sight sight(NodeName name, Probe.Answer answer, @Nullable RootKey rootKey) {
-    if (!answer.node().equals(name.value())) {
-      return new Sight.Stranger("answers as node %s".formatted(answer.node()));
-    }
+  private Sight sight(Probe.Answer answer, @Nullable RootKey rootKey) {
     String id = String.valueOf(answer.clusterId());
     return switch (answer.phase()) {
       case FORMED -> new Sight.At(new Stage.Formed(id), sawRaft(answer.seen()));

@@ -9,6 +9,8 @@ import io.tidemark.core.View;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.HandOver;
+import io.tidemark.node.exchange.PeerIdentity;
+import io.tidemark.node.exchange.RaftResponderCheck;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
 import io.tidemark.node.log.ReplicatedLog;
@@ -72,6 +74,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   private final ConnectionWatch connections;
   private final SightingWatch sightings;
   private final PeerTransport transport;
+  private final PeerIdentity peerIdentity;
   private final CertificateWatch certificate;
   private final ScheduledExecutorService timer;
 
@@ -85,7 +88,8 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
       MemberPorts ports,
       DataDirectory directory,
       SightingBook book,
-      PeerTransport transport) {
+      PeerTransport transport,
+      PeerIdentity peerIdentity) {
 
     Identity identity() {
       return directory.identity().orElseThrow();
@@ -109,7 +113,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     this.book = setup.book();
     this.server = server;
     this.stateMachine = stateMachine;
-    this.client = new ExchangeClient(setup.transport());
+    this.client = new ExchangeClient(setup.transport(), setup.peerIdentity());
     this.division = new Division(server, RaftServers.groupIdOf(setup.identity()));
     this.answers = new LeaderAnswers(setup.ports().nanoTicker());
     Submitter submitter = new Submitter(division, answers);
@@ -156,6 +160,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
             new OwnSnapshot(
                 new OwnSnapshotSource(stateMachine, files), setup.ports().nanoTicker())));
     this.transport = setup.transport();
+    this.peerIdentity = setup.peerIdentity();
     this.certificate =
         new CertificateWatch(
             division.self(),
@@ -188,6 +193,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
             setup.ports().duty(),
             setup.book(),
             SkipAgreement.told(SkippedEntries.open(setup.directory().replica()), null));
+    RaftResponderCheck.register(setup.peerIdentity());
     RaftServer server = RaftServers.build(setup, stateMachine, exchange);
     boolean started = false;
     try {
@@ -198,6 +204,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
       return member;
     } finally {
       if (!started) {
+        RaftResponderCheck.unregister(setup.peerIdentity());
         stateMachine.expectClose();
         server.close();
       }
@@ -336,6 +343,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     stateMachine.expectClose();
     timer.shutdownNow();
     client.close();
+    RaftResponderCheck.unregister(peerIdentity);
     Thread closing =
         Thread.ofPlatform().daemon().name("tidemark-raft-close").start(this::closeRaft);
     try {

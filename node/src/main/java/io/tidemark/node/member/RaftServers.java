@@ -46,7 +46,7 @@ final class RaftServers {
     Identity identity = setup.identity();
     Parameters parameters = new Parameters();
     GrpcConfigKeys.Server.setServicesCustomizer(
-        parameters, ExchangeService.customizer(exchange, setup.transport()));
+        parameters, ExchangeService.customizer(exchange, setup.transport(), setup.peerIdentity()));
     setup.transport().call(parameters);
     return RaftServer.newBuilder()
         .setServerId(RaftPeerId.valueOf(identity.node().value()))

@@ -51,10 +51,11 @@ final class ReadRounds {
       return indexes.confirm(PART_MILLIS_MAX);
     }
     @Nullable HostPort address = leader == null ? null : division.voters().get(leader);
-    return address == null
+    return leader == null || address == null
         ? CompletableFuture.completedFuture(ReadIndexes.UNCONFIRMED)
         : client
             .call(
+                leader,
                 address,
                 Call.READ_INDEX,
                 new ReadIndex.Request(division.clusterId(), PART_MILLIS_MAX),

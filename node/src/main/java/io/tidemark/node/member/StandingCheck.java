@@ -4,6 +4,7 @@ import io.tidemark.core.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.exchange.ExchangeClient;
+import io.tidemark.node.exchange.PeerId;
 import io.tidemark.node.exchange.Probe;
 import io.tidemark.node.exchange.Probe.Sighting;
 import io.tidemark.node.formation.SightingCheck;
@@ -11,7 +12,6 @@ import io.tidemark.node.identity.Identity;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.identity.StartRefusedException.Kind;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -94,6 +94,7 @@ final class StandingCheck {
         new ProbeRounds(config.name(), asked, client).ask();
     SortedMap<NodeName, Probe.Answer> members = ofThisCluster(responses);
     members.forEach(this::learn);
+    requireOwnCluster(responses);
     requireMembership();
     Verdict verdict = judge(members);
     return verdict instanceof Verdict.Passed ? settle(responses) : verdict;
@@ -145,34 +146,53 @@ final class StandingCheck {
 
   /** The answers of members of this cluster that remember what they have seen. */
   private SortedMap<NodeName, Probe.Answer> ofThisCluster(
-      SortedMap<NodeName, ProbeRounds.Response> responses) throws StartRefusedException {
+      SortedMap<NodeName, ProbeRounds.Response> responses) {
     SortedMap<NodeName, Probe.Answer> answers = new TreeMap<>();
-    for (Map.Entry<NodeName, ProbeRounds.Response> entry : responses.entrySet()) {
-      NodeName name = entry.getKey();
-      if (!(entry.getValue() instanceof ProbeRounds.Response.Answered(Probe.Answer answer))) {
-        continue;
-      }
-      boolean hasMemory =
-          answer.phase() == Probe.Phase.FORMED
-              || answer.phase() == Probe.Phase.PREPARED
-              || answer.phase() == Probe.Phase.JOINING;
-      if (identity.clusterId().equals(answer.clusterId())) {
-        if (hasMemory) {
-          answers.put(name, answer);
-        }
-      } else if (answer.phase() == Probe.Phase.FORMED && latest.addresses().containsKey(name)) {
-        throw new StartRefusedException(
-            Kind.CONFLICT,
-            "data directory %s belongs to cluster %s, but node %s at %s is a member of cluster %s; give this node the directory of that cluster, or the peers of its own"
-                .formatted(
-                    config.dataDir(),
-                    identity.clusterId(),
-                    name,
-                    latest.addresses().get(name),
-                    answer.clusterId()));
+    responses.forEach(
+        (name, response) -> {
+          if (response instanceof ProbeRounds.Response.Answered(Probe.Answer answer)
+              && identity.clusterId().equals(answer.clusterId())
+              && (answer.phase() == Probe.Phase.FORMED
+                  || answer.phase() == Probe.Phase.PREPARED
+                  || answer.phase() == Probe.Phase.JOINING)) {
+            answers.put(name, answer);
+          }
+        });
+    return answers;
+  }
+
+  /**
+   * If the addresses of half of the voters lead to another cluster, no majority can respond, and
+   * the directory is probably the wrong one. Fewer are stale addresses, and must not stop a start.
+   */
+  private void requireOwnCluster(SortedMap<NodeName, ProbeRounds.Response> responses)
+      throws StartRefusedException {
+    SortedMap<NodeName, String> foreign = new TreeMap<>();
+    for (NodeName voter : latest.voters()) {
+      String clusterId =
+          switch (responses.get(voter)) {
+            case ProbeRounds.Response.Answered(Probe.Answer answer)
+                when answer.phase() == Probe.Phase.FORMED ->
+                answer.clusterId();
+            case ProbeRounds.Response.WrongNode(PeerId actual) -> actual.clusterId();
+            case null, default -> null;
+          };
+      if (clusterId != null && !clusterId.equals(identity.clusterId())) {
+        foreign.put(voter, clusterId);
       }
     }
-    return answers;
+    if (!foreign.isEmpty() && 2 * foreign.size() >= latest.voters().size()) {
+      NodeName name = foreign.firstKey();
+      throw new StartRefusedException(
+          Kind.CONFLICT,
+          "data directory %s belongs to cluster %s, but node %s at %s is a member of cluster %s; give this node the directory of that cluster, or the peers of its own"
+              .formatted(
+                  config.dataDir(),
+                  identity.clusterId(),
+                  name,
+                  latest.addresses().get(name),
+                  foreign.get(name)));
+    }
   }
 
   /** A joining node, by what is known of the members now; once the check has passed. */

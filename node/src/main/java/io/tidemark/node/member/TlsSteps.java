@@ -46,8 +46,7 @@ final class TlsSteps {
     peers.forEach(
         (peer, address) -> {
           if (!peer.equals(config.name())) {
-            client.expect(peer, address);
-            modes.put(peer, ask(address));
+            modes.put(peer, ask(peer, address));
           }
         });
     for (Map.Entry<NodeName, HostPort> peer : peers.entrySet()) {
@@ -71,9 +70,9 @@ final class TlsSteps {
   }
 
   /** Empty if nobody says in time how it is there. */
-  private CompletableFuture<Optional<PeerTlsMode>> ask(HostPort address) {
+  private CompletableFuture<Optional<PeerTlsMode>> ask(NodeName peer, HostPort address) {
     return client
-        .call(address, Call.STATUS, new Inquiry.Request(""), ANSWER_MILLIS_MAX)
+        .call(peer, address, Call.STATUS, new Inquiry.Request(""), ANSWER_MILLIS_MAX)
         .handle(TlsSteps::mode);
   }
 

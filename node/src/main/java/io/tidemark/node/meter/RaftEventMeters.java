@@ -18,6 +18,7 @@ public final class RaftEventMeters implements RaftEvents {
   private final Counter failed;
   private final Counter refused;
   private final Counter slow;
+  private final Counter mismatches;
 
   /** Meters that start at zero. */
   public RaftEventMeters(MeterRegistry registry) {
@@ -30,6 +31,11 @@ public final class RaftEventMeters implements RaftEvents {
     slow =
         counter(
             registry, "raft.follower.slow", "Times that a follower was silent for long, on leader");
+    mismatches =
+        counter(
+            registry,
+            "peer.mismatches",
+            "Peer requests that reached another node than their addressee");
   }
 
   @Override
@@ -52,6 +58,11 @@ public final class RaftEventMeters implements RaftEvents {
   @Override
   public void followerSlow(NodeName follower) {
     slow.increment();
+  }
+
+  @Override
+  public void peerMismatch() {
+    mismatches.increment();
   }
 
   private static Counter counter(MeterRegistry registry, String name, String description) {

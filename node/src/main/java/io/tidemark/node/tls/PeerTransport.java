@@ -9,6 +9,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.Set;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -57,8 +58,16 @@ public final class PeerTransport {
    * @throws IllegalArgumentException if the files can't be used
    */
   public PeerTransport(PeerTls settings, InstantSource wall) {
+    this(settings, wall, () -> {});
+  }
+
+  /**
+   * @param mismatchCounter runs when a member's address presents another node's certificate
+   * @throws IllegalArgumentException if the files can't be used
+   */
+  public PeerTransport(PeerTls settings, InstantSource wall, Runnable mismatchCounter) {
     this.mode = settings.mode();
-    this.secure = mode.takesTls() ? secure(settings, wall) : null;
+    this.secure = mode.takesTls() ? secure(settings, wall, mismatchCounter) : null;
   }
 
   /** In clear text. */
@@ -66,11 +75,11 @@ public final class PeerTransport {
     return new PeerTransport(PeerTls.OFF, InstantSource.system());
   }
 
-  private Secure secure(PeerTls settings, InstantSource wall) {
+  private Secure secure(PeerTls settings, InstantSource wall, Runnable mismatchCounter) {
     KeyMaterial keyMaterial = new KeyMaterial(settings);
     OwnKey key = new OwnKey(keyMaterial);
     RefusedConnections log = new RefusedConnections(wall);
-    PeerTrust trust = new PeerTrust(keyMaterial, whereabouts, wall, log);
+    PeerTrust trust = new PeerTrust(keyMaterial, whereabouts, wall, log, mismatchCounter);
     return new Secure(
         keyMaterial,
         key,
@@ -133,6 +142,11 @@ public final class PeerTransport {
   /** From now on only this node, or another that was expected, is believed to be at the address. */
   public void expect(NodeName node, HostPort address) {
     whereabouts.expect(node, address);
+  }
+
+  /** The members whose address this is or was; empty if there is none. */
+  public Set<NodeName> expectedAt(HostPort address) {
+    return whereabouts.at(address);
   }
 
   /** Who is at the other end of a connection; empty in clear text. */

@@ -25,16 +25,19 @@ final class PeerTrust extends X509ExtendedTrustManager {
   private final Whereabouts whereabouts;
   private final InstantSource wall;
   private final RefusedConnections log;
+  private final Runnable mismatchCounter;
 
   PeerTrust(
       KeyMaterial keyMaterial,
       Whereabouts whereabouts,
       InstantSource wall,
-      RefusedConnections log) {
+      RefusedConnections log,
+      Runnable mismatchCounter) {
     this.keyMaterial = keyMaterial;
     this.whereabouts = whereabouts;
     this.wall = wall;
     this.log = log;
+    this.mismatchCounter = mismatchCounter;
   }
 
   @Override
@@ -52,6 +55,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
     Set<NodeName> expected = whereabouts.at(address);
     // A newcomer's own list may lack members; by the certificate it knows whom it has found.
     if (!expected.isEmpty() && !expected.contains(shown)) {
+      mismatchCounter.run();
       throw refused(
           "who answers at %s has the certificate of node %s, and %s is to be found there"
               .formatted(address, shown, expected));

@@ -36,8 +36,9 @@ import org.junit.jupiter.api.Timeout;
 class ExchangeTest {
 
   private static final long DEADLINE_MILLIS = 10_000;
+  private static final NodeName N1 = new NodeName("n1");
 
-  private final ExchangeClient client = new ExchangeClient(PeerTransport.clear());
+  private final ExchangeClient client = new ExchangeClient(PeerTransport.clear(), identity("n2"));
   private HostPort address;
 
   @BeforeEach
@@ -54,8 +55,7 @@ class ExchangeTest {
 
   @Test
   void requestsAndAnswersArriveAsTheyWereSent() throws Exception {
-    try (ExchangeServer server =
-        ExchangeServer.start(address, new EchoExchange(), PeerTransport.clear())) {
+    try (ExchangeServer server = serve(new EchoExchange())) {
       assertEquals(address.port(), server.port());
       Probe.Answer probe = call(Call.PROBE, new Probe.Request("n2"));
       assertEquals("n2", probe.node());
@@ -89,10 +89,12 @@ class ExchangeTest {
     for (int i = 0; i < 20; i++) {
       assertThrows(
           CompletionException.class,
-          () -> client.call(address, Call.PROBE, new Probe.Request("n2"), DEADLINE_MILLIS).join());
+          () ->
+              client
+                  .call(N1, address, Call.PROBE, new Probe.Request("n2"), DEADLINE_MILLIS)
+                  .join());
     }
-    try (ExchangeServer server =
-        ExchangeServer.start(address, new EchoExchange(), PeerTransport.clear())) {
+    try (ExchangeServer server = serve(new EchoExchange())) {
       Awaitility.await()
           .atMost(Duration.ofSeconds(5))
           .ignoreExceptions()
@@ -110,9 +112,9 @@ class ExchangeTest {
             return new CompletableFuture<>();
           }
         };
-    try (ExchangeServer server = ExchangeServer.start(address, silent, PeerTransport.clear())) {
+    try (ExchangeServer server = serve(silent)) {
       CompletableFuture<Applied.Answer> never =
-          client.call(address, Call.APPLIED, new Applied.Request("c", 3, 9), 2_000);
+          client.call(N1, address, Call.APPLIED, new Applied.Request("c", 3, 9), 2_000);
       assertEquals(10, call(Call.READ_INDEX, new ReadIndex.Request("c", 10)).index());
       CompletionException thrown = assertThrows(CompletionException.class, never::join);
       assertEquals("no answer within 2000 ms", thrown.getCause().getMessage());
@@ -129,13 +131,13 @@ class ExchangeTest {
             return CompletableFuture.failedFuture(new IllegalStateException("out of order"));
           }
         };
-    try (ExchangeServer server = ExchangeServer.start(address, failing, PeerTransport.clear())) {
+    try (ExchangeServer server = serve(failing)) {
       CompletionException thrown =
           assertThrows(
               CompletionException.class,
               () ->
                   client
-                      .call(address, Call.READ_INDEX, new ReadIndex.Request("c", 1), 2_000)
+                      .call(N1, address, Call.READ_INDEX, new ReadIndex.Request("c", 1), 2_000)
                       .join());
       assertTrue(thrown.getMessage().contains("out of order"), thrown.getMessage());
       assertEquals(address.port(), server.port());
@@ -144,18 +146,23 @@ class ExchangeTest {
 
   @Test
   void aTakenPortIsAnError() throws Exception {
-    try (ExchangeServer server =
-        ExchangeServer.start(address, new EchoExchange(), PeerTransport.clear())) {
-      assertThrows(
-          IOException.class,
-          () -> ExchangeServer.start(address, new EchoExchange(), PeerTransport.clear()).close());
+    try (ExchangeServer server = serve(new EchoExchange())) {
+      assertThrows(IOException.class, () -> serve(new EchoExchange()).close());
       assertEquals(address.port(), server.port());
     }
   }
 
+  static PeerIdentity identity(String name) {
+    return new PeerIdentity(new NodeName(name), () -> {});
+  }
+
+  private ExchangeServer serve(PeerExchange exchange) throws IOException {
+    return ExchangeServer.start(address, exchange, PeerTransport.clear(), identity("n1"));
+  }
+
   private <Q, A> A call(Call<Q, A> call, Q request) throws Exception {
     return client
-        .call(address, call, request, DEADLINE_MILLIS)
+        .call(N1, address, call, request, DEADLINE_MILLIS)
         .get(DEADLINE_MILLIS, TimeUnit.MILLISECONDS);
   }
 

@@ -22,10 +22,12 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Server;
@@ -34,6 +36,7 @@ import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,7 +83,8 @@ class PeerTransportTest {
         ExchangeServer.start(
             address,
             new ExchangeTest.EchoExchange(),
-            new PeerTransport(settings, InstantSource.system())));
+            new PeerTransport(settings, InstantSource.system()),
+            ExchangeTest.identity("n1")));
   }
 
   /** What a caller gets that expects n1. */
@@ -90,15 +94,15 @@ class PeerTransportTest {
 
   private String call(PeerTls settings, String claimed) {
     try (ExchangeClient client =
-        new ExchangeClient(new PeerTransport(settings, InstantSource.system()))) {
-      client.expect(N1, address);
+        new ExchangeClient(
+            new PeerTransport(settings, InstantSource.system()), ExchangeTest.identity("n2"))) {
       return ask(client, claimed);
     }
   }
 
   private String ask(ExchangeClient client, String claimed) {
     return client
-        .call(address, Call.PROBE, new Probe.Request(claimed), DEADLINE_MILLIS)
+        .call(N1, address, Call.PROBE, new Probe.Request(claimed), DEADLINE_MILLIS)
         .join()
         .node();
   }
@@ -212,7 +216,8 @@ class PeerTransportTest {
         ExchangeService.addTo(
                 NettyServerBuilder.forPort(address.port()),
                 new ExchangeTest.EchoExchange(),
-                transport)
+                transport,
+                ExchangeTest.identity("n1"))
             .addService(new Voter())
             .build()
             .start();
@@ -230,7 +235,10 @@ class PeerTransportTest {
   private static RequestVoteRequestProto vote(String candidate) {
     return RequestVoteRequestProto.newBuilder()
         .setServerRequest(
-            RaftRpcRequestProto.newBuilder().setRequestorId(ByteString.copyFromUtf8(candidate)))
+            RaftRpcRequestProto.newBuilder()
+                .setRequestorId(ByteString.copyFromUtf8(candidate))
+                .setReplyId(ByteString.copyFromUtf8("n1"))
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(RaftGroupId.randomId())))
         .build();
   }
 
@@ -240,7 +248,11 @@ class PeerTransportTest {
     @Override
     public void requestVote(
         RequestVoteRequestProto request, StreamObserver<RequestVoteReplyProto> observer) {
-      observer.onNext(RequestVoteReplyProto.newBuilder().setTerm(7).build());
+      RaftRpcReplyProto.Builder header =
+          RaftRpcReplyProto.newBuilder()
+              .setReplyId(request.getServerRequest().getReplyId())
+              .setRaftGroupId(request.getServerRequest().getRaftGroupId());
+      observer.onNext(RequestVoteReplyProto.newBuilder().setServerReply(header).setTerm(7).build());
       observer.onCompleted();
     }
   }

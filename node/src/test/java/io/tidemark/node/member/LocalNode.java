@@ -46,6 +46,7 @@ final class LocalNode implements AutoCloseable, SelfReport, Duty, AppliedListene
   final Queue<Fault> faults = new ConcurrentLinkedQueue<>();
   final Map<Long, Long> appliedNanos = new ConcurrentHashMap<>();
   final Queue<Proposed> appliedHere = new ConcurrentLinkedQueue<>();
+  RaftEvents events = RaftEvents.NONE;
   volatile String waitingFor = "";
   private volatile boolean startFailed;
   volatile boolean offDuty;
@@ -104,8 +105,7 @@ final class LocalNode implements AutoCloseable, SelfReport, Duty, AppliedListene
 
   private void run(CompletableFuture<RaftMember> future) {
     MemberPorts ports =
-        new MemberPorts(
-            stores, faults::add, this, RaftEvents.NONE, this, this, System::nanoTime, random);
+        new MemberPorts(stores, faults::add, this, events, this, this, System::nanoTime, random);
     try {
       RaftMember started = new MemberStart(config, ports, reason -> waitingFor = reason).run();
       member = started;

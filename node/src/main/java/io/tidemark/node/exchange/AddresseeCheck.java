@@ -1,0 +1,126 @@
+package io.tidemark.node.exchange;
+
+import io.tidemark.core.NodeName;
+import io.tidemark.node.config.HostPort;
+import io.tidemark.node.tls.PeerTransport;
+import java.util.Set;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rejects peer requests that are meant for another node or another cluster, and names this node in
+ * every response. Ratis itself only checks the cluster.
+ *
+ * @see PeerIdentity
+ */
+final class AddresseeCheck implements ServerInterceptor {
+
+  private final PeerIdentity identity;
+  private final PeerTransport transport;
+
+  AddresseeCheck(PeerIdentity identity, PeerTransport transport) {
+    this.identity = identity;
+    this.transport = transport;
+  }
+
+  @Override
+  public <Q, A> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+    if (!Call.SERVICE.equals(call.getMethodDescriptor().getServiceName())) {
+      return new RaftRequests<>(call, next.startCall(call, headers));
+    }
+    boolean isProbe = Call.PROBE.descriptor().equals(call.getMethodDescriptor());
+    PeerId addressee = headers.get(PeerId.ADDRESSEE);
+    if (addressee == null && !isProbe) {
+      addressee = memberAt(call.getAuthority());
+    }
+    if (addressee != null && !accept(call, addressee, isProbe)) {
+      return new ServerCall.Listener<>() {};
+    }
+    return next.startCall(
+        new SimpleForwardingServerCall<>(call) {
+          @Override
+          public void sendHeaders(Metadata responseHeaders) {
+            responseHeaders.put(PeerId.RESPONDER, identity.self());
+            super.sendHeaders(responseHeaders);
+          }
+        },
+        headers);
+  }
+
+  /**
+   * An older version names no addressee, but HTTP/2 carries the address that it dialled.
+   *
+   * @return null unless that is the address of another member
+   */
+  private @Nullable PeerId memberAt(@Nullable String authority) {
+    Set<NodeName> members;
+    try {
+      members = authority == null ? Set.of() : transport.expectedAt(HostPort.parse(authority));
+    } catch (IllegalArgumentException notAnAddress) {
+      return null;
+    }
+    return members.isEmpty() || members.contains(new NodeName(identity.self().node()))
+        ? null
+        : identity.member(members.iterator().next());
+  }
+
+  /**
+   * Closes the call if it is meant for another node.
+   *
+   * @param isProbe a probe asks which cluster this node is in, so only its name must match
+   */
+  private boolean accept(ServerCall<?, ?> call, PeerId addressee, boolean isProbe) {
+    PeerId self = identity.self();
+    if (addressee.matches(self)) {
+      return true;
+    }
+    identity.reportMismatch(addressee, self);
+    if (isProbe && addressee.node().equals(self.node())) {
+      return true;
+    }
+    Metadata trailers = new Metadata();
+    trailers.put(PeerId.RESPONDER, self);
+    call.close(
+        Status.FAILED_PRECONDITION.withDescription(WrongPeerException.describe(addressee, self)),
+        trailers);
+    return false;
+  }
+
+  /** Raft requests name their addressee in each message of a stream. */
+  private final class RaftRequests<Q> extends SimpleForwardingServerCallListener<Q> {
+
+    private final ServerCall<Q, ?> call;
+    private boolean rejected;
+
+    RaftRequests(ServerCall<Q, ?> call, ServerCall.Listener<Q> next) {
+      super(next);
+      this.call = call;
+    }
+
+    @Override
+    public void onMessage(Q request) {
+      RaftRpcRequestProto header = RaftMessages.requestHeader(request);
+      if (!rejected && header != null) {
+        rejected = !accept(call, PeerId.of(header.getReplyId(), header.getRaftGroupId()), false);
+      }
+      if (!rejected) {
+        super.onMessage(request);
+      }
+    }
+
+    @Override
+    public void onHalfClose() {
+      if (!rejected) {
+        super.onHalfClose();
+      }
+    }
+  }
+}

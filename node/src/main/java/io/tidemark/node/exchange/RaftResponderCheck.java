@@ -1,0 +1,129 @@
+package io.tidemark.node.exchange;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.Channel;
+import org.apache.ratis.thirdparty.io.grpc.ClientCall;
+import org.apache.ratis.thirdparty.io.grpc.ClientInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
+import org.apache.ratis.thirdparty.io.grpc.InternalConfigurator;
+import org.apache.ratis.thirdparty.io.grpc.InternalConfiguratorRegistry;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fails a Raft call whose response comes from another node than the addressee. Ratis' leader
+ * credits an acknowledgement to the follower that it dialled, whichever node sent it.
+ *
+ * <p>Ratis has no hook for its client channels, so this interceptor is installed for all channels
+ * of Ratis' private copy of gRPC.
+ *
+ * @see PeerIdentity
+ */
+public final class RaftResponderCheck implements ClientInterceptor {
+
+  /** Where the members that run in this JVM report mismatches. The check works without. */
+  private static final Map<PeerId, PeerIdentity> MEMBERS = new ConcurrentHashMap<>();
+
+  static {
+    InternalConfiguratorRegistry.setConfigurators(
+        List.of(
+            new InternalConfigurator() {
+              @Override
+              public void configureChannelBuilder(ManagedChannelBuilder<?> channel) {
+                var _ = channel.intercept(new RaftResponderCheck());
+              }
+            }));
+  }
+
+  private RaftResponderCheck() {}
+
+  /** Must be called before the member's Raft server is built. */
+  public static void register(PeerIdentity member) {
+    MEMBERS.put(member.self(), member);
+  }
+
+  /** To be called when the member's Raft server is closed. */
+  public static void unregister(PeerIdentity member) {
+    MEMBERS.remove(member.self(), member);
+  }
+
+  @Override
+  public <Q, A> ClientCall<Q, A> interceptCall(
+      MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+    ClientCall<Q, A> call = next.newCall(method, options);
+    return RaftServerProtocolServiceGrpc.SERVICE_NAME.equals(method.getServiceName())
+        ? new CheckedCall<>(call)
+        : call;
+  }
+
+  /** All requests of one call have the same sender and addressee. */
+  private static final class CheckedCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
+
+    private volatile RaftRpcRequestProto request = RaftRpcRequestProto.getDefaultInstance();
+
+    CheckedCall(ClientCall<Q, A> call) {
+      super(call);
+    }
+
+    @Override
+    public void sendMessage(Q message) {
+      RaftRpcRequestProto header = RaftMessages.requestHeader(message);
+      if (header != null) {
+        request = header;
+      }
+      super.sendMessage(message);
+    }
+
+    @Override
+    public void start(Listener<A> listener, Metadata headers) {
+      super.start(
+          new SimpleForwardingClientCallListener<>(listener) {
+            @Override
+            public void onMessage(A message) {
+              RaftRpcReplyProto response = RaftMessages.responseHeader(message);
+              WrongPeerException mismatch =
+                  response == null
+                      ? null
+                      : check(PeerId.of(response.getReplyId(), response.getRaftGroupId()), false);
+              if (mismatch != null) {
+                throw mismatch; // gRPC drops all further responses and fails the call.
+              }
+              super.onMessage(message);
+            }
+
+            @Override
+            public void onClose(Status status, Metadata trailers) {
+              PeerId rejectedBy = trailers.get(PeerId.RESPONDER);
+              if (rejectedBy != null) {
+                var _ = check(rejectedBy, true);
+              }
+              super.onClose(status, trailers);
+            }
+          },
+          headers);
+    }
+
+    private @Nullable WrongPeerException check(PeerId responder, boolean rejected) {
+      RaftRpcRequestProto sent = request;
+      PeerId addressee = PeerId.of(sent.getReplyId(), sent.getRaftGroupId());
+      if (addressee.matches(responder)) {
+        return null;
+      }
+      PeerIdentity sender = MEMBERS.get(PeerId.of(sent.getRequestorId(), sent.getRaftGroupId()));
+      if (sender != null) {
+        sender.reportMismatch(addressee, responder);
+      }
+      return new WrongPeerException(addressee, responder, rejected);
+    }
+  }
+}

@@ -1,0 +1,148 @@
+package io.tidemark.node.member;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.tidemark.core.Command;
+import io.tidemark.core.LogPosition;
+import io.tidemark.core.NodeName;
+import io.tidemark.node.log.ReplicatedLog.ReadPoint;
+import io.tidemark.node.log.Submission;
+import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.replica.RaftEvents;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real clusters without TLS, in which the address of a stopped member leads to another node. */
+@Timeout(180)
+class MisroutedPeerTest {
+
+  @TempDir Path root;
+
+  private final List<AutoCloseable> open = new ArrayList<>();
+  private final AtomicInteger mismatches = new AtomicInteger();
+
+  @AfterEach
+  void close() throws Exception {
+    for (AutoCloseable resource : open) {
+      resource.close();
+    }
+  }
+
+  @Test
+  void aMemberThatIsReachedAtTwoAddressesCountsOnce() throws Exception {
+    LocalCluster cluster = start("a", 5);
+    LocalNode first = cluster.node(1);
+    makeLeader(cluster, first);
+    PortForward forward = redirect(cluster.node(5), cluster.node(2));
+    await(() -> mismatches.get() > 0);
+    assertEquals(names("n1", "n2", "n3", "n4"), confirmedBy(first));
+    assertEquals(
+        MemberStatus.State.DOWN, first.member().peers().statuses(5_000).join().getLast().state());
+
+    cluster.node(3).close();
+    cluster.node(4).close();
+    assertNoQuorum(cluster, first);
+
+    // Nor does the second address help a node through its start check.
+    first.close();
+    var _ = first.start();
+    await(() -> first.waitingFor.contains("1 of 4 other members answered: [n2]"));
+
+    // Once the address is right again, the member that belongs there is found.
+    forward.close();
+    cluster.node(5).start().get(60, TimeUnit.SECONDS);
+    cluster.awaitRegistered(cluster.node(5));
+    cluster.awaitRegistered(first);
+    await(() -> confirmedBy(cluster.node(2)).equals(names("n1", "n2", "n5")));
+  }
+
+  @Test
+  void aNodeThatReachesItselfIsNotAMajority() throws Exception {
+    LocalCluster cluster = start("a", 3);
+    LocalNode first = cluster.node(1);
+    makeLeader(cluster, first);
+    redirect(cluster.node(3), first);
+    await(() -> mismatches.get() > 0);
+    cluster.node(2).close();
+    assertNoQuorum(cluster, first);
+    assertEquals(names("n1"), confirmedBy(first));
+  }
+
+  @Test
+  void aNamesakeInAnotherClusterNeitherCountsNorPreventsAStart() throws Exception {
+    LocalCluster cluster = start("a", 3);
+    LocalCluster other = start("b", 3);
+    redirect(cluster.node(3), other.node(3));
+    LocalNode first = cluster.node(1);
+    first.close();
+    first.start().get(60, TimeUnit.SECONDS);
+    cluster.awaitRegistered(first);
+    makeLeader(cluster, first);
+    assertEquals(names("n1", "n2"), confirmedBy(first));
+    cluster.node(2).close();
+    assertNoQuorum(cluster, first);
+    other.awaitRegistered(other.node(3));
+  }
+
+  private void assertNoQuorum(LocalCluster cluster, LocalNode leader) {
+    var read = leader.member().readPoint(5_000);
+    assertFalse(leader.submit(new Command.ReportClock()).join() instanceof Submission.Committed);
+    assertInstanceOf(ReadPoint.Unreachable.class, read.join());
+    await(() -> cluster.leaderNow().isEmpty());
+  }
+
+  private LocalCluster start(String directory, int size) throws Exception {
+    LocalCluster cluster = new LocalCluster(root.resolve(directory), size);
+    open.add(cluster);
+    cluster.node(1).events =
+        new RaftEvents() {
+          @Override
+          public void peerMismatch() {
+            mismatches.incrementAndGet();
+          }
+        };
+    cluster.startAll();
+    return cluster;
+  }
+
+  private static void makeLeader(LocalCluster cluster, LocalNode node) {
+    await(
+        () -> {
+          node.member().peers().handOver(Optional.of(node.name), 5_000).join();
+          return cluster.leaderNow().equals(Optional.of(node));
+        });
+  }
+
+  private PortForward redirect(LocalNode stopped, LocalNode target) throws IOException {
+    stopped.close();
+    PortForward forward = new PortForward(stopped.config.raft(), target.config.raft());
+    open.add(forward);
+    return forward;
+  }
+
+  /** What {@code in_force_on} reports. */
+  private static List<NodeName> confirmedBy(LocalNode node) {
+    return node.member().peers().applied(new LogPosition(0, 0), 5_000).join();
+  }
+
+  private static List<NodeName> names(String... names) {
+    return List.of(names).stream().map(NodeName::new).toList();
+  }
+
+  private static void await(Callable<Boolean> condition) {
+    Awaitility.await().atMost(LocalCluster.WAIT_MAX).until(condition);
+  }
+}

@@ -1,0 +1,60 @@
+package io.tidemark.node.member;
+
+import io.tidemark.node.config.HostPort;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** Forwards TCP connections from one loopback port to another. */
+final class PortForward implements AutoCloseable {
+
+  private final ServerSocket listener;
+  private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
+
+  PortForward(HostPort from, HostPort to) throws IOException {
+    listener = new ServerSocket(from.port(), 50, InetAddress.getByName(from.host()));
+    Thread.startVirtualThread(() -> accept(to));
+  }
+
+  private void accept(HostPort to) {
+    while (!listener.isClosed()) {
+      try {
+        Socket caller = listener.accept();
+        Thread.startVirtualThread(() -> forward(caller, to));
+      } catch (IOException closed) {
+        return;
+      }
+    }
+  }
+
+  private void forward(Socket caller, HostPort to) {
+    sockets.add(caller);
+    try (caller;
+        Socket target = new Socket(to.host(), to.port())) {
+      Thread.startVirtualThread(() -> copy(target, caller));
+      copy(caller, target);
+    } catch (IOException targetIsDown) {
+      // The caller sees its connection close.
+    }
+  }
+
+  private static void copy(Socket from, Socket to) {
+    try (from;
+        to) {
+      from.getInputStream().transferTo(to.getOutputStream());
+    } catch (IOException closed) {
+      // Either side has gone; both sockets are closed now.
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    listener.close();
+    for (Socket socket : sockets) {
+      socket.close();
+    }
+  }
+}
