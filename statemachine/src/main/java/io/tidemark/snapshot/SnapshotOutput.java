@@ -3,6 +3,7 @@ package io.tidemark.snapshot;
 import io.tidemark.core.Sha256;
 import io.tidemark.core.View;
 import io.tidemark.encoding.Schema;
+import io.tidemark.files.PrivateFiles;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.FileOutputStream;
@@ -29,7 +30,7 @@ final class SnapshotOutput {
     MessageDigest digest = Sha256.begin();
     long rows;
     byte[] checksum;
-    try (FileOutputStream raw = new FileOutputStream(file.toFile())) {
+    try (FileOutputStream raw = new FileOutputStream(PrivateFiles.recreate(file).toFile())) {
       try (OutputStream sealed = sealing.over(file, new Unclosed(raw))) {
         DataOutputStream out =
             new DataOutputStream(

@@ -1,11 +1,10 @@
 package io.tidemark.tools.debug;
 
+import io.tidemark.files.PrivateFiles;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -34,10 +33,7 @@ final class DebugArchive implements AutoCloseable {
   static DebugArchive create(Path file, InstantSource clock) throws IOException {
     return new DebugArchive(
         new TarArchiveOutputStream(
-            new GZIPOutputStream(
-                new BufferedOutputStream(
-                    Files.newOutputStream(
-                        file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE))),
+            new GZIPOutputStream(new BufferedOutputStream(PrivateFiles.newOutputStream(file))),
             StandardCharsets.UTF_8.name()),
         clock.instant());
   }

@@ -1,5 +1,6 @@
 package io.tidemark.tools.demo;
 
+import io.tidemark.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -20,7 +21,8 @@ public record DemoDirectory(Path path, boolean temporary) implements AutoCloseab
     if (given == null) {
       return new DemoDirectory(Files.createTempDirectory("tidemark-demo-"), true);
     }
-    return new DemoDirectory(Files.createDirectories(given).toAbsolutePath().normalize(), false);
+    return new DemoDirectory(
+        PrivateFiles.createDirectory(given).toAbsolutePath().normalize(), false);
   }
 
   @Override

@@ -1,7 +1,9 @@
 package io.tidemark.tools.demo;
 
+import io.tidemark.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,8 @@ final class DemoLauncher {
   Process start(DemoNode node) throws IOException {
     List<String> command = command(node);
     command.add("--exit-on-stdin-close");
+    PrivateFiles.open(node.log(), StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
+    PrivateFiles.tighten(node.log());
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .redirectErrorStream(true)

@@ -1,5 +1,6 @@
 package io.tidemark.tools.event;
 
+import io.tidemark.files.PrivateFiles;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
@@ -72,7 +73,8 @@ final class EventsExportCommand implements Callable<Integer> {
     }
     EventFeed feed = new EventFeed(client, after);
     long count = 0;
-    try (BufferedWriter out = Files.newBufferedWriter(temporary, StandardCharsets.US_ASCII)) {
+    try (BufferedWriter out =
+        Files.newBufferedWriter(PrivateFiles.recreate(temporary), StandardCharsets.US_ASCII)) {
       boolean done = after.equals(end);
       while (!done) {
         switch (feed.next(false)) {

@@ -115,6 +115,7 @@ public final class ServerCommand implements Callable<Integer> {
   }
 
   private int run(NodeConfig valid) throws InterruptedException {
+    Umask.restrict();
     LogQueue.use();
     System.setProperty(LOG_LEVEL_PROPERTY, logLevel.name());
     if (logRequests) {

@@ -1,5 +1,6 @@
 package io.tidemark.tools.ship;
 
+import io.tidemark.files.PrivateFiles;
 import io.tidemark.tools.event.EventFile;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -47,10 +48,10 @@ final class DirectoryTarget implements Target {
    * @throws IOException if somebody else ships to it
    */
   DirectoryTarget(Path directory, UnaryOperator<String> signing) throws IOException {
-    this.directory = Files.createDirectories(directory);
+    this.directory = PrivateFiles.createDirectory(directory);
     this.signing = signing;
     this.lock =
-        FileChannel.open(
+        PrivateFiles.open(
             directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     if (lock.tryLock() == null) {
       lock.close();
@@ -91,7 +92,7 @@ final class DirectoryTarget implements Target {
   /** All of it or nothing: what is not whole is cut off again. */
   private static void append(Path file, String text) throws IOException {
     try (FileChannel channel =
-        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       long before = channel.size();
       boolean done = false;
       try {
@@ -123,7 +124,8 @@ final class DirectoryTarget implements Target {
   private void end(Path file) throws IOException {
     Path compressed = Path.of(file + ".gz");
     Path part = Path.of(compressed + PART);
-    try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(part))) {
+    try (OutputStream out =
+        new GZIPOutputStream(Files.newOutputStream(PrivateFiles.recreate(part)))) {
       Files.copy(file, out);
       String signature = signing.apply(lastId(file));
       if (!signature.isEmpty()) {
@@ -144,6 +146,7 @@ final class DirectoryTarget implements Target {
     for (Path part : files(PART)) {
       Files.delete(part);
     }
+    files("").forEach(PrivateFiles::tighten);
     List<Path> present = files(PRESENT);
     for (Path file : present) {
       if (Files.exists(Path.of(file + ".gz"))) {

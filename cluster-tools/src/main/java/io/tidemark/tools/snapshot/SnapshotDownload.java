@@ -1,5 +1,6 @@
 package io.tidemark.tools.snapshot;
 
+import io.tidemark.files.PrivateFiles;
 import io.tidemark.snapshot.encrypted.BackupKey;
 import io.tidemark.snapshot.encrypted.EncryptingOutput;
 import io.tidemark.tools.client.ApiClient;
@@ -133,7 +134,7 @@ final class SnapshotDownload {
   }
 
   private OutputStream output(Path file) throws IOException {
-    OutputStream out = new FileOutputStream(file.toFile());
+    OutputStream out = new FileOutputStream(PrivateFiles.recreate(file).toFile());
     return key == null ? out : new EncryptingOutput(file, out, key, new SecureRandom());
   }
 

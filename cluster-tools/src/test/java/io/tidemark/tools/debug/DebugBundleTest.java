@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.tools.CommandRun;
 import io.tidemark.tools.FakeNode;
+import io.tidemark.tools.Modes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -51,6 +52,7 @@ final class DebugBundleTest {
       assertTrue(run.out().contains("1 of 2 nodes"), run.out());
       assertTrue(run.err().contains("n2 is left out"), run.err());
     }
+    Modes.assertPrivate(file);
     Map<String, String> entries = read(file);
     assertEquals(
         Set.of(

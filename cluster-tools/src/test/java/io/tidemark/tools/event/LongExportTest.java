@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.nimbusds.jose.JOSEException;
 import io.tidemark.tools.CommandRun;
 import io.tidemark.tools.FakeNode;
+import io.tidemark.tools.Modes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +52,7 @@ final class LongExportTest {
   @Test
   void everyChangedLineIsNamed() throws IOException, JOSEException {
     Path file = export();
+    Modes.assertPrivate(file);
     long begin = System.nanoTime();
     CommandRun whole = run("events", "verify", file.toString());
     long millis = Duration.ofNanos(System.nanoTime() - begin).toMillis();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.tools.FakeServer;
 import io.tidemark.tools.FreePorts;
+import io.tidemark.tools.Modes;
 import io.tidemark.tools.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +34,7 @@ final class ServerProcessTest {
 
       assertEquals(0, server.exitCode(), server::output);
       assertTrue(Files.exists(dataDir().resolve("drained")));
+      Modes.assertPrivate(dataDir().resolve("drained")); // Created with the default mode.
       assertTrue(server.output().contains("stopped n1"), server::output);
     }
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.nimbusds.jose.JOSEException;
+import io.tidemark.tools.Modes;
 import io.tidemark.tools.event.EventChainSample;
 import io.tidemark.tools.event.EventFile;
 import java.io.BufferedReader;
@@ -34,13 +35,15 @@ final class DirectoryTargetTest {
     for (String line : sample.lines(0, 2).lines().toList()) {
       events.add(ShippedEvent.of(line));
     }
-    try (DirectoryTarget target = new DirectoryTarget(folder, this::signature)) {
+    Path shipped = folder.resolve("shipped");
+    try (DirectoryTarget target = new DirectoryTarget(shipped, this::signature)) {
       assertThrows(IOException.class, () -> target.put("", events, sample.id(1)));
       assertEquals(sample.id(0), target.last());
       silent = false;
       target.put(target.last(), events.subList(1, 2), sample.id(1));
     }
-    try (BufferedReader past = EventFile.reader(folder.resolve("events-2026-12-22.jsonl.gz"))) {
+    Modes.assertPrivate(shipped);
+    try (BufferedReader past = EventFile.reader(shipped.resolve("events-2026-12-22.jsonl.gz"))) {
       assertEquals(
           List.of(events.getFirst().line(), "signed " + sample.id(0)), past.lines().toList());
     }

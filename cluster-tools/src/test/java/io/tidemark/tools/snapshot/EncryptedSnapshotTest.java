@@ -9,6 +9,7 @@ import io.tidemark.core.ReplicatedState;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.store.MemoryStore;
 import io.tidemark.tools.CommandRun;
+import io.tidemark.tools.Modes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -71,6 +72,7 @@ final class EncryptedSnapshotTest {
   void aBackupIsReadableWithItsKeyOnly() throws IOException {
     CommandRun saved = save(key);
     assertEquals(0, saved.exit(), saved::toString);
+    Modes.assertPrivate(backup);
     assertFalse(
         new String(Files.readAllBytes(backup), StandardCharsets.ISO_8859_1).contains(CLUSTER));
 

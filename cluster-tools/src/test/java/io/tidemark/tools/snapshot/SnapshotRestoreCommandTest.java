@@ -27,6 +27,7 @@ import io.tidemark.snapshot.encrypted.BackupKey;
 import io.tidemark.snapshot.encrypted.EncryptedBackup;
 import io.tidemark.store.MemoryStore;
 import io.tidemark.tools.CommandRun;
+import io.tidemark.tools.Modes;
 import io.tidemark.tools.ShellLine;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -137,6 +138,7 @@ final class SnapshotRestoreCommandTest {
     assertEquals(first.path("cluster_id"), second.path("cluster_id"));
     assertEquals(first.path("sha256"), second.path("sha256"));
     assertTrue(second.path("root_key").isMissingNode(), "it is shown once: " + second);
+    Modes.assertPrivate(home.resolve("n2"));
 
     try (MemoryStore state = stateOf("n2")) {
       AccessRecord access = state.read(AccessRecord::of);

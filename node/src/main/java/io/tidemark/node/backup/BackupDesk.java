@@ -1,6 +1,7 @@
 package io.tidemark.node.backup;
 
 import io.tidemark.core.Restoration;
+import io.tidemark.files.PrivateFiles;
 import io.tidemark.node.log.LeaderSight;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
@@ -137,7 +138,7 @@ public final class BackupDesk implements Backups {
     if (cleared) {
       return;
     }
-    Files.createDirectories(work);
+    PrivateFiles.createDirectory(work);
     try (Stream<Path> left = Files.list(work)) {
       for (Path file : left.toList()) {
         Files.delete(file);

@@ -3,6 +3,7 @@ package io.tidemark.node.backup;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.tidemark.files.PrivateFiles;
 import io.tidemark.node.config.BackupSchedule;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.log.StateReader;
@@ -108,6 +109,12 @@ public final class ScheduledBackup {
   }
 
   private void first() {
+    if (PrivateFiles.isOpenToOthers(schedule.directory())) {
+      LOG.warn(
+          "other users have access to the backup directory; new backups are private, but older ones"
+              + " may not be, and they contain secrets: run 'chmod o-rwx {}'",
+          schedule.directory());
+    }
     long waitMillis = 0;
     try {
       Optional<Path> newest = files.newest();
@@ -155,7 +162,7 @@ public final class ScheduledBackup {
     // Each time anew: whoever replaces the file wants the next backup encrypted to the new key.
     Path keyFile = schedule.encryptTo();
     BackupKey key = keyFile == null ? null : BackupKey.read(keyFile);
-    Files.createDirectories(schedule.directory());
+    PrivateFiles.createDirectory(schedule.directory());
     Path unfinished = files.unfinished();
     try {
       Problem unconfirmed =

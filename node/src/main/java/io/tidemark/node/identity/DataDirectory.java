@@ -1,6 +1,7 @@
 package io.tidemark.node.identity;
 
 import io.tidemark.core.NodeName;
+import io.tidemark.files.PrivateFiles;
 import io.tidemark.node.identity.StartRefusedException.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ public final class DataDirectory implements AutoCloseable {
     Path absolute = root.toAbsolutePath().normalize();
     try {
       readIdentity(absolute, node);
-      Files.createDirectories(absolute);
+      PrivateFiles.createDirectory(absolute);
       return openLocked(absolute, node, DirectoryLock.acquire(absolute));
     } catch (IOException e) {
       throw new StartRefusedException(
@@ -85,10 +86,14 @@ public final class DataDirectory implements AutoCloseable {
     return Optional.ofNullable(identity);
   }
 
-  /** This process is going to stay: says so in the lock file. Until then nothing is written. */
+  /**
+   * This process is going to stay: says so in the lock file, and makes the directory private. Until
+   * then nothing is written.
+   */
   public synchronized void claim() throws IOException {
     if (!claimed) {
       lock.sign();
+      DirectoryPermissions.tighten(root);
       claimed = true;
     }
   }

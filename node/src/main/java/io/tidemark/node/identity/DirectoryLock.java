@@ -3,6 +3,7 @@ package io.tidemark.node.identity;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.tidemark.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -34,7 +35,7 @@ final class DirectoryLock implements AutoCloseable {
    */
   static DirectoryLock acquire(Path directory) throws IOException, StartRefusedException {
     Path file = directory.resolve(NAME);
-    FileChannel channel = FileChannel.open(file, CREATE, WRITE);
+    FileChannel channel = PrivateFiles.open(file, CREATE, WRITE);
     if (tryLock(channel) == null) {
       channel.close();
       throw new StartRefusedException(

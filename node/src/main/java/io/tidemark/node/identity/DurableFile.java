@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.tidemark.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -71,7 +72,7 @@ public final class DurableFile {
     byte[] text = body.getBytes(StandardCharsets.UTF_8);
     byte[] bytes = Arrays.copyOf(text, text.length + CHECKSUM_LINE_BYTES);
     System.arraycopy(checksumLine(text, text.length), 0, bytes, text.length, CHECKSUM_LINE_BYTES);
-    try (FileChannel channel = FileChannel.open(temporary, CREATE, TRUNCATE_EXISTING, WRITE)) {
+    try (FileChannel channel = PrivateFiles.open(temporary, CREATE, TRUNCATE_EXISTING, WRITE)) {
       ByteBuffer buffer = ByteBuffer.wrap(bytes);
       while (buffer.hasRemaining()) {
         channel.write(buffer);

@@ -21,6 +21,7 @@ import io.tidemark.snapshot.encrypted.EncryptedBackup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -87,6 +88,9 @@ final class ScheduledBackupTest {
     ScheduledBackup schedule = schedule(key);
     assertTrue(schedule.attempt());
     Path backup = newest();
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)));
+    assertEquals(
+        "rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(backups)));
     assertThrows(BrokenSnapshotException.class, () -> SnapshotFile.inspect(backup));
     assertEquals(
         state.read(View::cluster),

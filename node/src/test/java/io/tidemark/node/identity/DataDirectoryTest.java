@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.tidemark.core.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.issue.TestingNode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -16,6 +20,41 @@ final class DataDirectoryTest {
   private static final NodeName SELF = new NodeName("n1");
 
   @TempDir Path root;
+
+  @Test
+  void anExistingDirectoryBecomesPrivateOnceTheNodeStays() throws Exception {
+    try (DataDirectory directory = DataDirectory.open(open(root), SELF)) {
+      Path log =
+          open(Files.createFile(open(Files.createDirectory(directory.raft())).resolve("log")));
+      assertEquals("rwxr-xr-x", mode(root), "a start that is refused changes nothing");
+
+      directory.claim();
+
+      for (Path path : List.of(root, directory.raft(), log)) {
+        assertEquals("rwx------", mode(path), path::toString);
+      }
+    }
+  }
+
+  @Test
+  void inADirectoryWithOtherFilesOnlyTheNodesOwnBecomePrivate() throws Exception {
+    Path foreign = open(Files.createFile(open(root).resolve("notes")));
+    Path replica = open(Files.createDirectory(root.resolve("replica")));
+
+    assertEquals(List.of(root), DirectoryPermissions.tighten(root));
+
+    assertEquals("rwx------", mode(replica));
+    assertEquals("rwxr-xr-x", mode(root));
+    assertEquals("rwxr-xr-x", mode(foreign));
+  }
+
+  private static Path open(Path path) throws IOException {
+    return Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
+  }
+
+  private static String mode(Path path) throws IOException {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
+  }
 
   /** Every proposal looks at it. */
   @Test

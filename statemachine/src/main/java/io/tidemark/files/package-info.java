@@ -1,0 +1,5 @@
+/** Creates files and directories that only their owner can access. */
+@NullMarked
+package io.tidemark.files;
+
+import org.jspecify.annotations.NullMarked;
