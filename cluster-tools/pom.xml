@@ -48,6 +48,13 @@
       <artifactId>kafka-clients</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Kafka's client needs it for OAUTHBEARER without declaring it. The version is the broker's. -->
+    <dependency>
+      <groupId>org.bitbucket.b_c</groupId>
+      <artifactId>jose4j</artifactId>
+      <version>0.9.6</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- A broker to ship to. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>

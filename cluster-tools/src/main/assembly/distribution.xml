@@ -16,6 +16,7 @@
       <includes>
         <include>org.postgresql:postgresql</include>
         <include>org.apache.kafka:kafka-clients</include>
+        <include>org.bitbucket.b_c:jose4j</include>
         <!-- How topics may be compressed. -->
         <include>com.github.luben:zstd-jni</include>
         <include>at.yawk.lz4:lz4-java</include>

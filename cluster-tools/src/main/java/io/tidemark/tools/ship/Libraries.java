@@ -15,6 +15,8 @@ import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds libraries that only this command needs: they lie beside the server's. */
@@ -25,17 +27,35 @@ final class Libraries {
 
   private Libraries() {}
 
-  /** Connects by the first driver that knows the address. */
-  static Connection connect(String url, Properties properties) throws SQLException {
-    for (Driver driver : ServiceLoader.load(Driver.class, loader())) {
-      if (driver.acceptsURL(url)) {
-        Connection connection = driver.connect(url, properties);
-        if (connection != null) {
-          return connection;
+  /** One loader serves all connections. */
+  private static final class Postgres {
+    static final String ANY_URL = "jdbc:postgresql://localhost/";
+    static final ClassLoader LOADER = loader();
+
+    static Driver driver() throws SQLException {
+      for (Driver driver : ServiceLoader.load(Driver.class, LOADER)) {
+        if (driver.acceptsURL(ANY_URL)) {
+          return driver;
         }
       }
+      throw new SQLException("no driver for it is in %s of the distribution".formatted(FOLDER));
     }
-    throw new SQLException("no driver for it is in %s of the distribution".formatted(FOLDER));
+  }
+
+  /** Connects to PostgreSQL. */
+  static Connection connect(String url, Properties properties) throws SQLException {
+    return Postgres.driver().connect(url, properties);
+  }
+
+  /** The names of the properties that PostgreSQL's driver reads. */
+  static Set<String> postgresProperties() {
+    try {
+      return Stream.of(Postgres.driver().getPropertyInfo(Postgres.ANY_URL, new Properties()))
+          .map(property -> property.name)
+          .collect(Collectors.toSet());
+    } catch (SQLException e) {
+      throw new IllegalStateException("PostgreSQL: " + e.getMessage(), e);
+    }
   }
 
   /**

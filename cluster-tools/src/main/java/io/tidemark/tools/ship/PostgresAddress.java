@@ -3,52 +3,140 @@ package io.tidemark.tools.ship;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Where a database is.
  *
  * @param servers one, or several with commas between: the driver takes the first that answers
- * @param url for the driver, without user and password
- * @param user null if the address names none
- * @param password null if the address has none
+ * @param url for the driver, which may log it; it has no credentials and no parameters
+ * @param properties for the driver, with user and password
  */
-record PostgresAddress(
-    String servers, String url, @Nullable String user, @Nullable String password) {
+record PostgresAddress(String servers, String url, Map<String, String> properties) {
+
+  private static final Pattern SERVER = Pattern.compile("(\\[[\\w:.%]+]|[\\w.-]+)?(:[0-9]{1,5})?");
+
+  /** Parameters whose values may have an '@'. */
+  private static final Pattern FREE_TEXT =
+      Pattern.compile("(?i)(^|&)(user|password|options|application_?name|ssl\\w+)=[^&]*");
+
+  PostgresAddress {
+    properties = Map.copyOf(properties);
+  }
 
   /**
    * Reads {@code postgresql://user:password@host:port/database?...}, as libpq takes it.
    *
+   * @param environment has defaults, such as {@code PGPASSWORD}
    * @throws IllegalArgumentException if it is no such address; the message does not repeat it, as
    *     it may have a password
    */
-  static PostgresAddress of(String text) {
+  static PostgresAddress of(String text, Map<String, String> environment) {
     URI address;
     try {
       address = new URI(text);
     } catch (URISyntaxException e) {
-      throw new IllegalArgumentException(
-          "the address of PostgreSQL can't be read (%s at character %d); write special characters as %%40, %%25 and so on"
-              .formatted(e.getReason(), e.getIndex() + 1));
+      throw malformed("%s at character %d".formatted(e.getReason(), e.getIndex() + 1));
+    }
+    // An unescaped '/', '?' or '#' ends the authority in the middle of a password.
+    String query = Objects.requireNonNullElse(address.getRawQuery(), "");
+    if (address.getRawFragment() != null
+        || address.getRawPath().contains("@")
+        || FREE_TEXT.matcher(query).replaceAll("").contains("@")) {
+      throw malformed("a '#' or an '@' is out of place");
     }
     String authority = Objects.requireNonNullElse(address.getRawAuthority(), "");
     int at = authority.lastIndexOf('@');
-    String servers = at + 1 == authority.length() ? "localhost" : authority.substring(at + 1);
-    String path = address.getRawPath().isEmpty() ? "/" : address.getRawPath();
-    String query = address.getRawQuery() == null ? "" : "?" + address.getRawQuery();
-    String url = "jdbc:postgresql://" + servers + path + query;
-    if (at < 0) {
-      return new PostgresAddress(servers, url, null, null);
+    Map<String, String> parameters = new LinkedHashMap<>();
+    if (at >= 0) {
+      String[] names = authority.substring(0, at).split(":", 2);
+      parameters.put("user", decoded(names[0]));
+      if (names.length > 1) {
+        parameters.put("password", decoded(names[1]));
+      }
     }
-    String[] names = authority.substring(0, at).split(":", 2);
+    readQuery(query, parameters);
+    String servers =
+        servers(
+            Objects.requireNonNullElse(parameters.remove("host"), authority.substring(at + 1)),
+            parameters.remove("port"),
+            authority.substring(at + 1));
+    String database =
+        Objects.requireNonNullElse(
+            parameters.remove("dbname"), decoded(address.getRawPath().replaceFirst("^/", "")));
     return new PostgresAddress(
-        servers, url, decoded(names[0]), names.length == 1 ? null : decoded(names[1]));
+        servers,
+        "jdbc:postgresql://%s/%s"
+            .formatted(servers, URLEncoder.encode(database, StandardCharsets.UTF_8)),
+        PostgresParameters.translate(parameters, environment));
+  }
+
+  /** A plus is a blank here, as it is for the driver. */
+  private static void readQuery(String query, Map<String, String> parameters) {
+    for (String parameter : query.split("&", -1)) {
+      if (parameter.equals("ssl")) {
+        parameters.put("ssl", "true");
+      } else if (parameter.matches("[A-Za-z_]+=.*")) {
+        String[] parts = parameter.split("=", 2);
+        parameters.put(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
+      } else if (!parameter.isEmpty()) {
+        throw malformed("a parameter is not NAME=VALUE");
+      }
+    }
+  }
+
+  /** The parameters "host" and "port" each replace their part of the authority. */
+  private static String servers(String hosts, @Nullable String port, String authority) {
+    if (hosts.startsWith("/") || hosts.regionMatches(true, 0, "%2F", 0, 3)) {
+      throw new IllegalArgumentException(
+          "PostgreSQL can't be reached by a Unix socket; name a host, such as localhost");
+    }
+    String[] servers = hosts.split(",", -1);
+    String[] ports =
+        port != null
+            ? port.split(",", -1)
+            : Arrays.stream(authority.split(",", -1))
+                .map(server -> server.replaceFirst("^(\\[.*]|[^:]*):?", ""))
+                .toArray(String[]::new);
+    if (ports.length != 1 && ports.length != servers.length) {
+      throw malformed("it needs one port, or one for each host");
+    }
+    for (int i = 0; i < servers.length; i++) {
+      String number = ports[ports.length == 1 ? 0 : i];
+      if (!number.isEmpty()) {
+        servers[i] = servers[i].replaceFirst(":[0-9]+$", "") + ":" + number;
+      }
+      if (!SERVER.matcher(servers[i]).matches()) {
+        throw malformed("a server is not HOST or HOST:PORT");
+      }
+    }
+    return Arrays.stream(servers)
+        .map(server -> server.isEmpty() || server.startsWith(":") ? "localhost" + server : server)
+        .collect(Collectors.joining(","));
+  }
+
+  private static IllegalArgumentException malformed(String reason) {
+    return new IllegalArgumentException(
+        "the address of PostgreSQL can't be read (%s); write special characters as %%40, %%25 and so on"
+            .formatted(reason));
   }
 
   /** A plus is a plus here, not a blank. */
   private static String decoded(String text) {
     return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
+  }
+
+  /** Without the properties, which may have passwords. */
+  @Override
+  public String toString() {
+    return url;
   }
 }

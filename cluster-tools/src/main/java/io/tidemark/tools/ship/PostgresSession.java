@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Objects;
 import java.util.Properties;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,11 +26,14 @@ final class PostgresSession implements AutoCloseable {
   private static final String LOGIN_SECONDS_MAX = "30";
   private static final String SILENCE_SECONDS_MAX = "300";
 
-  /** The server, too, gives up a shipper that vanished: or else its locks would stay for hours. */
+  /**
+   * The server, too, gives up a shipper that vanished: or else its locks would stay for hours. The
+   * settings end with the transaction, because a pooler lends the session to others afterwards.
+   */
   private static final String BOUNDS =
-      "set lock_timeout = '1min'; set idle_in_transaction_session_timeout = '1min';"
-          + " set tcp_keepalives_idle = 30; set tcp_keepalives_interval = 10;"
-          + " set tcp_keepalives_count = 3";
+      "set local lock_timeout = '1min'; set local idle_in_transaction_session_timeout = '1min';"
+          + " set local tcp_keepalives_idle = 30; set local tcp_keepalives_interval = 10;"
+          + " set local tcp_keepalives_count = 3";
 
   private final PostgresAddress address;
   private final Properties properties = new Properties();
@@ -45,15 +49,11 @@ final class PostgresSession implements AutoCloseable {
     properties.setProperty("loginTimeout", LOGIN_SECONDS_MAX);
     properties.setProperty("socketTimeout", SILENCE_SECONDS_MAX);
     properties.setProperty("tcpKeepAlive", "true");
-    set("user", address.user());
-    set("password", System.getenv("PGPASSWORD"));
-    set("password", address.password());
-  }
-
-  private void set(String name, @Nullable String value) {
-    if (value != null) {
-      properties.setProperty(name, value);
-    }
+    // Behind a pooler, each transaction may get another session: no named prepared statements.
+    properties.setProperty("prepareThreshold", "0");
+    // With this the driver sends its name at login, and not by a SET that lasts for the session.
+    properties.setProperty("assumeMinServerVersion", "10");
+    properties.putAll(address.properties());
   }
 
   /** What is done in a transaction. */
@@ -66,6 +66,9 @@ final class PostgresSession implements AutoCloseable {
     boolean done = false;
     try {
       Connection connection = connection();
+      try (Statement statement = connection.createStatement()) {
+        statement.execute(BOUNDS);
+      }
       T result = work.with(connection);
       connection.commit();
       done = true;
@@ -121,6 +124,8 @@ final class PostgresSession implements AutoCloseable {
     String said =
         switch (cause) {
           case SocketTimeoutException _ -> " doesn't answer";
+          case SSLException _ ->
+              ": the TLS handshake failed; is sslrootcert its CA? " + cause.getMessage();
           case IOException _ -> " can't be reached: " + cause;
           default -> ": " + thrown.getMessage();
         };

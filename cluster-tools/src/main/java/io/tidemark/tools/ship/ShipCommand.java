@@ -8,17 +8,13 @@ import io.tidemark.tools.event.CheckpointLine;
 import io.tidemark.tools.event.EventFeed;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.IOException;
-import java.io.Reader;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -57,13 +53,7 @@ public final class ShipCommand implements Callable<Integer> {
               + " password in PGPASSWORD; or kafka://HOST:PORT/TOPIC.")
   private String to = "";
 
-  @Option(
-      names = "--kafka-config",
-      paramLabel = "FILE",
-      description =
-          "Settings of Kafka's clients, as in --command-config of its own tools: TLS, SASL and"
-              + " others.")
-  private @Nullable Path kafkaConfig;
+  @Mixin private KafkaOptions kafka;
 
   @Option(names = "--once", description = "End when all events of now are there.")
   private boolean once;
@@ -109,23 +99,13 @@ public final class ShipCommand implements Callable<Integer> {
     int scheme = Math.max(0, to.indexOf("://"));
     return switch (to.substring(0, scheme)) {
       case "" -> new DirectoryTarget(Path.of(to), this::signature);
-      case "postgresql", "postgres" -> new PostgresTarget(PostgresAddress.of(to));
-      case "kafka" -> Libraries.kafka(to, kafkaSettings());
+      case "postgresql", "postgres" -> new PostgresTarget(PostgresAddress.of(to, System.getenv()));
+      case "kafka" -> Libraries.kafka(to, kafka.settings());
       default ->
           throw new IllegalArgumentException(
               "events can't be carried to %s://; name a directory, or an address that begins with postgresql:// or kafka://"
                   .formatted(to.substring(0, scheme)));
     };
-  }
-
-  private Properties kafkaSettings() throws IOException {
-    Properties settings = new Properties();
-    if (kafkaConfig != null) {
-      try (Reader file = Files.newBufferedReader(kafkaConfig)) {
-        settings.load(file);
-      }
-    }
-    return settings;
   }
 
   private String signature(String event) {

@@ -1,12 +1,25 @@
 package io.tidemark.tools.process;
 
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
+import io.tidemark.node.config.TlsFiles;
 import io.tidemark.tools.FreePorts;
+import io.tidemark.tools.TestCertificate;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -34,6 +47,9 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -47,13 +63,25 @@ final class LocalKafka implements AutoCloseable {
   private static final String LOGIN =
       "org.apache.kafka.common.security.plain.PlainLoginModule required";
 
-  private final int port = FreePorts.row(3);
+  private static final String OAUTH = OAuthBearerLoginModule.class.getName() + " required";
+
+  private final int port = FreePorts.row(4);
   private final Path home;
+  private final TlsFiles tls;
+  private final RSAKey signingKey;
   private Process server;
 
   private LocalKafka(Path home) throws IOException {
     this.home = home;
+    try {
+      this.tls = TestCertificate.in(home);
+      this.signingKey = new RSAKeyGenerator(2048).keyID("test").generate();
+    } catch (GeneralSecurityException | InterruptedException | JOSEException e) {
+      throw new IOException(e);
+    }
+    Files.writeString(home.resolve("jwks.json"), new JWKSet(signingKey).toString());
     Properties settings = new Properties();
+    settings.putAll(oauthListener());
     settings.putAll(
         Map.ofEntries(
             Map.entry("process.roles", "broker,controller"),
@@ -61,14 +89,15 @@ final class LocalKafka implements AutoCloseable {
             Map.entry("log.dirs", home.resolve("data").toString()),
             Map.entry(
                 "listeners",
-                "SASL_PLAINTEXT://127.0.0.1:%d,PLAINTEXT://127.0.0.1:%d,CONTROLLER://127.0.0.1:%d"
-                    .formatted(port, port + 1, port + 2)),
+                "SASL_PLAINTEXT://127.0.0.1:%d,PLAINTEXT://127.0.0.1:%d,CONTROLLER://127.0.0.1:%d,SASL_SSL://127.0.0.1:%d"
+                    .formatted(port, port + 1, port + 2, port + 3)),
             Map.entry("controller.listener.names", "CONTROLLER"),
             Map.entry("controller.quorum.voters", "1@127.0.0.1:%d".formatted(port + 2)),
             Map.entry("inter.broker.listener.name", "PLAINTEXT"),
             Map.entry(
                 "listener.security.protocol.map",
-                "SASL_PLAINTEXT:SASL_PLAINTEXT,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT"),
+                "SASL_PLAINTEXT:SASL_PLAINTEXT,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_SSL:SASL_SSL"),
+            Map.entry("create.topic.policy.class.name", HostedTopicPolicy.class.getName()),
             Map.entry("sasl.enabled.mechanisms", "PLAIN"),
             Map.entry(
                 "listener.name.sasl_plaintext.plain.sasl.jaas.config",
@@ -93,6 +122,34 @@ final class LocalKafka implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> server.destroyForcibly()));
   }
 
+  private String jwksUrl() {
+    return "file:" + home.resolve("jwks.json");
+  }
+
+  /** TLS by a private CA, and logins by signed tokens. */
+  private Map<String, String> oauthListener() throws IOException {
+    String listener = "listener.name.sasl_ssl.";
+    return Map.of(
+        listener + "ssl.keystore.type",
+        "PEM",
+        listener + "ssl.keystore.key",
+        Files.readString(tls.key()),
+        listener + "ssl.keystore.certificate.chain",
+        Files.readString(tls.certificate()),
+        listener + "sasl.enabled.mechanisms",
+        "OAUTHBEARER",
+        listener + "oauthbearer.sasl.jaas.config",
+        OAUTH + " unsecuredLoginStringClaim_sub=\"broker\";",
+        listener + "oauthbearer.sasl.server.callback.handler.class",
+        OAuthBearerValidatorCallbackHandler.class.getName(),
+        "sasl.oauthbearer.jwks.endpoint.url",
+        jwksUrl(),
+        "sasl.oauthbearer.expected.audience",
+        "kafka",
+        "sasl.oauthbearer.expected.issuer",
+        "test");
+  }
+
   static LocalKafka started() throws IOException {
     return new LocalKafka(Files.createTempDirectory("tidemark-kafka"));
   }
@@ -103,6 +160,7 @@ final class LocalKafka implements AutoCloseable {
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-Xmx512m",
+            "-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=" + jwksUrl(),
             "-cp",
             System.getProperty("java.class.path"),
             "kafka.Kafka",
@@ -139,6 +197,47 @@ final class LocalKafka implements AutoCloseable {
         sasl.jaas.config=%s username="%s" password="%s-secret";
         """
             .formatted(LOGIN, user, user));
+  }
+
+  /** The address of the listener with TLS and OAUTHBEARER. */
+  String oauthAddress(String topic) {
+    return "kafka://127.0.0.1:%d/%s".formatted(port + 3, topic);
+  }
+
+  Path caCertificate() {
+    return tls.certificate();
+  }
+
+  /** The response of a token endpoint for a user. */
+  String tokenResponse(String user) throws JOSEException {
+    SignedJWT token =
+        new SignedJWT(
+            new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(signingKey.getKeyID()).build(),
+            new JWTClaimsSet.Builder()
+                .subject(user)
+                .issuer("test")
+                .audience("kafka")
+                .claim("iat", Instant.now().getEpochSecond())
+                .claim("exp", Instant.now().plus(Duration.ofHours(1)).getEpochSecond())
+                .build());
+    token.sign(new RSASSASigner(signingKey));
+    return "{\"access_token\":\"%s\"}".formatted(token.serialize());
+  }
+
+  /** The settings of a client that gets its token from an endpoint. */
+  Path oauthLogin(String tokenEndpoint) throws IOException {
+    return Files.writeString(
+        home.resolve("oauth.properties"),
+        """
+        security.protocol=SASL_SSL
+        sasl.mechanism=OAUTHBEARER
+        sasl.jaas.config=%s;
+        sasl.login.callback.handler.class=%s
+        sasl.oauthbearer.token.endpoint.url=%s
+        sasl.oauthbearer.client.credentials.client.id=shipper
+        sasl.oauthbearer.client.credentials.client.secret=shipper-secret
+        """
+            .formatted(OAUTH, OAuthBearerLoginCallbackHandler.class.getName(), tokenEndpoint));
   }
 
   private Map<String, Object> own() {

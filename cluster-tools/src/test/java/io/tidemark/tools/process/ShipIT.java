@@ -2,6 +2,7 @@ package io.tidemark.tools.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -14,6 +15,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Events reach a real PostgreSQL once each, whoever is killed on the way. */
 @ExtendWith(ClusterLogs.class)
@@ -101,6 +103,28 @@ final class ShipIT {
       shipper.kill();
       cluster.run("ship", "--once", "--to", database.address());
       ToldEvents.of(cluster).assertOnceIn(database.events());
+    }
+  }
+
+  @Test
+  void aPooledSessionKeepsNothingOfTheShipper(@TempDir Path folder)
+      throws IOException, InterruptedException, SQLException {
+    try (LocalPostgres database = LocalPostgres.started();
+        LocalPgBouncer pool = new LocalPgBouncer(database, folder)) {
+      String address = database.address(pool.port());
+      for (int run = 0; run < 2; run++) {
+        change();
+        cluster.run("ship", "--once", "--to", address + "?application_name=shipper");
+      }
+      ToldEvents.of(cluster).assertOnceIn(database.events());
+      assertEquals("0", pool.value("select count(*) from pg_prepared_statements"));
+      assertEquals("0", pool.value("show lock_timeout"));
+      assertEquals("0", pool.value("show idle_in_transaction_session_timeout"));
+      try (RealProcess unbound =
+          cluster.command("ship", "--once", "--to", address + "?channel_binding=require")) {
+        assertEquals(1, unbound.exitCode(), unbound::output);
+        assertTrue(unbound.output().contains("Channel binding is required"), unbound::output);
+      }
     }
   }
 

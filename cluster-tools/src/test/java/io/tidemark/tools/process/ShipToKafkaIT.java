@@ -3,6 +3,8 @@ package io.tidemark.tools.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.nimbusds.jose.JOSEException;
+import io.tidemark.tools.FakeNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,6 +138,26 @@ final class ShipToKafkaIT {
       assertSays(forbidden, "doesn't allow it");
       assertSays(stranger, "refuses who we are");
     }
+  }
+
+  @Test
+  void aHostedBrokerWithOAuthAndAPrivateCaGetsTheEvents()
+      throws IOException, InterruptedException, ExecutionException, JOSEException {
+    cluster.startAll();
+    cluster.awaitAllReady();
+    kafka.create(TOPIC, PARTITIONS);
+    kafka.allow("ann", TOPIC);
+    cluster.put("orders", "{\"kind\":\"sequence\"}");
+    try (FakeNode issuer = FakeNode.answering(200, kafka.tokenResponse("ann"))) {
+      String to = "--to=" + kafka.oauthAddress(TOPIC);
+      String config = "--kafka-config=" + kafka.oauthLogin(issuer.url() + "/token");
+      try (RealProcess distrusting = cluster.command("ship", "--once", to, config)) {
+        assertSays(distrusting, "unable to find valid certification path");
+        assertSays(distrusting, "--kafka-ca-certificate");
+      }
+      cluster.run("ship", "--once", to, config, "--kafka-ca-certificate=" + kafka.caCertificate());
+    }
+    ToldEvents.of(cluster).assertOnceAndInOrderIn(kafka.committed(TOPIC, PARTITIONS));
   }
 
   private static void assertSays(RealProcess shipper, String expected) {

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -22,6 +24,7 @@ final class Cursor {
 
   private static final String KEY = "last";
   private static final Duration POLL = Duration.ofSeconds(1);
+  private static final long WINDOW_FIRST = 16;
   private static final int EMPTY_POLLS_MAX = 20;
 
   private final TopicPartition place;
@@ -48,26 +51,43 @@ final class Cursor {
     return new ProducerRecord<>(place.topic(), place.partition(), KEY, event);
   }
 
-  /** The id of the last event; empty for none. */
+  /**
+   * The id of the last event; empty for none. The segment that is not compacted yet can be large,
+   * so this reads a growing window at the end until it has a committed record.
+   */
   String read() {
     try (KafkaConsumer<String, String> consumer =
         new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
       consumer.assign(List.of(place));
+      long begin = Objects.requireNonNull(consumer.beginningOffsets(List.of(place)).get(place));
       long end = Objects.requireNonNull(consumer.endOffsets(List.of(place)).get(place));
-      consumer.seekToBeginning(List.of(place));
-      String last = "";
-      int empty = 0;
-      while (consumer.position(place) < end) {
-        long before = consumer.position(place);
-        for (ConsumerRecord<String, String> record : consumer.poll(POLL)) {
-          last = record.value();
-        }
-        empty = consumer.position(place) == before ? empty + 1 : 0;
-        if (empty > EMPTY_POLLS_MAX) {
-          throw new TimeoutException("nothing comes of " + place);
-        }
+      AtomicReference<ConsumerRecord<String, String>> last = new AtomicReference<>();
+      long from = end;
+      for (long window = WINDOW_FIRST; last.get() == null && from > begin; window *= 4) {
+        from = Math.max(begin, end - window);
+        scan(consumer, place, from, end, last::set);
       }
-      return last;
+      ConsumerRecord<String, String> found = last.get();
+      return found == null ? "" : found.value();
+    }
+  }
+
+  /** Passes on the committed records of the assigned partition, at least up to {@code end}. */
+  static void scan(
+      KafkaConsumer<String, String> consumer,
+      TopicPartition place,
+      long from,
+      long end,
+      Consumer<ConsumerRecord<String, String>> each) {
+    consumer.seek(place, from);
+    int empty = 0;
+    while (consumer.position(place) < end) {
+      long before = consumer.position(place);
+      consumer.poll(POLL).forEach(each);
+      empty = consumer.position(place) == before ? empty + 1 : 0;
+      if (empty > EMPTY_POLLS_MAX) {
+        throw new TimeoutException("nothing comes of " + place);
+      }
     }
   }
 }

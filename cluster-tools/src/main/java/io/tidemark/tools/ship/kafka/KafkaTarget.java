@@ -83,7 +83,7 @@ final class KafkaTarget implements Target {
       undo(producer, topics);
       return cursor.read();
     } catch (KafkaException e) {
-      throw KafkaTrouble.explained(address, e);
+      throw KafkaTrouble.explained(address, settings, e);
     }
   }
 
@@ -111,7 +111,7 @@ final class KafkaTarget implements Target {
     try {
       return cursor.read();
     } catch (KafkaException e) {
-      throw KafkaTrouble.explained(address, e);
+      throw KafkaTrouble.explained(address, settings, e);
     }
   }
 
@@ -127,7 +127,7 @@ final class KafkaTarget implements Target {
       producer.flush(); // A commit has less time.
       producer.commitTransaction(); // Fails if one of them did.
     } catch (KafkaException e) {
-      throw KafkaTrouble.explained(address, e);
+      throw KafkaTrouble.explained(address, settings, e);
     }
   }
 

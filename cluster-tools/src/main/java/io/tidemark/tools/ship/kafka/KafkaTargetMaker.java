@@ -12,6 +12,7 @@ public final class KafkaTargetMaker implements TargetMaker {
 
   @Override
   public Target make(String address, Properties settings) {
+    OAuthAllowList.allow(settings, System.getProperties());
     return new KafkaTarget(KafkaAddress.of(address), settings);
   }
 }

@@ -2,11 +2,15 @@ package io.tidemark.tools.ship.kafka;
 
 import io.tidemark.tools.ship.RivalException;
 import java.io.IOException;
+import java.util.Objects;
+import java.util.Properties;
+import javax.security.auth.login.LoginException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.ProducerFencedException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +19,7 @@ final class KafkaTrouble {
 
   private KafkaTrouble() {}
 
-  static IOException explained(KafkaAddress address, KafkaException thrown) {
+  static IOException explained(KafkaAddress address, Properties settings, KafkaException thrown) {
     Throwable cause = thrown;
     String said = "";
     while (cause != null && said.isEmpty()) {
@@ -28,14 +32,13 @@ final class KafkaTrouble {
       said = known(address, cause);
       cause = cause.getCause();
     }
-    return new IOException(said.isEmpty() ? other(thrown) : said, thrown);
+    // Without the cause, whose message may quote a password.
+    return new IOException(KafkaSecrets.hidden(said.isEmpty() ? other(thrown) : said, settings));
   }
 
   /** What Kafka says of a login that it can't read has words of it, maybe the password. */
   private static String other(Throwable thrown) {
-    Throwable root = root(thrown);
-    String message = root.getMessage();
-    String said = message == null || message.isBlank() ? root.getClass().getSimpleName() : message;
+    String said = rootMessage(thrown);
     return said.contains("JAAS")
         ? "sasl.jaas.config in the file of --kafka-config can't be read; it is written: MODULE"
             + " required username=\"...\" password=\"...\";"
@@ -44,8 +47,11 @@ final class KafkaTrouble {
 
   private static String known(KafkaAddress address, @Nullable Throwable thrown) {
     return switch (thrown) {
+      case SslAuthenticationException e ->
+          "the TLS handshake with Kafka at %s failed: %s; --kafka-ca-certificate names the brokers' CA, and ssl.keystore.location in the file of --kafka-config a client certificate"
+              .formatted(address.servers(), rootMessage(e));
       case AuthenticationException e ->
-          "Kafka refuses who we are; is the file of --kafka-config right? " + e.getMessage();
+          "Kafka refuses who we are; is the file of --kafka-config right? " + withRoot(e);
       case AuthorizationException e ->
           "Kafka doesn't allow it: %s Shipping takes the rights to Describe and Write topic %s, to Describe, DescribeConfigs, Read, Write and Create topic %s, and to Describe and Write transactional id %s"
               .formatted(
@@ -56,15 +62,24 @@ final class KafkaTrouble {
       case TimeoutException e ->
           "no broker answers at %s; is it up, and does it want TLS or a login (--kafka-config)? %s"
               .formatted(address.servers(), e.getMessage());
+      case LoginException e when !rootMessage(e).contains("JAAS") ->
+          "the login for Kafka failed; is the file of --kafka-config right? " + withRoot(e);
       case null, default -> "";
     };
   }
 
-  private static Throwable root(Throwable thrown) {
+  private static String withRoot(Throwable thrown) {
+    String own = Objects.requireNonNullElse(thrown.getMessage(), "");
+    String root = rootMessage(thrown);
+    return own.contains(root) ? own : "%s (%s)".formatted(own, root).strip();
+  }
+
+  private static String rootMessage(Throwable thrown) {
     Throwable root = thrown;
     while (root.getCause() != null) {
       root = root.getCause();
     }
-    return root;
+    String message = root.getMessage();
+    return message == null || message.isBlank() ? root.getClass().getSimpleName() : message;
   }
 }

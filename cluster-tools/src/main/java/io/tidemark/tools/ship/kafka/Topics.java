@@ -30,13 +30,9 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  */
 final class Topics {
 
-  /** Small files, so that few records are there to read. */
+  /** Nothing else: hosted brokers restrict or refuse settings such as {@code segment.bytes}. */
   private static final Map<String, String> CURSOR_SETTINGS =
-      Map.of(
-          TopicConfig.CLEANUP_POLICY_CONFIG,
-          TopicConfig.CLEANUP_POLICY_COMPACT,
-          TopicConfig.SEGMENT_BYTES_CONFIG,
-          "1048576");
+      Map.of(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT);
 
   private final KafkaAddress address;
   private final Properties settings;

@@ -1,0 +1,82 @@
+package io.tidemark.tools.ship;
+
+import io.tidemark.node.config.TlsFiles;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.Locale;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code tidemark ship} that configure Kafka's clients. */
+final class KafkaOptions {
+
+  private static final String PROTOCOL = "security.protocol";
+  private static final String CERTIFICATES = "ssl.truststore.certificates";
+
+  @Option(
+      names = "--kafka-config",
+      paramLabel = "FILE",
+      description =
+          "Settings of Kafka's clients, as in --command-config of its own tools: TLS, SASL and"
+              + " others.")
+  private @Nullable Path config;
+
+  @Option(
+      names = "--kafka-ca-certificate",
+      paramLabel = "FILE",
+      defaultValue = "${env:TIDEMARK_KAFKA_CA_CERTIFICATE:-}",
+      description =
+          "PEM file with the CAs of Kafka's brokers; turns TLS on (also"
+              + " TIDEMARK_KAFKA_CA_CERTIFICATE; default: the CAs that Java trusts).")
+  private String caCertificate = "";
+
+  /**
+   * The client properties that the options describe.
+   *
+   * @throws IllegalArgumentException if the options contradict each other or a file is malformed
+   */
+  Properties settings() throws IOException {
+    Properties settings = new Properties();
+    if (config != null) {
+      try (Reader file = Files.newBufferedReader(config)) {
+        settings.load(file);
+      }
+    }
+    if (!caCertificate.isEmpty()) {
+      trust(Path.of(caCertificate), settings);
+    }
+    return settings;
+  }
+
+  private static void trust(Path file, Properties settings) throws IOException {
+    settings.putIfAbsent(PROTOCOL, "SSL");
+    if (!settings.getProperty(PROTOCOL).strip().toUpperCase(Locale.ROOT).endsWith("SSL")) {
+      throw new IllegalArgumentException(
+          "--kafka-ca-certificate needs TLS; set security.protocol to SSL or SASL_SSL in the file"
+              + " of --kafka-config");
+    }
+    if (settings.containsKey("ssl.truststore.location") || settings.containsKey(CERTIFICATES)) {
+      throw new IllegalArgumentException(
+          "both --kafka-ca-certificate and the file of --kafka-config set a trust store; remove"
+              + " one of them");
+    }
+    StringBuilder pem = new StringBuilder();
+    for (X509Certificate certificate : TlsFiles.certificates(file)) {
+      try {
+        pem.append("-----BEGIN CERTIFICATE-----\n")
+            .append(Base64.getEncoder().encodeToString(certificate.getEncoded()))
+            .append("\n-----END CERTIFICATE-----\n");
+      } catch (CertificateEncodingException e) {
+        throw new IOException("a certificate in %s is malformed".formatted(file), e);
+      }
+    }
+    settings.put("ssl.truststore.type", "PEM");
+    settings.put(CERTIFICATES, pem.toString());
+  }
+}
