@@ -49,8 +49,13 @@ final class FakeCompensations implements Compensations, Destinations {
     return answer(context, now);
   }
 
+  /** The attempt that the last added compensation named. */
+  volatile long attempt;
+
   @Override
-  public Answer<Standing> register(RequestContext context, String transaction, Compensation call) {
+  public Answer<Standing> register(
+      RequestContext context, String transaction, Compensation call, long named) {
+    attempt = named;
     return stands(context, standing(Phase.REGISTERED, call, ""));
   }
 

@@ -20,6 +20,8 @@ final class FakeTransactions implements Transactions, Gaps {
 
   static final Instant TIME = Instant.parse("2026-12-21T10:00:00Z");
 
+  static final long ATTEMPT = 1_797_847_200_000L;
+
   private final Function<RequestContext, @Nullable Problem> denial;
   private final Map<String, Standing> known = new TreeMap<>();
 
@@ -28,6 +30,9 @@ final class FakeTransactions implements Transactions, Gaps {
 
   /** Whether the last commit was said to be right after a restore. */
   volatile boolean afterRestore;
+
+  /** The attempt that the last commit or void named. */
+  volatile long attempt;
 
   volatile List<Gap> gaps = List.of();
 
@@ -60,6 +65,7 @@ final class FakeTransactions implements Transactions, Gaps {
     Standing now =
         new Standing(
             id,
+            ATTEMPT,
             state,
             asked == null ? "" : asked.ref(),
             TIME,
@@ -86,13 +92,15 @@ final class FakeTransactions implements Transactions, Gaps {
   }
 
   @Override
-  public Answer<Standing> commit(RequestContext context, String id, boolean sure) {
+  public Answer<Standing> commit(RequestContext context, String id, boolean sure, long named) {
+    attempt = named;
     afterRestore = sure;
     return stands(context, id, TransactionState.COMMITTED, "");
   }
 
   @Override
-  public Answer<Standing> annul(RequestContext context, String id, String reason) {
+  public Answer<Standing> annul(RequestContext context, String id, String reason, long named) {
+    attempt = named;
     return stands(context, id, TransactionState.VOIDED, reason);
   }
 

@@ -59,6 +59,27 @@ final class TransactionsTest {
   }
 
   @Test
+  void theAttemptOfAResponseIsPassedOnByCommitVoidAndCompensation() throws Exception {
+    String attempt = "\"attempt\":" + put("t1", ONE).json().path("attempt");
+    assertEquals("\"attempt\":\"%d\"".formatted(FakeTransactions.ATTEMPT), attempt);
+    for (String end : List.of("commit", "void")) {
+      assertEquals(200, server.post("/v1/transactions/t1/" + end, "{" + attempt + "}").status());
+      assertEquals(FakeTransactions.ATTEMPT, server.node.transactions.attempt);
+      server.post("/v1/transactions/t1/" + end, "");
+      assertEquals(0, server.node.transactions.attempt);
+      for (String bad : List.of("\"\"", "\"x\"", "\"0\"", "true")) {
+        assertProblem(
+            server.post("/v1/transactions/t1/" + end, "{\"attempt\":" + bad + "}"),
+            422,
+            "request_invalid");
+      }
+    }
+    server.post(
+        "/v1/transactions/t1/compensations", "{\"url\":\"https://a.example/b\"," + attempt + "}");
+    assertEquals(FakeTransactions.ATTEMPT, server.node.compensations.attempt);
+  }
+
+  @Test
   void theKeyOfTheRequestNamesTheTransaction() throws Exception {
     server.post("/v1/transactions", ONE, "Idempotency-Key", "\"k-1\"");
     assertEquals(new Name.ByKey("k-1"), server.node.transactions.opening.name());

@@ -11,8 +11,24 @@ public sealed interface CompensationCommand extends Command {
     return ReplicatedState.ACCESS_LEVEL;
   }
 
-  /** Adds a compensation to an open transaction; the same again is the same. */
-  record Register(String transaction, Compensation call) implements CompensationCommand {}
+  /**
+   * Adds a compensation to an open transaction; the same again is the same.
+   *
+   * @param attempt of the transaction, or {@link TransactionAttempts#NONE}
+   */
+  record Register(String transaction, Compensation call, long attempt)
+      implements CompensationCommand {
+
+    /** For whichever attempt is current. */
+    public Register(String transaction, Compensation call) {
+      this(transaction, call, TransactionAttempts.NONE);
+    }
+
+    @Override
+    public int featureLevel() {
+      return TransactionAttempts.featureLevel(attempt);
+    }
+  }
 
   /**
    * Says that a compensation is about to be called. Only whoever is granted this may do so.

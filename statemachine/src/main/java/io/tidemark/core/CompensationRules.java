@@ -47,6 +47,10 @@ final class CompensationRules {
     if (known == null) {
       return TransactionRules.unknown(key);
     }
+    Rejected stale = TransactionAttempts.refusal(known, command.attempt());
+    if (stale != null) {
+      return stale;
+    }
     if (known.state() != TransactionState.OPEN) {
       return TransactionRules.ended(known);
     }

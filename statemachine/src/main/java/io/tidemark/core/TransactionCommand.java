@@ -20,9 +20,14 @@ public sealed interface TransactionCommand extends Command {
     return "";
   }
 
+  /** The only attempt that the command may act on, or {@link TransactionAttempts#NONE}. */
+  default long attempt() {
+    return TransactionAttempts.NONE;
+  }
+
   @Override
   default int featureLevel() {
-    return ReplicatedState.ACCESS_LEVEL;
+    return TransactionAttempts.featureLevel(attempt());
   }
 
   /**
@@ -89,15 +94,39 @@ public sealed interface TransactionCommand extends Command {
    *
    * @param places the present periods of the transaction's items, in their order
    */
-  record Commit(String id, List<Place> places) implements TransactionCommand {
+  record Commit(String id, List<Place> places, long attempt) implements TransactionCommand {
 
     public Commit {
       places = List.copyOf(places);
     }
+
+    /** For whichever attempt is current. */
+    public Commit(String id, List<Place> places) {
+      this(id, places, TransactionAttempts.NONE);
+    }
   }
 
-  /** Ends a transaction that is open, or will never begin. */
-  record Annul(String id, String reason) implements TransactionCommand {}
+  /**
+   * Ends a transaction that is open, or will never begin.
+   *
+   * @param scope where the caller may issue. It can void only transactions within this scope, and
+   *     that includes one that is opened later
+   */
+  record Annul(String id, String reason, long attempt, IssueScope scope)
+      implements TransactionCommand {
+
+    /** For whichever attempt is current; if there is none yet, it binds only the caller. */
+    public Annul(String id, String reason) {
+      this(id, reason, TransactionAttempts.NONE, IssueScope.UNSTATED);
+    }
+
+    @Override
+    public int featureLevel() {
+      return scope.isStated()
+          ? ReplicatedState.REGISTRY_LEVEL
+          : TransactionAttempts.featureLevel(attempt);
+    }
+  }
 
   /** Says that the documents of a committed transaction are void. */
   record Cancel(String id, String reason) implements TransactionCommand {}

@@ -1,6 +1,7 @@
 package io.tidemark.core;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Numbers that are a document's all together, or none's.
@@ -15,6 +16,7 @@ import java.util.List;
  * @param by who ended it, or opened it as long as nobody did
  * @param saga what its compensations have in common, as in {@link CompensationKey}; empty if it has
  *     none
+ * @param voidScopes the scopes of the callers that voided it before it was opened; otherwise empty
  */
 public record TransactionRecord(
     String id,
@@ -26,7 +28,8 @@ public record TransactionRecord(
     long endedMillis,
     String reason,
     String by,
-    String saga) {
+    String saga,
+    List<IssueScope> voidScopes) {
 
   static final long ROWS_MAX = 10_000_000;
 
@@ -54,6 +57,22 @@ public record TransactionRecord(
 
   public TransactionRecord {
     items = List.copyOf(items);
+    voidScopes = List.copyOf(voidScopes);
+  }
+
+  /** A transaction without void scopes. */
+  public TransactionRecord(
+      String id,
+      TransactionState state,
+      List<TransactionItem> items,
+      String ref,
+      long openedMillis,
+      long endMillis,
+      long endedMillis,
+      String reason,
+      String by,
+      String saga) {
+    this(id, state, items, ref, openedMillis, endMillis, endedMillis, reason, by, saga, List.of());
   }
 
   /** A transaction without compensations. */
@@ -73,13 +92,32 @@ public record TransactionRecord(
   /** The same with compensations. */
   TransactionRecord with(String name) {
     return new TransactionRecord(
-        id, state, items, ref, openedMillis, endMillis, endedMillis, reason, by, name);
+        id, state, items, ref, openedMillis, endMillis, endedMillis, reason, by, name, voidScopes);
   }
 
   /** The same, known for longer. */
   TransactionRecord keptUntil(long millis) {
     return new TransactionRecord(
-        id, state, items, ref, openedMillis, millis, endedMillis, reason, by, saga);
+        id, state, items, ref, openedMillis, millis, endedMillis, reason, by, saga, voidScopes);
+  }
+
+  /** The same, also voided by a caller with this scope. */
+  TransactionRecord voidedIn(IssueScope scope) {
+    List<IssueScope> scopes =
+        Stream.concat(voidScopes.stream().filter(old -> !scope.covers(old)), Stream.of(scope))
+            .toList();
+    return new TransactionRecord(
+        id, state, items, ref, openedMillis, endMillis, endedMillis, reason, by, saga, scopes);
+  }
+
+  /** False if it was voided before anybody opened it. */
+  public boolean wasOpened() {
+    return !items.isEmpty();
+  }
+
+  /** Identifies this opening of the transaction; see {@link TransactionAttempts}. */
+  public long attempt() {
+    return wasOpened() ? openedMillis : TransactionAttempts.NONE;
   }
 
   /** Whether somebody can still commit or void it. */

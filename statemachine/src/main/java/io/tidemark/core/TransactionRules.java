@@ -36,29 +36,31 @@ final class TransactionRules {
     }
     TransactionKey key = new TransactionKey(envelope.tenant(), command.id());
     TransactionRecord known = TransactionEnds.current(transition, key);
+    Rejected stale = known == null ? null : TransactionAttempts.refusal(known, command.attempt());
+    if (stale != null) {
+      return stale;
+    }
     return switch (command) {
       case TransactionCommand.Reserve c ->
-          known == null || mayBeginAnew(known, envelope)
+          known == null || mayBeginAnew(known, envelope, c)
               ? reserve(transition, envelope, key, known, c)
               : reservedBefore(transition, key, known, c);
       case TransactionCommand.Commit c ->
           known == null ? unknown(key) : commit(transition, envelope, key, known, c.places());
-      case TransactionCommand.Annul ignored ->
-          known == null
-              ? bar(transition, envelope, key, command.reason())
-              : annul(transition, envelope, key, known, command.reason());
+      case TransactionCommand.Annul c ->
+          known == null || !known.wasOpened()
+              ? EarlyVoids.decide(transition, envelope, key, known, c)
+              : annul(transition, envelope, key, known, c);
       case TransactionCommand.Cancel ignored ->
           known == null ? unknown(key) : cancel(transition, envelope, key, known, command.reason());
     };
   }
 
-  /**
-   * Whether nobody has numbers by it, nor said that nobody shall. Who voids what never began has
-   * shown no right to do so, and binds only themselves.
-   */
-  private static boolean mayBeginAnew(TransactionRecord known, Envelope envelope) {
+  /** Whether nobody has numbers by it, and no void forbids this opening. */
+  private static boolean mayBeginAnew(
+      TransactionRecord known, Envelope envelope, TransactionCommand.Reserve command) {
     return known.state() == TransactionState.EXPIRED
-        || (known.items().isEmpty() && !known.by().equals(envelope.principal()));
+        || (!known.wasOpened() && !EarlyVoids.forbids(known, envelope, command));
   }
 
   private static Outcome reserve(
@@ -111,7 +113,7 @@ final class TransactionRules {
             TransactionState.OPEN,
             items,
             command.ref(),
-            transition.replicatedTimeMillis(),
+            TransactionAttempts.openedMillis(transition, former),
             transition.servedMillis() + command.ttlMillis(),
             0,
             "",
@@ -245,7 +247,17 @@ final class TransactionRules {
       Envelope envelope,
       TransactionKey key,
       TransactionRecord known,
-      String reason) {
+      TransactionCommand.Annul command) {
+    // The transaction may have been opened after the node checked the caller's permissions.
+    IssueScope scope = command.scope();
+    if (scope.isStated()
+        && !known.items().stream().map(TransactionItem::namespace).allMatch(scope::includes)) {
+      return Rejected.of(
+          RejectionReason.NOT_ALLOWED,
+          "voiding transaction %s needs the permission issue for all of its namespaces"
+              .formatted(key.id()));
+    }
+    String reason = command.reason();
     if (known.state() == TransactionState.VOIDED) {
       return new TransactionOutcome.Stands(known, true);
     }
@@ -255,29 +267,6 @@ final class TransactionRules {
     TransactionEnds.release(
         transition, key, known, GapRecord.Cause.VOIDED, reason, envelope.principal());
     return end(transition, envelope, key, known, TransactionState.VOIDED, known.items(), reason);
-  }
-
-  /** Ends a transaction that has not begun: its reservation may still be on its way. */
-  private static Outcome bar(
-      Transition transition, Envelope envelope, TransactionKey key, String reason) {
-    TransactionEnds.endOver(transition, TransactionEnds.COUNT_MAX);
-    if (transition.isNearlyFull(TransactionRecord.TABLE)) {
-      return unknown(key);
-    }
-    long now = transition.replicatedTimeMillis();
-    TransactionRecord barred =
-        new TransactionRecord(
-            key.id(),
-            TransactionState.VOIDED,
-            List.of(),
-            "",
-            now,
-            transition.servedMillis() + TransactionRecord.KEPT_MILLIS,
-            now,
-            reason,
-            envelope.principal());
-    TransactionEnds.put(transition, key, barred);
-    return new TransactionOutcome.Stands(barred, false);
   }
 
   private static Outcome cancel(
@@ -317,7 +306,7 @@ final class TransactionRules {
       TransactionKey key,
       TransactionRecord known,
       TransactionCommand.Reserve command) {
-    if (known.items().isEmpty()) {
+    if (!known.wasOpened()) {
       return ended(known);
     }
     if (!command.asksFor(known)) {

@@ -13,6 +13,7 @@ import io.tidemark.core.NamespaceName;
 import io.tidemark.core.OneRow;
 import io.tidemark.core.Outcome;
 import io.tidemark.core.TenantId;
+import io.tidemark.core.TransactionAttempts;
 import io.tidemark.core.WebhookSecret;
 
 /** The bytes of compensations, and of where they may go: commands, outcomes and records. */
@@ -60,11 +61,16 @@ final class CompensationEncoding {
   /** Begins the command's array and writes its items. */
   static void writeCommand(CborWriter out, CompensationCommand command) {
     switch (command) {
-      case CompensationCommand.Register c ->
-          out.array(3)
-              .text("saga_register")
-              .text(c.transaction())
-              .item(c.call(), CompensationEncoding::writeCall);
+      case CompensationCommand.Register c -> {
+        boolean hasAttempt = c.attempt() != TransactionAttempts.NONE;
+        out.array(hasAttempt ? 4 : 3)
+            .text("saga_register")
+            .text(c.transaction())
+            .item(c.call(), CompensationEncoding::writeCall);
+        if (hasAttempt) {
+          out.number(c.attempt());
+        }
+      }
       case CompensationCommand.BeginCall c ->
           out.array(4).text("saga_begin").text(c.saga()).number(c.step()).number(c.attempt());
       case CompensationCommand.EndCall c ->
@@ -94,7 +100,9 @@ final class CompensationEncoding {
   /** The command of this type, whose items follow. */
   static Command readCommand(String type, CborReader in) {
     return switch (type) {
-      case "saga_register" -> new CompensationCommand.Register(in.text(), readCall(in));
+      case "saga_register" ->
+          new CompensationCommand.Register(
+              in.text(), readCall(in), TransactionEncoding.readAttempt(in));
       case "saga_begin" ->
           new CompensationCommand.BeginCall(in.text(), in.smallNumber(), in.smallNumber());
       case "saga_end" ->

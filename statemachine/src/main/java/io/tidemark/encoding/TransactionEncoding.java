@@ -1,14 +1,18 @@
 package io.tidemark.encoding;
 
+import io.tidemark.access.NamePattern;
 import io.tidemark.core.Command;
 import io.tidemark.core.GapRecord;
+import io.tidemark.core.IssueScope;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.OneRow;
 import io.tidemark.core.Outcome;
 import io.tidemark.core.PromisedRecord;
 import io.tidemark.core.RangeKey;
+import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TenantId;
+import io.tidemark.core.TransactionAttempts;
 import io.tidemark.core.TransactionCommand;
 import io.tidemark.core.TransactionDeadline;
 import io.tidemark.core.TransactionItem;
@@ -117,12 +121,23 @@ final class TransactionEncoding {
           out.list(c.compensations(), CompensationEncoding::writeCall);
         }
       }
-      case TransactionCommand.Commit c ->
-          out.array(3)
-              .text("tx_commit")
-              .text(c.id())
-              .list(c.places(), TransactionEncoding::writePlace);
-      case TransactionCommand.Annul c -> out.array(3).text("tx_void").text(c.id()).text(c.reason());
+      case TransactionCommand.Commit c -> {
+        boolean hasAttempt = c.attempt() != TransactionAttempts.NONE;
+        out.array(hasAttempt ? 4 : 3)
+            .text("tx_commit")
+            .text(c.id())
+            .list(c.places(), TransactionEncoding::writePlace);
+        if (hasAttempt) {
+          out.number(c.attempt());
+        }
+      }
+      case TransactionCommand.Annul c -> {
+        boolean extended = c.featureLevel() >= ReplicatedState.REGISTRY_LEVEL;
+        out.array(extended ? 5 : 3).text("tx_void").text(c.id()).text(c.reason());
+        if (extended) {
+          out.number(c.attempt()).item(c.scope(), TransactionEncoding::writeScope);
+        }
+      }
       case TransactionCommand.Cancel c ->
           out.array(3).text("tx_cancel").text(c.id()).text(c.reason());
     }
@@ -139,8 +154,14 @@ final class TransactionEncoding {
               in.number(),
               in.hasMore() ? in.list(CompensationEncoding::readCall) : List.of());
       case "tx_commit" ->
-          new TransactionCommand.Commit(in.text(), in.list(TransactionEncoding::readPlace));
-      case "tx_void" -> new TransactionCommand.Annul(in.text(), in.text());
+          new TransactionCommand.Commit(
+              in.text(), in.list(TransactionEncoding::readPlace), readAttempt(in));
+      case "tx_void" ->
+          new TransactionCommand.Annul(
+              in.text(),
+              in.text(),
+              readAttempt(in),
+              in.hasMore() ? readScope(in) : IssueScope.UNSTATED);
       case "tx_cancel" -> new TransactionCommand.Cancel(in.text(), in.text());
       default -> new Command.Unrecognized(type);
     };
@@ -163,6 +184,19 @@ final class TransactionEncoding {
       throw UnsupportedVersionException.ofWord("outcome", type);
     }
     return new TransactionOutcome.Stands(readTransaction(in), in.flag());
+  }
+
+  /** Reads the attempt that may follow a command's other fields. */
+  static long readAttempt(CborReader in) {
+    return in.hasMore() ? in.number() : TransactionAttempts.NONE;
+  }
+
+  private static void writeScope(CborWriter out, IssueScope scope) {
+    out.list(scope.patterns(), (item, pattern) -> item.text(pattern.text()));
+  }
+
+  private static IssueScope readScope(CborReader in) {
+    return new IssueScope(in.list(item -> new NamePattern(item.text())));
   }
 
   private static void writeWanted(CborWriter out, TransactionCommand.Wanted wanted) {
@@ -196,7 +230,9 @@ final class TransactionEncoding {
   }
 
   private static void writeTransaction(CborWriter out, TransactionRecord transaction) {
-    out.array(transaction.saga().isEmpty() ? 10 : 11)
+    boolean hasScopes = !transaction.voidScopes().isEmpty();
+    boolean hasSaga = hasScopes || !transaction.saga().isEmpty();
+    out.array(10 + (hasSaga ? 1 : 0) + (hasScopes ? 1 : 0))
         .number(VERSION)
         .text(transaction.id())
         .item(transaction.state(), Words.TRANSACTION::write)
@@ -207,8 +243,11 @@ final class TransactionEncoding {
         .number(transaction.endedMillis())
         .text(transaction.reason())
         .text(transaction.by());
-    if (!transaction.saga().isEmpty()) {
+    if (hasSaga) {
       out.text(transaction.saga());
+    }
+    if (hasScopes) {
+      out.list(transaction.voidScopes(), TransactionEncoding::writeScope);
     }
     out.end();
   }
@@ -226,7 +265,8 @@ final class TransactionEncoding {
             in.number(),
             in.text(),
             in.text(),
-            in.hasMore() ? in.text() : "");
+            in.hasMore() ? in.text() : "",
+            in.hasMore() ? in.list(TransactionEncoding::readScope) : List.of());
     in.close();
     return transaction;
   }

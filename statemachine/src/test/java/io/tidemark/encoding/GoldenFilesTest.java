@@ -348,6 +348,15 @@ final class GoldenFilesTest {
     for (Command command : TransactionSamples.commands()) {
       goldens.add(entry("entry-transaction-" + nameOf(command), command));
     }
+    for (Command command : TransactionSamples.withAttempt()) {
+      goldens.add(entry("entry-transaction-" + nameOf(command) + "-with-attempt", command));
+    }
+    goldens.add(
+        cbor(
+            "record-transactions-with-void-scopes",
+            TransactionSamples.VOIDED_EARLY,
+            TransactionEncoding.TRANSACTIONS.encode(TransactionSamples.VOIDED_EARLY),
+            TransactionEncoding.TRANSACTIONS::decode));
     goldens.add(
         entry(
             "entry-put-gapless",

@@ -1,8 +1,11 @@
 package io.tidemark.encoding;
 
+import io.tidemark.access.NamePattern;
 import io.tidemark.core.Command;
+import io.tidemark.core.CompensationCommand;
 import io.tidemark.core.GapRecord;
 import io.tidemark.core.IdRange;
+import io.tidemark.core.IssueScope;
 import io.tidemark.core.Outcome;
 import io.tidemark.core.PromisedRecord;
 import io.tidemark.core.TransactionCommand;
@@ -58,7 +61,34 @@ final class TransactionSamples {
           "",
           CompensationSamples.KEY.saga());
 
+  private static final long ATTEMPT = 1_800_000_000_123L;
+  private static final IssueScope SCOPE =
+      new IssueScope(List.of(new NamePattern("orders"), new NamePattern("inv*")));
+
+  /** One that two callers voided before it was opened. */
+  static final TransactionRecord VOIDED_EARLY =
+      new TransactionRecord(
+          KEY.id(),
+          TransactionState.VOIDED,
+          List.of(),
+          "",
+          1_800_000_000_123L,
+          1_800_086_400_000L,
+          1_800_000_000_456L,
+          "timed out",
+          "key:cxwk7qccmf3984eq",
+          "",
+          List.of(SCOPE, new IssueScope(List.of(new NamePattern("parcels")))));
+
   private TransactionSamples() {}
+
+  /** The commands that name an attempt. */
+  static List<Command> withAttempt() {
+    return List.of(
+        new TransactionCommand.Commit(KEY.id(), List.of(PLACE), ATTEMPT),
+        new TransactionCommand.Annul(KEY.id(), "timed out", ATTEMPT, SCOPE),
+        new CompensationCommand.Register(KEY.id(), CompensationSamples.CALL, ATTEMPT));
+  }
 
   private static TransactionRecord record(TransactionState state) {
     return new TransactionRecord(

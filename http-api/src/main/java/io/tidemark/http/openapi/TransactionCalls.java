@@ -23,11 +23,17 @@ final class TransactionCalls {
 
   private static final Model REASONED = Model.request("Reason", REASON);
 
+  private static final Field ATTEMPT =
+      Field.text("attempt", "From the response that opened it; a stale one is refused with 409");
+
+  private static final Field CALL_URL =
+      Field.text("url", "What is called").needed().max(CallAddress.LENGTH_MAX);
+
+  private static final Field CALL_BODY =
+      Field.any("body", "Any JSON, sent without white space; a string is sent as it is");
+
   private static final Model COMPENSATION_REQUEST =
-      Model.request(
-          "CompensationRequest",
-          Field.text("url", "What is called").needed().max(CallAddress.LENGTH_MAX),
-          Field.any("body", "Any JSON, sent without white space; a string is sent as it is"));
+      Model.request("CompensationRequest", CALL_URL, CALL_BODY);
 
   private static final Model TRANSACTION_REQUEST =
       Model.request(
@@ -53,6 +59,8 @@ final class TransactionCalls {
           "Transaction",
           Field.text("id", "Its id"),
           Field.word("state", TransactionState.class, "How it stands"),
+          Field.text("attempt", "Changes when it is opened again; null if it was never opened")
+              .orNull(),
           Field.text("ref", "What the caller calls the document").orNull(),
           Field.time("opened_at", "When it was opened"),
           Field.time("expires_at", "When it expires, if it is open").orNull(),
@@ -122,16 +130,16 @@ final class TransactionCalls {
                   Model.request(
                       "CommitRequest",
                       Field.flag(
-                          "after_restore",
-                          "Somebody has looked: its document has no numbers yet"))),
+                          "after_restore", "Somebody has looked: its document has no numbers yet"),
+                      ATTEMPT)),
           ending("void", "voidTransaction", "Ends a transaction without a document")
-              .takes(REASONED),
+              .takes(Model.request("VoidRequest", REASON, ATTEMPT)),
           ending("cancel", "cancelTransaction", "Says that a document is void").takes(REASONED),
           Call.of(
                   "POST /v1/transactions/{id}/compensations",
                   "addCompensation",
                   "Says how to undo a step, before it is taken")
-              .takes(COMPENSATION_REQUEST)
+              .takes(Model.request("AddCompensationRequest", CALL_URL, CALL_BODY, ATTEMPT))
               .gives(COMPENSATION)
               .gives(HttpStatus.CREATED, COMPENSATION)
               .refuses(

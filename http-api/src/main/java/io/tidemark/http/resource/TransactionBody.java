@@ -3,6 +3,7 @@ package io.tidemark.http.resource;
 import io.tidemark.core.Compensation;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.OnceCommand;
+import io.tidemark.core.TransactionAttempts;
 import io.tidemark.core.TransactionCommand;
 import io.tidemark.core.TransactionRecord;
 import io.tidemark.http.edge.RefusedException;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * What a transaction shall be.
@@ -24,6 +26,7 @@ import java.util.Optional;
 record TransactionBody(
     List<Item> items, String ref, Duration life, List<Compensation> compensations) {
 
+  private static final Pattern ATTEMPT = Pattern.compile("[1-9][0-9]{0,17}");
   private static final Duration LIFE_DEFAULT = Duration.ofMinutes(15);
   private static final Duration LIFE_MAX = Duration.ofMillis(TransactionRecord.OPEN_MILLIS_MAX);
 
@@ -68,23 +71,34 @@ record TransactionBody(
     return namespace.map(name -> new Item(name, count, moment == Moment.RESERVE));
   }
 
-  /** The field {@code after_restore}, which a body may lack. */
-  static boolean isAfterRestore(byte[] body) throws RefusedException {
+  /** The field {@code attempt}, which a body may lack. */
+  static long attempt(JsonFields fields) {
+    Optional<String> text = fields.text("attempt");
+    if (text.isEmpty()) {
+      return TransactionAttempts.NONE;
+    }
+    if (!ATTEMPT.matcher(text.get()).matches()) {
+      fields.fault("attempt", "must be the attempt from the response that opened the transaction");
+      return TransactionAttempts.NONE;
+    }
+    return Long.parseLong(text.get());
+  }
+
+  /** A body that has at most the field {@code reason}. */
+  static String reason(byte[] body) throws RefusedException {
     JsonFields fields = Requests.fields(body);
-    boolean afterRestore = fields.flag("after_restore");
+    String reason = reason(fields);
     Requests.check(fields);
-    return afterRestore;
+    return reason;
   }
 
   /** The field {@code reason}, which a body may lack. */
-  static String reason(byte[] body) throws RefusedException {
-    JsonFields fields = Requests.fields(body);
+  static String reason(JsonFields fields) {
     String reason = fields.text("reason").orElse("");
     if (reason.length() > TransactionRecord.REASON_LENGTH_MAX) {
       fields.fault(
           "reason", "has more than %d characters".formatted(TransactionRecord.REASON_LENGTH_MAX));
     }
-    Requests.check(fields);
     return reason;
   }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.http.resource;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.tidemark.core.TransactionAttempts;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.resource.TransactionBody.Moment;
 import io.tidemark.node.service.Transactions.Numbers;
@@ -17,6 +18,9 @@ final class TransactionWriting {
   static void write(JsonGenerator json, Standing transaction) throws IOException {
     json.writeStringField("id", transaction.id());
     json.writeStringField("state", Requests.word(transaction.state()));
+    long attempt = transaction.attempt();
+    json.writeStringField(
+        "attempt", attempt == TransactionAttempts.NONE ? null : Long.toString(attempt));
     json.writeStringField("ref", orNull(transaction.ref()));
     json.writeStringField("opened_at", transaction.opened().toString());
     json.writeStringField("expires_at", transaction.expires().map(Instant::toString).orElse(null));

@@ -157,10 +157,15 @@ final class TransactionsResource {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          boolean afterRestore = TransactionBody.isAfterRestore(body);
+          JsonFields fields = Requests.fields(body);
+          boolean afterRestore = fields.flag("after_restore");
+          long attempt = TransactionBody.attempt(fields);
+          Requests.check(fields);
           requireAll(exchange, Permission.ISSUE, id(id));
           return told(
-              exchange, HttpStatus.OK, transactions().commit(exchange.context(), id, afterRestore));
+              exchange,
+              HttpStatus.OK,
+              transactions().commit(exchange.context(), id, afterRestore, attempt));
         });
   }
 
@@ -170,10 +175,15 @@ final class TransactionsResource {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          String reason = TransactionBody.reason(body);
+          JsonFields fields = Requests.fields(body);
+          String reason = TransactionBody.reason(fields);
+          long attempt = TransactionBody.attempt(fields);
+          Requests.check(fields);
           requireAll(exchange, Permission.ISSUE, id(id));
           return told(
-              exchange, HttpStatus.OK, transactions().annul(exchange.context(), id, reason));
+              exchange,
+              HttpStatus.OK,
+              transactions().annul(exchange.context(), id, reason, attempt));
         });
   }
 
@@ -201,11 +211,12 @@ final class TransactionsResource {
           answers.negotiated(exchange, OFFERS);
           JsonFields fields = Requests.fields(body);
           Compensation call = CompensationBody.read(fields);
+          long attempt = TransactionBody.attempt(fields);
           Requests.check(fields);
           requireAll(exchange, Permission.ISSUE, id(id));
           Compensations.Standing added =
               answers.granted(
-                  services.open().compensations().register(exchange.context(), id, call));
+                  services.open().compensations().register(exchange.context(), id, call, attempt));
           return answers.json(
               exchange,
               added.again() ? HttpStatus.OK : HttpStatus.CREATED,

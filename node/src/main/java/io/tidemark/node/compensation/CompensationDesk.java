@@ -23,6 +23,7 @@ import io.tidemark.node.service.Caller;
 import io.tidemark.node.service.Compensations;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.transaction.AttemptCheck;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,7 @@ public final class CompensationDesk implements Compensations {
   private final StateReader state;
   private final QuorumRead quorumRead;
   private final LeaderSight sight;
+  private final AttemptCheck attempts;
 
   /** A desk that reads the state of a node, and changes it by commands. */
   public CompensationDesk(
@@ -46,11 +48,17 @@ public final class CompensationDesk implements Compensations {
     this.state = state;
     this.quorumRead = quorumRead;
     this.sight = sight;
+    this.attempts = new AttemptCheck(state, quorumRead, sight);
   }
 
   @Override
-  public Answer<Standing> register(RequestContext context, String transaction, Compensation call) {
-    return decided(context, new CompensationCommand.Register(transaction, call));
+  public Answer<Standing> register(
+      RequestContext context, String transaction, Compensation call, long attempt) {
+    return attempts.guard(
+        context,
+        transaction,
+        attempt,
+        checked -> decided(context, new CompensationCommand.Register(transaction, call, checked)));
   }
 
   @Override

@@ -274,6 +274,7 @@ public final class Proposer {
     return switch (command) {
       case Command.PutNamespace _, CompensationCommand.Register _ -> TEXT_COMMAND_WEIGHT;
       case TransactionCommand.Reserve c -> 1 + TEXT_COMMAND_WEIGHT * c.compensations().size();
+      case TransactionCommand.Annul c -> 1 + c.scope().patterns().size() / 2;
       default -> 1;
     };
   }

@@ -2,6 +2,7 @@ package io.tidemark.node.service;
 
 import io.tidemark.core.Compensation;
 import io.tidemark.core.NamespaceName;
+import io.tidemark.core.TransactionAttempts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +18,14 @@ public interface Compensations {
   /** The most compensations of one page. */
   int PAGE_MAX = 1_000;
 
-  /** Adds a call to an open transaction; one that it has already is not added again. */
-  Answer<Standing> register(RequestContext context, String transaction, Compensation call);
+  /**
+   * Adds a call to an open transaction; one that it has already is not added again.
+   *
+   * @param attempt the only attempt of the transaction to add it to, or {@link
+   *     TransactionAttempts#NONE}
+   */
+  Answer<Standing> register(
+      RequestContext context, String transaction, Compensation call, long attempt);
 
   /** How a compensation stands. */
   Answer<Standing> get(RequestContext context, String id);

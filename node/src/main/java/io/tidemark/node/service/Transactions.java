@@ -2,6 +2,7 @@ package io.tidemark.node.service;
 
 import io.tidemark.core.Compensation;
 import io.tidemark.core.NamespaceName;
+import io.tidemark.core.TransactionAttempts;
 import io.tidemark.core.TransactionState;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,11 +28,27 @@ public interface Transactions {
    *
    * @param afterRestore whether somebody has made sure that the cluster of the backup gave it none,
    *     if it was open when the cluster was restored
+   * @param attempt the only {@link Standing#attempt} to commit, or {@link TransactionAttempts#NONE}
    */
-  Answer<Standing> commit(RequestContext context, String id, boolean afterRestore);
+  Answer<Standing> commit(RequestContext context, String id, boolean afterRestore, long attempt);
 
-  /** Says that there will be no documents. One that was not opened yet never will be. */
-  Answer<Standing> annul(RequestContext context, String id, String reason);
+  /** Commits whichever attempt is current. */
+  default Answer<Standing> commit(RequestContext context, String id, boolean afterRestore) {
+    return commit(context, id, afterRestore, TransactionAttempts.NONE);
+  }
+
+  /**
+   * Says that there will be no documents. One that was not opened yet never will be, in the
+   * namespaces in which the caller may issue.
+   *
+   * @param attempt the only {@link Standing#attempt} to void, or {@link TransactionAttempts#NONE}
+   */
+  Answer<Standing> annul(RequestContext context, String id, String reason, long attempt);
+
+  /** Voids whichever attempt is current. */
+  default Answer<Standing> annul(RequestContext context, String id, String reason) {
+    return annul(context, id, reason, TransactionAttempts.NONE);
+  }
 
   /** Says that the documents of a committed transaction are void. */
   Answer<Standing> cancel(RequestContext context, String id, String reason);
@@ -41,7 +58,7 @@ public interface Transactions {
 
   /**
    * The namespaces that a transaction has numbers of; none if there is no such transaction. For
-   * whoever judges if the caller may touch it: they never change.
+   * whoever judges if the caller may touch it: they change only if it is opened again.
    */
   Answer<List<NamespaceName>> namespaces(RequestContext context, String id);
 
@@ -100,6 +117,7 @@ public interface Transactions {
   /**
    * How a transaction stands.
    *
+   * @param attempt identifies this opening; {@link TransactionAttempts#NONE} if it was never opened
    * @param expires when it ends by itself, as things are now; empty if it has ended
    * @param ended by replicated time
    * @param reason why it was voided or cancelled; may be empty
@@ -108,6 +126,7 @@ public interface Transactions {
    */
   record Standing(
       String id,
+      long attempt,
       TransactionState state,
       String ref,
       Instant opened,

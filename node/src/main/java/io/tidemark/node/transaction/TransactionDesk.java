@@ -3,10 +3,12 @@ package io.tidemark.node.transaction;
 import io.tidemark.access.Permission;
 import io.tidemark.core.AgeRecord;
 import io.tidemark.core.Command;
+import io.tidemark.core.IssueScope;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.SequenceRule;
+import io.tidemark.core.TransactionAttempts;
 import io.tidemark.core.TransactionCommand;
 import io.tidemark.core.TransactionCommand.Place;
 import io.tidemark.core.TransactionCommand.Wanted;
@@ -55,6 +57,7 @@ public final class TransactionDesk implements Transactions {
   private final LeaderSight sight;
   private final TenantShares shares;
   private final TransactionIds ids;
+  private final AttemptCheck attempts;
   private final TransactionPrinting printing;
 
   /** A desk that reads the state of a node, and changes it by commands. */
@@ -71,6 +74,7 @@ public final class TransactionDesk implements Transactions {
     this.quorumRead = quorumRead;
     this.sight = sight;
     this.shares = shares;
+    this.attempts = new AttemptCheck(state, quorumRead, sight);
     this.ids = new TransactionIds(random);
     this.printing = new TransactionPrinting(printing);
   }
@@ -143,7 +147,22 @@ public final class TransactionDesk implements Transactions {
   }
 
   @Override
-  public Answer<Standing> commit(RequestContext context, String id, boolean afterRestore) {
+  public Answer<Standing> commit(
+      RequestContext context, String id, boolean afterRestore, long attempt) {
+    Answer<Standing> result =
+        attempts.guard(
+            context, id, attempt, checked -> proposeCommit(context, id, afterRestore, checked));
+    // Below feature level 6 it can be opened again between the check and the commit. The caller
+    // must still not take the numbers of that attempt for its own.
+    return attempt != TransactionAttempts.NONE
+            && result instanceof Answer.Granted<Standing>(Standing committed)
+            && committed.attempt() != attempt
+        ? Answer.denied(Problem.of(TransactionAttempts.stale(id, attempt)))
+        : result;
+  }
+
+  private Answer<Standing> proposeCommit(
+      RequestContext context, String id, boolean afterRestore, long attempt) {
     return inTime(
         () ->
             switch (find(context, id)) {
@@ -151,7 +170,9 @@ public final class TransactionDesk implements Transactions {
               case Answer.Granted<TransactionRecord>(TransactionRecord known) ->
                   known.state() == TransactionState.UNKNOWN && !afterRestore
                       ? Answer.denied(undecided(id))
-                      : decided(context, new TransactionCommand.Commit(id, places(context, known)));
+                      : decided(
+                          context,
+                          new TransactionCommand.Commit(id, places(context, known), attempt));
             });
   }
 
@@ -178,12 +199,26 @@ public final class TransactionDesk implements Transactions {
   }
 
   @Override
-  public Answer<Standing> annul(RequestContext context, String id, String reason) {
+  public Answer<Standing> annul(RequestContext context, String id, String reason, long attempt) {
     Answer<TransactionRecord> known = find(context, id);
     return known instanceof Answer.Denied<TransactionRecord>(Problem problem)
             && problem.code() != Problem.Code.TRANSACTION_NOT_FOUND
         ? Answer.denied(problem)
-        : decided(context, new TransactionCommand.Annul(id, reason));
+        : attempts.guard(
+            context,
+            id,
+            attempt,
+            checked ->
+                decided(
+                    context,
+                    new TransactionCommand.Annul(id, reason, checked, scope(context.caller()))));
+  }
+
+  private IssueScope scope(Caller caller) {
+    if (!attempts.isReplicated()) {
+      return IssueScope.UNSTATED;
+    }
+    return caller.open() ? IssueScope.ALL : IssueScope.of(caller.grants());
   }
 
   @Override
@@ -281,37 +316,29 @@ public final class TransactionDesk implements Transactions {
 
   /** The transaction, as far as a majority knows it if this node doesn't. */
   private Answer<TransactionRecord> find(RequestContext context, String id) {
-    if (!TransactionKey.isId(id)) {
-      return Answer.denied(unknown(id));
-    }
-    TransactionKey key = new TransactionKey(context.tenant(), id);
-    Optional<TransactionRecord> known = look(key);
-    if (known.isEmpty()) {
-      Problem unread = quorumRead.confirm(sight.deadlineNanos());
-      if (unread != null) {
-        return Answer.denied(unread);
-      }
+    Optional<TransactionRecord> known = Optional.empty();
+    if (TransactionKey.isId(id)) {
+      TransactionKey key = new TransactionKey(context.tenant(), id);
       known = look(key);
+      // An id that is expired or only voided here may have been opened through another node.
+      if (known
+          .filter(row -> row.wasOpened() && row.state() != TransactionState.EXPIRED)
+          .isEmpty()) {
+        Problem unread = quorumRead.confirm(sight.deadlineNanos());
+        if (unread != null) {
+          return Answer.denied(unread);
+        }
+        known = look(key);
+      }
     }
-    if (known.isPresent()) {
-      return Answer.of(known.get());
-    }
-    long now = state.read(view -> view.cluster().replicatedTimeMillis());
-    return Answer.denied(
-        TransactionIds.mayBeForgotten(id, now)
-            ? Problem.refused(
-                Problem.Code.TRANSACTION_FORGOTTEN,
-                "transaction %s ended so long ago that nobody knows how".formatted(id))
-            : unknown(id));
+    return known.isPresent()
+        ? Answer.of(known.get())
+        : Answer.denied(
+            TransactionIds.missing(id, state.read(view -> view.cluster().replicatedTimeMillis())));
   }
 
   private Optional<TransactionRecord> look(TransactionKey key) {
     return state.read(view -> Optional.ofNullable(view.table(TransactionRecord.TABLE).get(key)));
-  }
-
-  private static Problem unknown(String id) {
-    return Problem.refused(
-        Problem.Code.TRANSACTION_NOT_FOUND, "transaction %s does not exist".formatted(id));
   }
 
   /** Where the present period of a namespace lies. */
@@ -339,7 +366,7 @@ public final class TransactionDesk implements Transactions {
   /** Does it again if a period has ended between the look at it and the decision. */
   private static Answer<Standing> inTime(Supplier<Answer<Standing>> attempt) {
     Answer<Standing> answer = attempt.get();
-    for (int attempts = 1; attempts < ATTEMPTS_MAX && isUntimely(answer); attempts++) {
+    for (int tries = 1; tries < ATTEMPTS_MAX && isUntimely(answer); tries++) {
       answer = attempt.get();
     }
     return answer;

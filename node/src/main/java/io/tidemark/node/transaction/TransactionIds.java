@@ -3,6 +3,7 @@ package io.tidemark.node.transaction;
 import io.tidemark.core.RequestHash;
 import io.tidemark.core.TransactionRecord;
 import io.tidemark.node.issue.RandomBits;
+import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
 import io.tidemark.node.service.Transactions.Name;
 import java.util.HexFormat;
@@ -32,6 +33,16 @@ final class TransactionIds {
           "tk_" + RequestHash.of(List.of(context.principal(), "transactions", key)).hex();
       case Name.Drawn _ -> "tx_" + HEX.toHexDigits(nowMillis, 12) + HEX.toHexDigits(random.next());
     };
+  }
+
+  /** The error for an id that has no row. */
+  static Problem missing(String id, long nowMillis) {
+    return mayBeForgotten(id, nowMillis)
+        ? Problem.refused(
+            Problem.Code.TRANSACTION_FORGOTTEN,
+            "transaction %s ended so long ago that nobody knows how".formatted(id))
+        : Problem.refused(
+            Problem.Code.TRANSACTION_NOT_FOUND, "transaction %s does not exist".formatted(id));
   }
 
   /** Whether a transaction that nobody knows may have ended so long ago that it was forgotten. */

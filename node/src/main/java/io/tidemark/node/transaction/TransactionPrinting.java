@@ -41,6 +41,7 @@ final class TransactionPrinting {
     long now = view.cluster().replicatedTimeMillis();
     return new Standing(
         row.id(),
+        row.attempt(),
         stands,
         row.ref(),
         Instant.ofEpochMilli(row.openedMillis()),

@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.ClusterRecord;
 import io.tidemark.core.LogPosition;
 import io.tidemark.core.NamespaceName;
+import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.SequenceMode;
 import io.tidemark.core.SequenceRule;
 import io.tidemark.core.TenantId;
+import io.tidemark.core.TransactionCommand;
 import io.tidemark.core.TransactionState;
 import io.tidemark.core.View;
 import io.tidemark.node.issue.TestingNode;
@@ -39,6 +42,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class TransactionDeskTest {
 
@@ -224,5 +229,59 @@ final class TransactionDeskTest {
         granted(() -> desk.list(CONTEXT, TransactionState.OPEN, null, 1, first.nextPageToken()));
     assertEquals(List.of("c"), second.transactions().stream().map(Standing::id).toList());
     assertEquals(Optional.empty(), second.nextPageToken());
+  }
+
+  private void setFeatureLevel(int level) {
+    node.log
+        .store()
+        .write(
+            tables -> {
+              ClusterRecord c = tables.cluster();
+              tables.putCluster(
+                  new ClusterRecord(
+                      c.clusterId(),
+                      c.epoch(),
+                      level,
+                      c.applied(),
+                      c.replicatedTimeMillis(),
+                      c.nextIncarnation(),
+                      c.nextNamespaceNumber(),
+                      c.rows(),
+                      c.rowsMax(),
+                      c.members(),
+                      c.clockMillis(),
+                      c.current(),
+                      c.secret(),
+                      c.lineage()));
+              return level;
+            });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {ReplicatedState.ACCESS_LEVEL, ReplicatedState.REGISTRY_LEVEL})
+  void anAttemptIsCheckedAtEveryLevelButLoggedOnlyWhenAllMembersUnderstandIt(int level) {
+    setFeatureLevel(level);
+    long attempt = reserve("a", true).attempt();
+    long stale = attempt - 1;
+    assertEquals(
+        Problem.Code.TRANSACTION_ENDED, code(() -> desk.commit(CONTEXT, "a", false, stale)));
+    assertEquals(Problem.Code.TRANSACTION_ENDED, code(() -> desk.annul(CONTEXT, "a", "", stale)));
+    assertEquals(
+        Problem.Code.TRANSACTION_NOT_FOUND, code(() -> desk.annul(CONTEXT, "b", "", stale)));
+    assertEquals(attempt, granted(() -> desk.commit(CONTEXT, "a", false, attempt)).attempt());
+    granted(() -> desk.annul(CONTEXT, "b", ""));
+
+    assertEquals(
+        level, node.log.submitted(TransactionCommand.Commit.class).getFirst().featureLevel());
+    assertEquals(
+        level, node.log.submitted(TransactionCommand.Annul.class).getFirst().featureLevel());
+  }
+
+  @Test
+  void aVoidBeforeTheOpeningBindsOtherCallers() {
+    granted(() -> desk.annul(new RequestContext(TenantId.DEFAULT, "support", "r-2"), "a", ""));
+    assertEquals(
+        Problem.Code.TRANSACTION_ENDED,
+        code(() -> desk.reserve(CONTEXT, opening(new Name.Given("a"), false))));
   }
 }

@@ -1,0 +1,73 @@
+package io.tidemark.node.transaction;
+
+import io.tidemark.core.Outcome.Rejected;
+import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.TransactionAttempts;
+import io.tidemark.core.TransactionKey;
+import io.tidemark.core.TransactionRecord;
+import io.tidemark.node.log.LeaderSight;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.service.Answer;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.RequestContext;
+import java.util.Optional;
+import java.util.function.LongFunction;
+
+/**
+ * Checks the attempt that a request names. From feature level 6 on, the command carries it and the
+ * replicated state checks it atomically. Below that level older members would ignore it, so this
+ * node checks it against a linearizable read and proposes the command without it.
+ */
+public final class AttemptCheck {
+
+  private final StateReader state;
+  private final QuorumRead quorumRead;
+  private final LeaderSight sight;
+
+  /** Checks against the state of this node. */
+  public AttemptCheck(StateReader state, QuorumRead quorumRead, LeaderSight sight) {
+    this.state = state;
+    this.quorumRead = quorumRead;
+    this.sight = sight;
+  }
+
+  /**
+   * Runs the proposal unless the attempt is known to be stale. By then this node has applied the
+   * opening of that attempt.
+   *
+   * @param proposal receives the attempt that its command must carry
+   */
+  public <T> Answer<T> guard(
+      RequestContext context, String id, long attempt, LongFunction<Answer<T>> proposal) {
+    if (attempt == TransactionAttempts.NONE || !TransactionKey.isId(id)) {
+      return proposal.apply(TransactionAttempts.NONE);
+    }
+    TransactionKey key = new TransactionKey(context.tenant(), id);
+    if (isReplicated() && stored(key).filter(row -> row.attempt() == attempt).isPresent()) {
+      return proposal.apply(attempt);
+    }
+    Problem unread = quorumRead.confirm(sight.deadlineNanos());
+    if (unread != null) {
+      return Answer.denied(unread);
+    }
+    Optional<TransactionRecord> current = stored(key);
+    if (current.isEmpty()) {
+      return Answer.denied(
+          TransactionIds.missing(id, state.read(view -> view.cluster().replicatedTimeMillis())));
+    }
+    Rejected stale = TransactionAttempts.refusal(current.get(), attempt);
+    return stale == null
+        ? proposal.apply(isReplicated() ? attempt : TransactionAttempts.NONE)
+        : Answer.denied(Problem.of(stale));
+  }
+
+  /** Whether all members understand commands that carry an attempt or a scope. */
+  boolean isReplicated() {
+    return state.read(view -> view.cluster().featureLevel() >= ReplicatedState.REGISTRY_LEVEL);
+  }
+
+  private Optional<TransactionRecord> stored(TransactionKey key) {
+    return state.read(view -> Optional.ofNullable(view.table(TransactionRecord.TABLE).get(key)));
+  }
+}
