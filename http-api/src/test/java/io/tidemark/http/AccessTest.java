@@ -275,4 +275,21 @@ final class AccessTest {
             .post("/v1/access/root-key", "{\"proof\":\"%s\"}".formatted(FakeAccess.PROOF))
             .status());
   }
+
+  @Test
+  void aTenantsKeyWithAClusterWideRoleIsFlagged() throws Exception {
+    server.node.admission.make("root", TenantId.DEFAULT, Grants.ROOT);
+    String body = "{\"grants\":[{\"role\":\"cluster-auditor\"}]}";
+    assertFalse(send("POST", "/v1/keys", "root", body).json().has("warnings"));
+    // The fake node stores it, as a version without the check did.
+    String id = send("POST", "/v1/keys?tenant=acme", "root", body).json().path("id").asText();
+    Reply flagged = send("GET", "/v1/keys/" + id + "?tenant=acme", "root", "");
+    assertTrue(
+        flagged
+            .json()
+            .at("/warnings/0")
+            .asText()
+            .startsWith("role cluster-auditor is cluster-wide"),
+        flagged::body);
+  }
 }

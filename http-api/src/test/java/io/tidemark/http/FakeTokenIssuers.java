@@ -17,16 +17,17 @@ final class FakeTokenIssuers implements TokenIssuers {
 
   private static final InForce IN_FORCE = new InForce(List.of(), List.of(), null);
 
-  private final Map<IssuerName, TokenIssuerRecord> issuers = new ConcurrentSkipListMap<>();
+  private final Map<IssuerName, Entry> issuers = new ConcurrentSkipListMap<>();
 
   @Override
-  public Answer<Changed<TokenIssuerRecord>> put(
+  public Answer<Changed<Entry>> put(
       RequestContext context, IssuerName name, TokenIssuer trusted, String keys) {
     TokenIssuerRecord issuer =
         new TokenIssuerRecord(
             name, context.tenant(), trusted, List.of(keys), FakeAccess.NOW.toEpochMilli(), 1);
-    issuers.put(name, issuer);
-    return Answer.of(new Changed<>(issuer, IN_FORCE));
+    Entry entry = new Entry(issuer, List.of("a warning"));
+    issuers.put(name, entry);
+    return Answer.of(new Changed<>(entry, IN_FORCE));
   }
 
   @Override
@@ -36,7 +37,7 @@ final class FakeTokenIssuers implements TokenIssuers {
   }
 
   @Override
-  public Answer<List<TokenIssuerRecord>> all(RequestContext context) {
+  public Answer<List<Entry>> all(RequestContext context) {
     return Answer.of(List.copyOf(issuers.values()));
   }
 }

@@ -72,7 +72,9 @@ final class TokensTest {
             """);
     assertEquals(200, put.status(), put::toString);
     assertEquals("k1", put.json().at("/jwks/keys/0/keys/0/kid").asText());
+    assertEquals("a warning", put.json().at("/warnings/0").asText());
     Reply got = server.get("/v1/token-issuers/corp");
+    assertEquals("a warning", got.json().at("/warnings/0").asText());
     assertEquals("repo:acme/*", got.json().at("/subjects/0").asText());
     assertEquals("issuer", got.json().at("/grants/0/role").asText());
     assertEquals(

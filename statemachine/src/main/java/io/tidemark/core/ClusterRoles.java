@@ -5,7 +5,6 @@ import io.tidemark.access.Grants;
 import io.tidemark.access.Role;
 import io.tidemark.core.Outcome.Rejected;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,23 +19,38 @@ public final class ClusterRoles {
   private ClusterRoles() {}
 
   /** The cluster-wide roles among the grants that this tenant should not have. */
-  public static List<Role> misplaced(TenantId tenant, Grants grants) {
+  private static List<String> misplaced(TenantId tenant, Grants grants) {
     return tenant.equals(TenantId.DEFAULT)
         ? List.of()
-        : grants.list().stream().map(Grant::role).filter(Role::isWhole).distinct().toList();
+        : grants.list().stream()
+            .map(Grant::role)
+            .filter(Role::isWhole)
+            .map(Role::word)
+            .distinct()
+            .toList();
+  }
+
+  /** Warnings about a stored credential: one for each role that its tenant should not have. */
+  public static List<String> warnings(TenantId tenant, Grants grants) {
+    return misplaced(tenant, grants).stream()
+        .map(
+            role ->
+                ("role %s is cluster-wide and reaches beyond tenant %s; replace this credential,"
+                        + " and grant that role only in tenant default")
+                    .formatted(role, tenant))
+        .toList();
   }
 
   /** Why the tenant gets no new credential with these grants; null if it may have one. */
   public static @Nullable Rejected refusal(TenantId tenant, Grants grants) {
-    List<Role> roles = misplaced(tenant, grants);
+    List<String> roles = misplaced(tenant, grants);
     return roles.isEmpty()
         ? null
         : Rejected.of(
             RejectionReason.NOT_ALLOWED,
             ("tenant %s gets no new key, secret, token or token issuer with a cluster-wide role"
                  + " (%s), which reaches other tenants; grant that role in tenant default instead")
-                .formatted(
-                    tenant, roles.stream().map(Role::word).collect(Collectors.joining(", "))));
+                .formatted(tenant, String.join(", ", roles)));
   }
 
   /** The same, as the log decides it at the cluster's current level. */

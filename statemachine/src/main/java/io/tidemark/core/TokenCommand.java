@@ -28,7 +28,8 @@ public sealed interface TokenCommand extends AccessCommand {
 
     @Override
     public int featureLevel() {
-      return ClusterRoles.featureLevel(trusted.grants());
+      return Math.max(
+          ClusterRoles.featureLevel(trusted.grants()), TokenIssuerRecord.featureLevel(keys));
     }
   }
 
@@ -45,6 +46,11 @@ public sealed interface TokenCommand extends AccessCommand {
 
     public RenewIssuerKeys {
       keys = List.copyOf(keys);
+    }
+
+    @Override
+    public int featureLevel() {
+      return TokenIssuerRecord.featureLevel(keys);
     }
   }
 }

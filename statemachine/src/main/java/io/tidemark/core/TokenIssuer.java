@@ -40,13 +40,45 @@ public record TokenIssuer(
 
   /** Whether a token may be about this subject. */
   public boolean isAbout(String subject) {
-    return subjects.isEmpty()
-        || subjects.stream()
-            .anyMatch(
-                wanted ->
-                    wanted.endsWith("*")
-                        ? subject.startsWith(wanted.substring(0, wanted.length() - 1))
-                        : subject.equals(wanted));
+    return specificity(subject) >= 0;
+  }
+
+  /**
+   * How closely the best pattern fits the subject: the length of its prefix, or more than any
+   * prefix if it is exact; -1 if none matches.
+   */
+  public int specificity(String subject) {
+    return patterns().stream()
+        .filter(pattern -> matches(pattern, subject))
+        .mapToInt(pattern -> pattern.endsWith("*") ? pattern.length() - 1 : Integer.MAX_VALUE)
+        .max()
+        .orElse(-1);
+  }
+
+  /** Whether both are for the same issuer and audience, and some subject matches both. */
+  public boolean overlaps(TokenIssuer other) {
+    return issuer.equals(other.issuer)
+        && audience.equals(other.audience)
+        && (matchesShortestOf(other) || other.matchesShortestOf(this));
+  }
+
+  /** Two patterns share a subject exactly if one matches the shortest subject of the other. */
+  private boolean matchesShortestOf(TokenIssuer other) {
+    return other.patterns().stream().map(TokenIssuer::shortestMatch).anyMatch(this::isAbout);
+  }
+
+  private List<String> patterns() {
+    return subjects.isEmpty() ? List.of("*") : subjects;
+  }
+
+  private static boolean matches(String pattern, String subject) {
+    return pattern.endsWith("*")
+        ? subject.startsWith(shortestMatch(pattern))
+        : subject.equals(pattern);
+  }
+
+  private static String shortestMatch(String pattern) {
+    return pattern.endsWith("*") ? pattern.substring(0, pattern.length() - 1) : pattern;
   }
 
   boolean isValid() {

@@ -23,7 +23,10 @@ public record TokenIssuerRecord(
       new TableId<>("token_issuers", 11, ReplicatedState.ACCESS_LEVEL, 100);
 
   /** The most keys of an issuer. */
-  public static final int KEYS_MAX = 16;
+  public static final int KEYS_MAX = 100;
+
+  /** The most keys of an issuer below {@link ReplicatedState#REGISTRY_LEVEL}. */
+  private static final int LEVEL_5_KEYS_MAX = 16;
 
   /** The most characters of a key. */
   public static final int KEY_LENGTH_MAX = 1_024;
@@ -33,6 +36,18 @@ public record TokenIssuerRecord(
 
   public TokenIssuerRecord {
     keys = List.copyOf(keys);
+  }
+
+  /** The most keys of an issuer in a cluster at this feature level. */
+  public static int keysMax(int featureLevel) {
+    return featureLevel < ReplicatedState.REGISTRY_LEVEL ? LEVEL_5_KEYS_MAX : KEYS_MAX;
+  }
+
+  /** The lowest feature level that stores so many keys. */
+  static int featureLevel(List<String> keys) {
+    return keys.size() > LEVEL_5_KEYS_MAX
+        ? ReplicatedState.REGISTRY_LEVEL
+        : ReplicatedState.ACCESS_LEVEL;
   }
 
   static boolean areValid(List<String> keys) {

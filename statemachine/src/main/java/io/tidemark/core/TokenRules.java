@@ -66,6 +66,14 @@ final class TokenRules {
     if (misplaced != null) {
       return misplaced;
     }
+    if (transition.featureLevel() >= ReplicatedState.REGISTRY_LEVEL) {
+      List<TokenIssuerRecord> all = new ArrayList<>();
+      transition.view().table(TokenIssuerRecord.TABLE).scanAll((name, issuer) -> all.add(issuer));
+      Rejected overlap = IssuerOverlaps.refusal(command.name(), command.trusted(), all);
+      if (overlap != null) {
+        return overlap;
+      }
+    }
     TokenIssuerRecord stored = transition.view().table(TokenIssuerRecord.TABLE).get(command.name());
     if (stored == null && transition.isNearlyFull(TokenIssuerRecord.TABLE)) {
       return Rejected.of(RejectionReason.LIMIT_REACHED, "there is no room for another issuer");

@@ -18,6 +18,8 @@ import io.tidemark.access.SecretHash;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class AccessRulesTest {
   private static final TenantId ACME = new TenantId("acme");
@@ -249,5 +251,48 @@ final class AccessRulesTest {
     KeyRecord key = stored("root");
     assertTrue(key != null && key.usedMillis() % 3_600_000 == 0 && key.usedMillis() > 0);
     assertEquals(before, access());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ROOT", "OPERATOR", "MONITOR", "CLUSTER_AUDITOR", "BACKUP"})
+  void clusterWideRolesAreGrantedInTheDefaultTenantOnly(Role role) {
+    makeRoot();
+    byRoot(new AccessCommand.PutTenant(ACME, TenantLimits.NONE));
+    Grants grants = new Grants(List.of(new Grant(Role.ISSUER), new Grant(role)));
+    assertRejected(
+        RejectionReason.NOT_ALLOWED, propose(Principal.of(root), ACME, create("wide", grants)));
+    byRoot(create("admin", ADMIN));
+    assertRejected(
+        RejectionReason.NOT_ALLOWED,
+        propose(Principal.of(id("admin")), TenantId.DEFAULT, create("wide", grants)));
+    assertInstanceOf(AccessOutcome.KeyStored.class, byRoot(create("wide", grants)));
+  }
+
+  @Test
+  void aTenantsOperatorKeyFromLevel5CannotBeCopiedOrRotated() {
+    makeRoot();
+    byRoot(new AccessCommand.PutTenant(ACME, TenantLimits.NONE));
+    Grants operator = new Grants(List.of(new Grant(Role.ADMIN), new Grant(Role.OPERATOR)));
+    Principal old = Principal.of(id("old"));
+    Command rotation = new AccessCommand.RotateKey(id("old"), secret("next"), 0);
+    Command trust =
+        new TokenCommand.PutTokenIssuer(
+            new IssuerName("ci"),
+            new TokenIssuer("i", "a", List.of("ES256"), List.of(), "", operator),
+            List.of("k"));
+    cluster.changeFeatureLevel(ReplicatedState.ACCESS_LEVEL);
+    propose(Principal.of(root), ACME, create("old", operator));
+    assertInstanceOf(AccessOutcome.KeyStored.class, propose(old, ACME, rotation));
+    assertInstanceOf(
+        TokenOutcome.TokenIssuerStored.class, propose(Principal.of(root), ACME, trust));
+
+    cluster.changeFeatureLevel(ReplicatedState.REGISTRY_LEVEL);
+    assertRejected(RejectionReason.NOT_ALLOWED, propose(old, ACME, create("copy", operator)));
+    assertRejected(RejectionReason.NOT_ALLOWED, propose(old, ACME, rotation));
+    assertRejected(RejectionReason.NOT_ALLOWED, propose(Principal.of(root), ACME, trust));
+    assertInstanceOf(AccessOutcome.KeyStored.class, propose(old, ACME, create("admin", ADMIN)));
+    assertInstanceOf(
+        AccessOutcome.KeyRevoked.class,
+        propose(Principal.of(root), ACME, new AccessCommand.RevokeKey(id("old"))));
   }
 }

@@ -94,7 +94,8 @@ final class TokenRulesTest {
     assertRejected(RejectionReason.BAD_COMMAND, by(root, put("ES256", Grants.ROOT, keys)));
     assertRejected(RejectionReason.BAD_COMMAND, by(root, put("ES256", reader, List.of())));
     assertRejected(
-        RejectionReason.BAD_COMMAND, by(root, put("ES256", reader, Collections.nCopies(17, "k"))));
+        RejectionReason.BAD_COMMAND,
+        by(root, put("ES256", reader, Collections.nCopies(TokenIssuerRecord.KEYS_MAX + 1, "k"))));
     assertInstanceOf(TokenOutcome.TokenIssuerStored.class, by(root, put("ES256", reader, keys)));
     assertRejected(
         RejectionReason.NOT_ALLOWED,
@@ -116,5 +117,45 @@ final class TokenRulesTest {
     assertRejected(
         RejectionReason.TOKEN_ISSUER_NOT_FOUND,
         n1.propose(new TokenCommand.RenewIssuerKeys(new IssuerName("x"), 1, List.of("new"))));
+  }
+
+  private static final Grants READER = new Grants(List.of(new Grant(Role.READER)));
+
+  private Outcome trust(String name, String audience, String... subjects) {
+    TokenIssuer trusted =
+        new TokenIssuer("i", audience, List.of("ES256"), List.of(subjects), "", READER);
+    return by(
+        Principal.of(ROOT),
+        new TokenCommand.PutTokenIssuer(new IssuerName(name), trusted, List.of("k")));
+  }
+
+  private static void assertStored(Outcome outcome) {
+    assertInstanceOf(TokenOutcome.TokenIssuerStored.class, outcome);
+  }
+
+  @Test
+  void entriesForOneIssuerAndAudienceShareNoSubject() {
+    by(Principal.ofDisk("n1"), new AccessCommand.ResetRootKey(ROOT, SecretHash.of("s")));
+    assertStored(trust("first", "a", "repo:acme/*", "ann"));
+    for (String subject : List.of("*", "repo:*", "repo:acme/", "repo:acme/x*", "ann", "ann*")) {
+      assertRejected(RejectionReason.BAD_COMMAND, trust("second", "a", "bob", subject));
+    }
+    assertRejected(RejectionReason.BAD_COMMAND, trust("second", "a"));
+    assertStored(trust("second", "a", "repo:acme", "repo:beta/*", "anna*", "an"));
+    assertStored(trust("third", "another audience"));
+    assertStored(trust("first", "a", "repo:acme/shop"));
+  }
+
+  @Test
+  void level5AcceptsOverlapsAndNoMoreThan16Keys() {
+    by(Principal.ofDisk("n1"), new AccessCommand.ResetRootKey(ROOT, SecretHash.of("s")));
+    Command put = put("ES256", READER, Collections.nCopies(TokenIssuerRecord.KEYS_MAX, "k"));
+    Command renew = new TokenCommand.RenewIssuerKeys(CORP, 1, Collections.nCopies(17, "k"));
+    assertStored(by(Principal.of(ROOT), put));
+    cluster.changeFeatureLevel(ReplicatedState.ACCESS_LEVEL);
+    assertRejected(RejectionReason.UNKNOWN_FEATURE, by(Principal.of(ROOT), put));
+    assertRejected(RejectionReason.UNKNOWN_FEATURE, n1.propose(renew));
+    assertStored(by(Principal.of(ROOT), put("ES256", READER, Collections.nCopies(16, "k"))));
+    assertStored(trust("second", "a"));
   }
 }

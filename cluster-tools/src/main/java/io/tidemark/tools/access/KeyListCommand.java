@@ -26,7 +26,7 @@ final class KeyListCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws JsonProcessingException {
-    return Pages.print(spec, client, "/v1/keys", "keys", HEADER, KeyListCommand::row);
+    return WarnedList.print(spec, client, "/v1/keys", "keys", HEADER, KeyListCommand::row);
   }
 
   private static List<String> row(JsonNode key) {

@@ -24,7 +24,7 @@ final class TokenIssuersCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws JsonProcessingException {
-    return Pages.print(
+    return WarnedList.print(
         spec,
         client,
         IssuerPath.ALL,

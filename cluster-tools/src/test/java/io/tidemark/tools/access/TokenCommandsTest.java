@@ -70,4 +70,23 @@ final class TokenCommandsTest {
       assertEquals("ci\thttps://id\ta\treader\t-\n", run.out());
     }
   }
+
+  @Test
+  void listsShowTheWarningsOfTheirItems() {
+    String body =
+        """
+        {"token_issuers":[{"name":"ci","warnings":["it overlaps"]},{"name":"sso"}],
+         "keys":[{"id":"k1"},{"id":"k2","warnings":["role operator is cluster-wide"]}]}\
+        """;
+    try (FakeNode node = FakeNode.answering(200, body)) {
+      String issuers = CommandRun.run("token", "issuers", "--endpoints", node.url()).out();
+      assertEquals("warning: ci: it overlaps", issuers.lines().toList().getLast());
+      String warning = "warning: k2: role operator is cluster-wide";
+      String keys = CommandRun.run("key", "list", "--endpoints", node.url()).out();
+      assertEquals(warning, keys.lines().toList().getLast());
+      assertEquals(
+          new CommandRun(0, "k1\t\t-\t-\t-\t-\nk2\t\t-\t-\t-\t-\n", warning + "\n"),
+          CommandRun.run("key", "list", "-o", "plain", "--endpoints", node.url()));
+    }
+  }
 }

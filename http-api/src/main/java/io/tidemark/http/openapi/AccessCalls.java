@@ -28,6 +28,9 @@ final class AccessCalls {
 
   private static final Field GRANTS = Field.objects("grants", GRANT, "What is allowed");
 
+  private static final Field WARNINGS =
+      Field.texts("warnings", "What an operator should correct; left out if nothing").atTimes();
+
   private static final Model KEY_LIMITS =
       Model.answer("KeyLimits", Field.value("ids_per_second", "Null for no limit").orNull());
 
@@ -48,7 +51,8 @@ final class AccessCalls {
               Field.time("last_used", "When it was used last").orNull(),
               Field.time("former_secret_until", "Until when the secret before counts")
                   .orNull()
-                  .atTimes()),
+                  .atTimes(),
+              WARNINGS),
           Usual.IN_FORCE_AFTER_CHANGES);
 
   private static final Field TENANT_OF_REQUEST =
@@ -87,7 +91,8 @@ final class AccessCalls {
               Field.text("jwks_uri", "Where its keys are fetched").orNull(),
               Field.object("jwks", KEY_SET, "Its keys"),
               GRANTS,
-              Field.time("keys_changed_at", "When the keys changed last").orNull()),
+              Field.time("keys_changed_at", "When the keys changed last").orNull(),
+              WARNINGS),
           Usual.IN_FORCE_AFTER_CHANGES);
 
   private static final Model MODE_REQUEST =
@@ -230,7 +235,7 @@ final class AccessCalls {
                       Field.object("jwks", KEY_SET, "Its keys, if they are not fetched"),
                       GRANTS.needed().max(Grants.COUNT_MAX)))
               .gives(TOKEN_ISSUER)
-              .refuses(Code.ISSUER_KEYS_MISSING, Code.TENANT_NOT_FOUND),
+              .refuses(Code.ISSUER_KEYS_MISSING, Code.RULE_INVALID, Code.TENANT_NOT_FOUND),
           Call.of("DELETE /v1/token-issuers/{issuer}", "deleteTokenIssuer", "Ends the trust")
               .gives(Usual.DELETED)
               .refuses(Code.TOKEN_ISSUER_NOT_FOUND),

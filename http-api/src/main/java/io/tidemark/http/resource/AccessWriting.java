@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.NamePattern;
+import io.tidemark.core.ClusterRoles;
 import io.tidemark.core.KeyRecord;
 import io.tidemark.core.NodeName;
 import io.tidemark.core.TenantLimits;
@@ -14,6 +15,7 @@ import io.tidemark.node.service.AccessControl.Issued;
 import io.tidemark.node.service.AccessControl.Verdict;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Writes keys, tenants and what is about them. */
@@ -48,6 +50,18 @@ final class AccessWriting {
     writeTime(json, "last_used", key.usedMillis());
     if (key.former() != null) {
       writeTime(json, "former_secret_until", key.formerEndMillis());
+    }
+    writeWarnings(json, ClusterRoles.warnings(key.tenant(), key.grants()));
+  }
+
+  /** Writes nothing if there are none. */
+  static void writeWarnings(JsonGenerator json, List<String> warnings) throws IOException {
+    if (!warnings.isEmpty()) {
+      json.writeArrayFieldStart("warnings");
+      for (String warning : warnings) {
+        json.writeString(warning);
+      }
+      json.writeEndArray();
     }
   }
 

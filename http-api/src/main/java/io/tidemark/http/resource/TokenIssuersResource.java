@@ -22,6 +22,7 @@ import io.tidemark.node.service.AccessControl.Changed;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.TokenIssuers;
+import io.tidemark.node.service.TokenIssuers.Entry;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -49,12 +50,12 @@ final class TokenIssuersResource {
         request,
         exchange -> {
           answers.negotiated(exchange, OFFERS);
-          List<TokenIssuerRecord> all = answers.granted(issuers().all(exchange.context()));
+          List<Entry> all = answers.granted(issuers().all(exchange.context()));
           return answers.json(
               exchange,
               json -> {
                 json.writeArrayFieldStart("token_issuers");
-                for (TokenIssuerRecord issuer : all) {
+                for (Entry issuer : all) {
                   json.writeStartObject();
                   write(json, issuer);
                   json.writeEndObject();
@@ -72,11 +73,11 @@ final class TokenIssuersResource {
         exchange -> {
           answers.negotiated(exchange, OFFERS);
           IssuerName name = name(issuer);
-          List<TokenIssuerRecord> all = answers.granted(issuers().all(exchange.context()));
-          TokenIssuerRecord found =
+          List<Entry> all = answers.granted(issuers().all(exchange.context()));
+          Entry found =
               answers.granted(
                   all.stream()
-                      .filter(known -> known.name().equals(name))
+                      .filter(known -> known.issuer().name().equals(name))
                       .findFirst()
                       .map(Answer::of)
                       .orElseGet(() -> Answer.denied(unknown(name))));
@@ -94,7 +95,7 @@ final class TokenIssuersResource {
       throws RefusedException {
     answers.negotiated(exchange, OFFERS);
     TokenIssuerBody asked = TokenIssuerBody.read(body);
-    Changed<TokenIssuerRecord> changed =
+    Changed<Entry> changed =
         answers.granted(
             issuers()
                 .put(services.into(exchange, asked.tenant()), name, asked.trusted(), asked.keys()));
@@ -126,7 +127,8 @@ final class TokenIssuersResource {
         });
   }
 
-  private static void write(JsonGenerator json, TokenIssuerRecord issuer) throws IOException {
+  private static void write(JsonGenerator json, Entry entry) throws IOException {
+    TokenIssuerRecord issuer = entry.issuer();
     json.writeStringField("name", issuer.name().value());
     json.writeStringField("tenant", issuer.tenant().value());
     json.writeStringField("issuer", issuer.trusted().issuer());
@@ -144,6 +146,7 @@ final class TokenIssuersResource {
     json.writeEndObject();
     AccessWriting.write(json, issuer.trusted().grants());
     AccessWriting.writeTime(json, "keys_changed_at", issuer.keysMillis());
+    AccessWriting.writeWarnings(json, entry.warnings());
   }
 
   private static void writeTexts(JsonGenerator json, String field, List<String> texts)

@@ -73,7 +73,10 @@ final class IssuerKeys {
   }
 
   private void renew(TokenIssuerRecord issuer) {
-    List<String> keys = fetch.apply(issuer.trusted().keysFrom());
+    KeySelection selection =
+        KeySelection.of(fetch.apply(issuer.trusted().keysFrom()), tokens.featureLevel());
+    selection.warnings().forEach(warning -> LOG.warn("issuer {}: {}", issuer.name(), warning));
+    List<String> keys = selection.keys();
     if (keys.isEmpty()) {
       LOG.warn(
           "issuer {} publishes no keys at {}, or does not answer; its old keys stay",

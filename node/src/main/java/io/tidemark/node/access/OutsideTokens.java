@@ -4,9 +4,12 @@ import io.tidemark.core.IssuerName;
 import io.tidemark.core.TokenIssuer;
 import io.tidemark.core.TokenIssuerRecord;
 import io.tidemark.node.access.TokenReader.Reading;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Judges the tokens of issuers outside of the cluster. What counts is what the cluster was told
@@ -34,15 +37,53 @@ final class OutsideTokens {
   }
 
   Reading read(SignedToken token, long nowMillis) {
-    TokenIssuerRecord issuer =
+    List<TokenIssuerRecord> known =
         tokens.issuers().stream()
-            .filter(known -> known.trusted().issuer().equals(token.issuer()))
-            .filter(known -> token.audience().contains(known.trusted().audience()))
-            .findFirst()
-            .orElse(null);
-    if (issuer == null) {
+            .filter(entry -> entry.trusted().issuer().equals(token.issuer()))
+            .filter(entry -> token.audience().contains(entry.trusted().audience()))
+            .toList();
+    if (known.isEmpty()) {
       return new Reading.Wrong("the token is of an issuer, or for an audience, that nobody trusts");
     }
+    String subject = token.subject();
+    List<TokenIssuerRecord> matching =
+        known.stream().filter(entry -> entry.trusted().isAbout(subject)).toList();
+    if (subject.isEmpty()
+        || subject.length() > TokenIssuer.LENGTH_MAX
+        || subject.chars().anyMatch(Character::isISOControl) // It is written to logs.
+        || matching.isEmpty()) {
+      return new Reading.Wrong("the token's issuer is not trusted about its subject");
+    }
+    TokenIssuerRecord issuer = choose(matching, subject);
+    return issuer == null
+        ? new Reading.Wrong(
+            "the token matches several trusted issuers that grant different access; an"
+                + " administrator must narrow or remove one (tidemark token issuers)")
+        : verify(token, issuer, nowMillis);
+  }
+
+  /**
+   * The entry that fits the subject most closely. Several match if an earlier version stored an
+   * overlap, or if the token has several audiences.
+   *
+   * @return null if the choice would decide the caller's tenant, or the closest entries differ in
+   *     their grants
+   */
+  private static @Nullable TokenIssuerRecord choose(
+      List<TokenIssuerRecord> matching, String subject) {
+    ToIntFunction<TokenIssuerRecord> fit = entry -> entry.trusted().specificity(subject);
+    TokenIssuerRecord best = matching.stream().max(Comparator.comparingInt(fit)).orElseThrow();
+    for (TokenIssuerRecord other : matching) {
+      if (!other.tenant().equals(best.tenant())
+          || (fit.applyAsInt(other) == fit.applyAsInt(best)
+              && !other.trusted().grants().equals(best.trusted().grants()))) {
+        return null;
+      }
+    }
+    return best;
+  }
+
+  private Reading verify(SignedToken token, TokenIssuerRecord issuer, long nowMillis) {
     TokenIssuer trusted = issuer.trusted();
     if (!trusted.algorithms().contains(token.algorithm())) {
       return new Reading.Wrong(
@@ -54,13 +95,6 @@ final class OutsideTokens {
     }
     if (token.beginMillis() - SKEW_MILLIS > nowMillis) {
       return new Reading.Wrong("the token doesn't count yet");
-    }
-    if (token.subject().isEmpty()
-        || token.subject().length() > TokenIssuer.LENGTH_MAX
-        || token.subject().chars().anyMatch(Character::isISOControl) // It is written to logs.
-        || !trusted.isAbout(token.subject())) {
-      return new Reading.Wrong(
-          "issuer %s is not trusted about the subject of the token".formatted(issuer.name()));
     }
     return signed(token, issuer);
   }

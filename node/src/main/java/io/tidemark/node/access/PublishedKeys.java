@@ -5,7 +5,6 @@ import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.RSAKey;
-import io.tidemark.core.TokenIssuerRecord;
 import java.text.ParseException;
 import java.util.List;
 import java.util.Objects;
@@ -21,7 +20,7 @@ final class PublishedKeys {
    * The keys that can verify tokens, each with what is needed for that only: issuers add
    * certificates that are longer than the keys.
    *
-   * @return at most as many as an issuer may have; none if the text is no JWK set
+   * @return all of them, for {@link KeySelection} to bound; none if the text is no JWK set
    */
   static List<String> in(String text) {
     try {
@@ -29,10 +28,8 @@ final class PublishedKeys {
           .filter(key -> !KeyUse.ENCRYPTION.equals(key.getKeyUse()))
           .map(PublishedKeys::bare)
           .flatMap(key -> key == null ? Stream.empty() : Stream.of(key.toJSONString()))
-          .filter(key -> key.length() <= TokenIssuerRecord.KEY_LENGTH_MAX)
           .distinct()
           .sorted()
-          .limit(TokenIssuerRecord.KEYS_MAX)
           .toList();
     } catch (ParseException _) {
       return List.of();
@@ -41,10 +38,15 @@ final class PublishedKeys {
 
   /** Whether the key may verify a token that names this one; empty names none. */
   static boolean isNamed(String key, String id) {
+    return id.isEmpty() || id.equals(idOf(key));
+  }
+
+  /** The {@code kid} of a key; empty if it has none. */
+  static String idOf(String key) {
     try {
-      return id.isEmpty() || Objects.equals(JWK.parse(key).getKeyID(), id);
+      return Objects.requireNonNullElse(JWK.parse(key).getKeyID(), "");
     } catch (ParseException _) {
-      return false;
+      return "";
     }
   }
 

@@ -1,7 +1,11 @@
 package io.tidemark.node.access;
 
+import io.tidemark.core.ClusterRoles;
 import io.tidemark.core.IssuerName;
+import io.tidemark.core.IssuerOverlaps;
 import io.tidemark.core.LogPosition;
+import io.tidemark.core.Outcome.Rejected;
+import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TokenCommand;
 import io.tidemark.core.TokenIssuer;
 import io.tidemark.core.TokenIssuerRecord;
@@ -13,6 +17,7 @@ import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
 import io.tidemark.node.service.TokenIssuers;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -42,9 +47,13 @@ final class TokenIssuerDesk implements TokenIssuers {
   }
 
   @Override
-  public Answer<Changed<TokenIssuerRecord>> put(
+  public Answer<Changed<Entry>> put(
       RequestContext context, IssuerName name, TokenIssuer trusted, String given) {
-    Problem refusal = GrantCheck.refusal(context.tenant(), trusted.grants(), tokens.featureLevel());
+    int level = tokens.featureLevel();
+    Problem refusal = GrantCheck.refusal(context.tenant(), trusted.grants(), level);
+    if (refusal == null && level < ReplicatedState.REGISTRY_LEVEL) {
+      refusal = overlap(name, trusted);
+    }
     if (refusal != null) {
       return Answer.denied(refusal);
     }
@@ -60,12 +69,16 @@ final class TokenIssuerDesk implements TokenIssuers {
               : "%s does not answer with a JWK set that has a public key of kind RSA or EC"
                   .formatted(from));
     }
+    KeySelection selection = KeySelection.of(keys, level);
+    if (selection.keys().isEmpty()) {
+      return missing(String.join("; ", selection.warnings()));
+    }
     return commands.untilDecided(
         context,
-        new TokenCommand.PutTokenIssuer(name, trusted, keys),
+        new TokenCommand.PutTokenIssuer(name, trusted, selection.keys()),
         (outcome, position) ->
             outcome instanceof TokenOutcome.TokenIssuerStored(TokenIssuerRecord issuer, _)
-                ? new Changed<>(issuer, inForce.apply(position))
+                ? new Changed<>(new Entry(issuer, selection.warnings()), inForce.apply(position))
                 : null);
   }
 
@@ -81,9 +94,39 @@ final class TokenIssuerDesk implements TokenIssuers {
   }
 
   @Override
-  public Answer<List<TokenIssuerRecord>> all(RequestContext context) {
+  public Answer<List<Entry>> all(RequestContext context) {
     Problem unread = read.get();
-    return unread == null ? Answer.of(tokens.issuers()) : Answer.denied(unread);
+    if (unread != null) {
+      return Answer.denied(unread);
+    }
+    List<TokenIssuerRecord> all = tokens.issuers();
+    return Answer.of(all.stream().map(issuer -> new Entry(issuer, warnings(issuer, all))).toList());
+  }
+
+  private List<String> warnings(TokenIssuerRecord issuer, List<TokenIssuerRecord> all) {
+    List<String> warnings =
+        new ArrayList<>(ClusterRoles.warnings(issuer.tenant(), issuer.trusted().grants()));
+    for (String other : IssuerOverlaps.of(issuer.name(), issuer.trusted(), all)) {
+      warnings.add(
+          "its subjects overlap with those of %s; narrow or remove one of them".formatted(other));
+    }
+    int level = tokens.featureLevel();
+    if (issuer.keys().size() >= TokenIssuerRecord.keysMax(level)) {
+      warnings.add(
+          "it is at the limit of %d keys, so further keys of its JWKS are ignored; %s"
+              .formatted(issuer.keys().size(), KeySelection.advice(level)));
+    }
+    return warnings;
+  }
+
+  /** Refuses an overlap while the log does not do so yet. */
+  private @Nullable Problem overlap(IssuerName name, TokenIssuer trusted) {
+    Problem unread = read.get();
+    if (unread != null) {
+      return unread;
+    }
+    Rejected overlap = IssuerOverlaps.refusal(name, trusted, tokens.issuers());
+    return overlap == null ? null : Problem.of(overlap);
   }
 
   private static <T> Answer<T> missing(String detail) {

@@ -17,12 +17,19 @@ public interface TokenIssuers {
    *
    * @param keys a JWK set; empty if the keys are to be fetched
    */
-  Answer<Changed<TokenIssuerRecord>> put(
+  Answer<Changed<Entry>> put(
       RequestContext context, IssuerName name, TokenIssuer trusted, String keys);
 
   /** Trusts an issuer no longer. */
   Answer<Changed<IssuerName>> delete(RequestContext context, IssuerName name);
 
   /** All who are trusted, in the order of their names. */
-  Answer<List<TokenIssuerRecord>> all(RequestContext context);
+  Answer<List<Entry>> all(RequestContext context);
+
+  /**
+   * A trusted issuer.
+   *
+   * @param warnings what an operator should correct about it; usually none
+   */
+  record Entry(TokenIssuerRecord issuer, List<String> warnings) {}
 }

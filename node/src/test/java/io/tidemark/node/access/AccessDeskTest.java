@@ -16,6 +16,7 @@ import io.tidemark.access.Role;
 import io.tidemark.core.AccessCommand;
 import io.tidemark.core.KeyRecord;
 import io.tidemark.core.NamespaceName;
+import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TenantId;
 import io.tidemark.core.TenantLimits;
 import io.tidemark.core.View;
@@ -239,5 +240,46 @@ final class AccessDeskTest {
         return node.log.store().read(query);
       }
     };
+  }
+
+  @Test
+  void rolesThatOlderMembersCannotDecodeNeverReachTheLog() {
+    FeatureLevels.set(node, ReplicatedState.ACCESS_LEVEL);
+    var applied = stored().read(view -> view.cluster().applied());
+    for (Role role : List.of(Role.CLUSTER_AUDITOR, Role.BACKUP)) {
+      Problem refused = problem(create(root, new Grants(List.of(new Grant(role)))));
+      assertEquals(Problem.Code.UNKNOWN_FEATURE, refused.code());
+    }
+    assertEquals(applied, stored().read(view -> view.cluster().applied()));
+  }
+
+  @Test
+  void aTenantGetsNoNewClusterWideCredentialEvenAtLevel5() {
+    FeatureLevels.set(node, ReplicatedState.ACCESS_LEVEL);
+    granted(desk.putTenant(root, ACME, TenantLimits.NONE));
+    RequestContext there = new RequestContext(root.caller().in(ACME), "request-2");
+    Grants operator = new Grants(List.of(new Grant(Role.OPERATOR)));
+    assertEquals(Problem.Code.NOT_ALLOWED, problem(create(there, operator)).code());
+
+    StoredAccess access = new StoredAccess(stored());
+    KeyText old = new KeyDraw(Objects.requireNonNull(access.secret()), random).draw();
+    node.proposer
+        .propose(
+            new AccessCommand.CreateKey(old.id(), old.hash(), "", operator, List.of(), 0, 0), there)
+        .join();
+    assertTrue(by(old).caller().may(Permission.OPERATE, null));
+    assertEquals(
+        Problem.Code.NOT_ALLOWED, problem(desk.rotateKey(there, old.id(), Duration.ZERO)).code());
+    TokenDesk tokens =
+        new TokenDesk(
+            new CallerCommands(node.proposer, node.sight),
+            access,
+            new StoredTokens(stored()),
+            gate,
+            random,
+            node.clock);
+    Problem refused =
+        problem(tokens.create(new Credential(old.reveal(), HERE), Duration.ofMinutes(1)));
+    assertTrue(refused.detail().contains("cluster-wide role (operator)"), refused.detail());
   }
 }

@@ -1,0 +1,36 @@
+package io.tidemark.core;
+
+import io.tidemark.core.Outcome.Rejected;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds token issuers that would accept the same tokens. The log refuses new overlaps from {@link
+ * ReplicatedState#REGISTRY_LEVEL} on; those that were stored earlier stay.
+ */
+public final class IssuerOverlaps {
+
+  private IssuerOverlaps() {}
+
+  /** The names of the other stored issuers that overlap with this one. */
+  public static List<String> of(
+      IssuerName name, TokenIssuer trusted, List<TokenIssuerRecord> stored) {
+    return stored.stream()
+        .filter(other -> !other.name().equals(name) && other.trusted().overlaps(trusted))
+        .map(other -> other.name().value())
+        .toList();
+  }
+
+  /** Why the issuer can't be stored beside the others; null if it can. */
+  public static @Nullable Rejected refusal(
+      IssuerName name, TokenIssuer trusted, List<TokenIssuerRecord> stored) {
+    List<String> others = of(name, trusted, stored);
+    return others.isEmpty()
+        ? null
+        : Rejected.of(
+            RejectionReason.BAD_COMMAND,
+            ("the subjects of %s overlap with those of %s, which has the same issuer and audience;"
+                    + " give each its own subjects or audience, or remove one of them")
+                .formatted(name, String.join(", ", others)));
+  }
+}
