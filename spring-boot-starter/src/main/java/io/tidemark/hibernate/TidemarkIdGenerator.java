@@ -1,5 +1,6 @@
 package io.tidemark.hibernate;
 
+import java.util.function.Supplier;
 import io.tidemark.client.PrefetchedIds;
 import io.tidemark.client.TidemarkClient;
 import java.lang.reflect.Field;
@@ -33,7 +34,7 @@ public final class TidemarkIdGenerator
           int.class, Integer::valueOf,
           UUID.class, UUID::fromString);
 
-  private transient @Nullable PrefetchedIds ids;
+  private transient @Nullable Supplier<String> ids;
   private transient @Nullable Function<String, Object> reader;
 
   /** Newer versions of Hibernate call it by way of a method that older ones lack. */
@@ -42,11 +43,7 @@ public final class TidemarkIdGenerator
   public void initialize(TidemarkId annotation, Member member, GeneratorCreationContext context) {
     ConfigurationService settings =
         context.getServiceRegistry().getService(ConfigurationService.class);
-    if (settings == null
-        || !(settings.getSettings().get(TidemarkId.CLIENT) instanceof TidemarkClient client)) {
-      throw new HibernateException(
-          "%s needs a TidemarkClient as the setting %s".formatted(member, TidemarkId.CLIENT));
-    }
+    Object source = settings == null ? null : settings.getSettings().get(TidemarkId.CLIENT);
     Class<?> type =
         member instanceof Field field ? field.getType() : ((Method) member).getReturnType();
     reader = READERS.get(type);
@@ -54,7 +51,14 @@ public final class TidemarkIdGenerator
       throw new HibernateException(
           "%s can't hold an ID: it must be a String, Long, Integer or UUID".formatted(member));
     }
-    ids = client.ids(annotation.value());
+    if (source instanceof TidemarkClient client) {
+      ids = client.ids(annotation.value())::next;
+    } else if (source instanceof InMemoryIds inMemory) {
+      ids = () -> inMemory.next(type);
+    } else {
+      throw new HibernateException(
+          "%s needs a TidemarkClient as the setting %s".formatted(member, TidemarkId.CLIENT));
+    }
   }
 
   @Override
@@ -63,12 +67,12 @@ public final class TidemarkIdGenerator
       Object owner,
       @Nullable Object currentValue,
       EventType eventType) {
-    PrefetchedIds source = ids;
+    Supplier<String> source = ids;
     Function<String, Object> read = reader;
     if (source == null || read == null) {
       throw new IllegalStateException("the generator was not initialized");
     }
-    return read.apply(source.next());
+    return read.apply(source.get());
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.tidemark.spring;
 
+import org.springframework.boot.ssl.SslBundles;
+import io.tidemark.hibernate.InMemoryIds;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.hibernate.TidemarkId;
 import org.springframework.beans.factory.ObjectProvider;
@@ -14,17 +16,19 @@ import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 
 /** A client for the application, unless it has one of its own, and for its entities. */
 @AutoConfiguration
-@EnableConfigurationProperties(TidemarkProperties.class)
+@EnableConfigurationProperties({TidemarkProperties.class, TidemarkSslProperties.class})
 public class TidemarkAutoConfiguration {
 
   @Bean
   @ConditionalOnMissingBean
-  TidemarkClient tidemarkClient(TidemarkProperties properties) {
-    return TidemarkClient.builder()
-        .urls(properties.urls())
-        .apiKey(properties.apiKey())
-        .deadline(properties.deadline())
-        .build();
+  TidemarkClient tidemarkClient(TidemarkProperties properties, TidemarkSslProperties ssl, ObjectProvider<SslBundles> bundles) {
+    TidemarkClient.Builder builder =
+        TidemarkClient.builder()
+            .urls(properties.urls())
+            .apiKey(properties.apiKey())
+            .deadline(properties.deadline());
+    ssl.sslContext(bundles::getObject).ifPresent(builder::sslContext);
+    return builder.build();
   }
 
   /** Only where there are entities. */
@@ -38,12 +42,13 @@ public class TidemarkAutoConfiguration {
 
     /** Boot's own way to do this has another name in Boot 4 than in Boot 3. */
     @Bean
-    static BeanPostProcessor tidemarkIds(ObjectProvider<TidemarkClient> client) {
+    static BeanPostProcessor tidemarkIds(ObjectProvider<TidemarkClient> client, ObjectProvider<InMemoryIds> inMemory) {
       return new BeanPostProcessor() {
         @Override
         public Object postProcessBeforeInitialization(Object bean, String name) {
           if (bean instanceof LocalContainerEntityManagerFactoryBean factory) {
-            factory.getJpaPropertyMap().put(TidemarkId.CLIENT, client.getObject());
+            InMemoryIds forTests = inMemory.getIfAvailable();
+ factory.getJpaPropertyMap().put(TidemarkId.CLIENT, forTests == null ? client.getObject() : forTests);
           }
           return bean;
         }
