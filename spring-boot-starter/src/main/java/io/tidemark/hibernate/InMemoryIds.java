@@ -15,6 +15,8 @@ public final class InMemoryIds {
   private final AtomicLong next = new AtomicLong(FIRST);
 
   String next(Class<?> type) {
-    return type == UUID.class ? UUID.randomUUID().toString() : Long.toString(next.getAndIncrement());
+    return type == UUID.class
+        ? UUID.randomUUID().toString()
+        : Long.toString(next.getAndIncrement());
   }
 }

@@ -1,7 +1,5 @@
 package io.tidemark.hibernate;
 
-import java.util.function.Supplier;
-import io.tidemark.client.PrefetchedIds;
 import io.tidemark.client.TidemarkClient;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
@@ -10,6 +8,7 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.hibernate.HibernateException;
 import org.hibernate.engine.config.spi.ConfigurationService;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;

@@ -1,8 +1,7 @@
 package io.tidemark.spring;
 
-import org.springframework.boot.ssl.SslBundles;
-import io.tidemark.hibernate.InMemoryIds;
 import io.tidemark.client.TidemarkClient;
+import io.tidemark.hibernate.InMemoryIds;
 import io.tidemark.hibernate.TidemarkId;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -10,6 +9,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
@@ -21,7 +21,10 @@ public class TidemarkAutoConfiguration {
 
   @Bean
   @ConditionalOnMissingBean
-  TidemarkClient tidemarkClient(TidemarkProperties properties, TidemarkSslProperties ssl, ObjectProvider<SslBundles> bundles) {
+  TidemarkClient tidemarkClient(
+      TidemarkProperties properties,
+      TidemarkSslProperties ssl,
+      ObjectProvider<SslBundles> bundles) {
     TidemarkClient.Builder builder =
         TidemarkClient.builder()
             .urls(properties.urls())
@@ -42,13 +45,16 @@ public class TidemarkAutoConfiguration {
 
     /** Boot's own way to do this has another name in Boot 4 than in Boot 3. */
     @Bean
-    static BeanPostProcessor tidemarkIds(ObjectProvider<TidemarkClient> client, ObjectProvider<InMemoryIds> inMemory) {
+    static BeanPostProcessor tidemarkIds(
+        ObjectProvider<TidemarkClient> client, ObjectProvider<InMemoryIds> inMemory) {
       return new BeanPostProcessor() {
         @Override
         public Object postProcessBeforeInitialization(Object bean, String name) {
           if (bean instanceof LocalContainerEntityManagerFactoryBean factory) {
             InMemoryIds forTests = inMemory.getIfAvailable();
- factory.getJpaPropertyMap().put(TidemarkId.CLIENT, forTests == null ? client.getObject() : forTests);
+            factory
+                .getJpaPropertyMap()
+                .put(TidemarkId.CLIENT, forTests == null ? client.getObject() : forTests);
           }
           return bean;
         }

@@ -31,8 +31,11 @@ public class TidemarkDataJpaTestAutoConfiguration {
       Binder binder = Binder.get(context.getEnvironment());
       boolean hasUrls = binder.bind("tidemark.urls", Bindable.listOf(String.class)).isBound();
       var beans = context.getBeanFactory();
-      boolean hasClient = beans != null && beans.getBeanNamesForType(TidemarkClient.class, true, false).length > 0;
-      return binder.bind("tidemark.test.in-memory-ids", Boolean.class).orElseGet(() -> !hasUrls && !hasClient);
+      boolean hasClient =
+          beans != null && beans.getBeanNamesForType(TidemarkClient.class, true, false).length > 0;
+      return binder
+          .bind("tidemark.test.in-memory-ids", Boolean.class)
+          .orElseGet(() -> !hasUrls && !hasClient);
     }
   }
 }

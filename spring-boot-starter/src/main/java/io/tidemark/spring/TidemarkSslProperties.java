@@ -17,7 +17,8 @@ import org.springframework.boot.ssl.pem.PemSslStoreDetails;
  * @param caCertificate the location of a PEM file with CA certificates: a path, or classpath:...
  */
 @ConfigurationProperties("tidemark.ssl")
-public record TidemarkSslProperties(@DefaultValue("") String bundle, @DefaultValue("") String caCertificate) {
+public record TidemarkSslProperties(
+    @DefaultValue("") String bundle, @DefaultValue("") String caCertificate) {
 
   public TidemarkSslProperties {
     if (!bundle.isEmpty() && !caCertificate.isEmpty()) {

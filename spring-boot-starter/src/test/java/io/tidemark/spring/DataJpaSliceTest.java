@@ -1,12 +1,5 @@
 package io.tidemark.spring;
 
-import net.bytebuddy.dynamic.DynamicType;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.net.URLClassLoader;
-import java.net.URL;
-import net.bytebuddy.dynamic.loading.ClassLoadingStrategy;
-import java.lang.invoke.MethodHandles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,10 +8,15 @@ import io.tidemark.spring.TidemarkAutoConfigurationTest.Purchase;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.lang.annotation.Annotation;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
 import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.ClassFileVersion;
 import net.bytebuddy.description.annotation.AnnotationDescription;
+import net.bytebuddy.dynamic.DynamicType;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
@@ -28,8 +26,10 @@ import org.springframework.util.ClassUtils;
  * annotated class is generated.
  */
 public final class DataJpaSliceTest {
-  private static final String BOOT_3 = "org.springframework.boot.test.autoconfigure.orm.jpa.DataJpaTest";
-  private static final String BOOT_4 = "org.springframework.boot.data.jpa.test.autoconfigure.DataJpaTest";
+  private static final String BOOT_3 =
+      "org.springframework.boot.test.autoconfigure.orm.jpa.DataJpaTest";
+  private static final String BOOT_4 =
+      "org.springframework.boot.data.jpa.test.autoconfigure.DataJpaTest";
 
   @TempDir private Path classes;
 
@@ -54,17 +54,26 @@ public final class DataJpaSliceTest {
 
   private long persistedId(String... properties) throws Exception {
     Class<? extends Annotation> dataJpaTest =
-        Class.forName(ClassUtils.isPresent(BOOT_3, null) ? BOOT_3 : BOOT_4).asSubclass(Annotation.class);
+        Class.forName(ClassUtils.isPresent(BOOT_3, null) ? BOOT_3 : BOOT_4)
+            .asSubclass(Annotation.class);
     DynamicType generated =
         new ByteBuddy(ClassFileVersion.JAVA_V17)
             .subclass(Slice.class)
-            .annotateType(AnnotationDescription.Builder.ofType(dataJpaTest).defineArray("properties", properties).build())
+            .annotateType(
+                AnnotationDescription.Builder.ofType(dataJpaTest)
+                    .defineArray("properties", properties)
+                    .build())
             .make();
     generated.saveIn(classes.toFile()); // Spring reads the class file.
     ClassLoader usual = Thread.currentThread().getContextClassLoader();
     try (URLClassLoader loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, usual)) {
       Thread.currentThread().setContextClassLoader(loader);
-      return persistedId(loader.loadClass(generated.getTypeDescription().getName()).asSubclass(Slice.class).getConstructor().newInstance());
+      return persistedId(
+          loader
+              .loadClass(generated.getTypeDescription().getName())
+              .asSubclass(Slice.class)
+              .getConstructor()
+              .newInstance());
     } finally {
       Thread.currentThread().setContextClassLoader(usual);
     }
@@ -76,7 +85,8 @@ public final class DataJpaSliceTest {
         .getMethod("prepareTestInstance", Object.class)
         .invoke(manager.getConstructor(Class.class).newInstance(test.getClass()), test);
     try (ConfigurableApplicationContext context = test.context;
-        EntityManager entities = context.getBean(EntityManagerFactory.class).createEntityManager()) {
+        EntityManager entities =
+            context.getBean(EntityManagerFactory.class).createEntityManager()) {
       Purchase purchase = new Purchase();
       entities.getTransaction().begin();
       entities.persist(purchase);

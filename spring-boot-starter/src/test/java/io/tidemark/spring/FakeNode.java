@@ -28,7 +28,9 @@ final class FakeNode implements AutoCloseable {
         "/v1/generate",
         exchange -> {
           try (exchange) {
-            Matcher count = COUNT.matcher(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+            Matcher count =
+                COUNT.matcher(
+                    new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
             int ids = count.find() ? Integer.parseInt(count.group(1)) : 1;
             long first = next.getAndAdd(ids);
             byte[] response =
@@ -44,7 +46,8 @@ final class FakeNode implements AutoCloseable {
   }
 
   String url() {
-    return "%s://127.0.0.1:%d".formatted(server instanceof HttpsServer ? "https" : "http", server.getAddress().getPort());
+    return "%s://127.0.0.1:%d"
+        .formatted(server instanceof HttpsServer ? "https" : "http", server.getAddress().getPort());
   }
 
   boolean hasIssued(long id) {

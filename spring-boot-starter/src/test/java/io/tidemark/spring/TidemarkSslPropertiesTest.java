@@ -37,8 +37,19 @@ final class TidemarkSslPropertiesTest {
     Process keytool =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair", "-keyalg", "EC", "-dname", "CN=node", "-ext", "san=ip:127.0.0.1",
-                "-alias", "node", "-keystore", file.toString(), "-storepass", PASSWORD)
+                "-genkeypair",
+                "-keyalg",
+                "EC",
+                "-dname",
+                "CN=node",
+                "-ext",
+                "san=ip:127.0.0.1",
+                "-alias",
+                "node",
+                "-keystore",
+                file.toString(),
+                "-storepass",
+                PASSWORD)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
@@ -52,7 +63,9 @@ final class TidemarkSslPropertiesTest {
                 + "\n-----END CERTIFICATE-----\n");
     HttpsServer server = HttpsServer.create();
     server.setHttpsConfigurator(
-        new HttpsConfigurator(SslBundle.of(SslStoreBundle.of(keys, PASSWORD, null), SslBundleKey.of(PASSWORD)).createSslContext()));
+        new HttpsConfigurator(
+            SslBundle.of(SslStoreBundle.of(keys, PASSWORD, null), SslBundleKey.of(PASSWORD))
+                .createSslContext()));
     node = new FakeNode(server);
   }
 
@@ -79,19 +92,28 @@ final class TidemarkSslPropertiesTest {
 
   @Test
   void anSslBundleIsTrusted() {
-    assertTrue(node.hasIssued(generate("tidemark.ssl.bundle=ids", "spring.ssl.bundle.pem.ids.truststore.certificate=" + certificate)));
+    assertTrue(
+        node.hasIssued(
+            generate(
+                "tidemark.ssl.bundle=ids",
+                "spring.ssl.bundle.pem.ids.truststore.certificate=" + certificate)));
   }
 
   @Test
   void withoutEitherTheFailureNamesTheCertificate() {
-    TidemarkException e = assertThrows(TidemarkException.class, () -> generate("tidemark.deadline=5s"));
+    TidemarkException e =
+        assertThrows(TidemarkException.class, () -> generate("tidemark.deadline=5s"));
     assertTrue(String.valueOf(e.getMessage()).contains("PKIX"), e.getMessage());
   }
 
   @Test
   void wrongSettingsStopTheStart() {
-    RuntimeException e = assertThrows(RuntimeException.class, () -> generate("tidemark.ssl.ca-certificate=" + certificate + ".gone"));
-    assertTrue(String.valueOf(e.getMessage()).contains("tidemark.ssl.ca-certificate: "), e.getMessage());
+    RuntimeException e =
+        assertThrows(
+            RuntimeException.class,
+            () -> generate("tidemark.ssl.ca-certificate=" + certificate + ".gone"));
+    assertTrue(
+        String.valueOf(e.getMessage()).contains("tidemark.ssl.ca-certificate: "), e.getMessage());
     assertThrows(IllegalArgumentException.class, () -> new TidemarkSslProperties("ids", "ca.crt"));
   }
 }

@@ -81,6 +81,14 @@ public final class NodeOptions {
   private @Nullable String corsOrigins;
 
   @Option(
+      names = "--outbound-ca-file",
+      paramLabel = "FILE",
+      description =
+          "Also trust the CAs in this PEM file when connecting to JWKS URLs, webhooks and the trace"
+              + " collector.")
+  private @Nullable String outboundCaFile;
+
+  @Option(
       names = "--tls-certificate",
       paramLabel = "FILE",
       description =
@@ -167,6 +175,7 @@ public final class NodeOptions {
     put(flags, "join", join);
     put(flags, "root_key_file", rootKeyFile);
     put(flags, "skip_entry", skipEntry);
+    put(flags, "outbound_ca_file", outboundCaFile);
     put(flags, "cors_origins", corsOrigins);
     put(flags, "tls.certificate", tlsCertificate);
     put(flags, "tls.key", tlsKey);

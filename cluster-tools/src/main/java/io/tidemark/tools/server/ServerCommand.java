@@ -4,6 +4,7 @@ import io.tidemark.http.edge.AccessLog;
 import io.tidemark.node.config.LoadedConfig;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.identity.StartRefusedException;
+import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.config.NodeOptions;
 import java.io.PrintWriter;
@@ -130,7 +131,9 @@ public final class ServerCommand implements Callable<Integer> {
             ExitCode.USAGE.code(),
             List.of("--traces-to must be a URL like http://localhost:4318, without a user"));
       }
-      AccessLog.trace(TraceExport.started(tracesTo, valid.name().value()));
+      AccessLog.trace(
+          TraceExport.started(
+              tracesTo, valid.name().value(), new OutboundTrust(valid.outboundCaFile())));
     }
     Runtime runtime = Runtime.getRuntime();
     if (exitOnStdinClose) {

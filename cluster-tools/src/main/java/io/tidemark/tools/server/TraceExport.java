@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.edge.AccessLog;
+import io.tidemark.node.outbound.OutboundTrust;
+import io.tidemark.node.outbound.RequestFailure;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,6 +21,8 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,13 +48,15 @@ final class TraceExport implements AccessLog.Tracing {
 
   private final BlockingQueue<Span> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
   private final JsonMapper mapper = new JsonMapper();
-  private final HttpClient client = HttpClient.newBuilder().connectTimeout(ANSWER_MAX).build();
+  private final OutboundTrust trust;
   private final URI collector;
   private final String node;
   private volatile boolean overflown;
-  private boolean failing;
+  private String lastTrouble = "";
+  private @Nullable HttpClient client;
 
-  private TraceExport(URI collector, String node) {
+  private TraceExport(URI collector, String node, OutboundTrust trust) {
+    this.trust = trust;
     this.collector = collector;
     this.node = node;
   }
@@ -68,9 +74,9 @@ final class TraceExport implements AccessLog.Tracing {
    *
    * @param collector its address; without a path, that of the protocol is meant
    */
-  static TraceExport started(URI collector, String node) {
+  static TraceExport started(URI collector, String node, OutboundTrust trust) {
     boolean bare = collector.getPath().isEmpty() || collector.getPath().equals("/");
-    TraceExport export = new TraceExport(bare ? collector.resolve(PATH) : collector, node);
+    TraceExport export = new TraceExport(bare ? collector.resolve(PATH) : collector, node, trust);
     Thread.ofPlatform().daemon().name("tidemark-traces").start(export::send);
     return export;
   }
@@ -111,20 +117,32 @@ final class TraceExport implements AccessLog.Tracing {
               .header("Content-Type", "application/json")
               .POST(HttpRequest.BodyPublishers.ofString(json(spans)))
               .build();
-      int status = client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+      int status = client().send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
       trouble = status < SUCCESS_END ? "" : "it answered " + status;
     } catch (IOException e) {
-      trouble = e.toString();
+      trouble = RequestFailure.describe(e);
     }
     if (trouble.isEmpty() && overflown) {
       trouble = "more than %d waited".formatted(WAITING_MAX);
     }
     overflown = false;
-    if (!trouble.isEmpty() && !failing) {
+    if (!trouble.isEmpty() && !trouble.equals(lastTrouble)) {
       // Without the path: some collectors want a secret in it.
       LOG.warn("spans are dropped: {} doesn't take them: {}", collector.getAuthority(), trouble);
     }
-    failing = !trouble.isEmpty();
+    lastTrouble = trouble;
+  }
+
+  /** A new one whenever the trusted CAs have changed. */
+  private HttpClient client() {
+    SSLContext tls = trust.context();
+    if (client == null || !client.sslContext().equals(tls)) {
+      if (client != null) {
+        client.shutdownNow();
+      }
+      client = HttpClient.newBuilder().connectTimeout(ANSWER_MAX).sslContext(tls).build();
+    }
+    return client;
   }
 
   private String json(List<Span> spans) throws JsonProcessingException {

@@ -4,11 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.tidemark.node.config.TlsFiles;
+import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.tools.FakeNode;
+import io.tidemark.tools.TestCertificate;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What a collector of OpenTelemetry gets. */
 final class TraceExportTest {
@@ -19,7 +31,8 @@ final class TraceExportTest {
   @Test
   void sampledRequestsAreSpansOfTheirCallersTraces() throws IOException {
     try (FakeNode collector = FakeNode.answering(200, "{}")) {
-      TraceExport export = TraceExport.started(URI.create(collector.url()), "n1");
+      TraceExport export =
+          TraceExport.started(URI.create(collector.url()), "n1", new OutboundTrust(null));
       export.answered("GET", "/v1/ids/1", 200, 7, "00-%s-%s-00".formatted(TRACE, PARENT));
       export.answered(
           "POST", "/generate?count=2", 503, 1_500, "00-%s-%s-01".formatted(TRACE, PARENT));
@@ -39,6 +52,38 @@ final class TraceExportTest {
       assertEquals(
           1_500, span.path("endTimeUnixNano").asLong() - span.path("startTimeUnixNano").asLong());
       assertEquals(2, span.at("/status/code").asInt());
+    }
+  }
+
+  @Test
+  void aCollectorWithAPrivateCaIsTrustedThroughTheSetting(@TempDir Path directory)
+      throws Exception {
+    TlsFiles files = TestCertificate.in(directory);
+    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    keys.init(files.read(), null);
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(keys.getKeyManagers(), null, null);
+    AtomicBoolean received = new AtomicBoolean();
+    HttpsServer collector =
+        HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    collector.setHttpsConfigurator(new HttpsConfigurator(tls));
+    collector.createContext(
+        "/v1/traces",
+        exchange -> {
+          exchange.sendResponseHeaders(200, -1);
+          exchange.close();
+          received.set(true);
+        });
+    collector.start();
+    try {
+      TraceExport.started(
+              URI.create("https://127.0.0.1:" + collector.getAddress().getPort()),
+              "n1",
+              new OutboundTrust(files.certificate()))
+          .answered("GET", "/v1/ids/1", 200, 7, "00-%s-%s-01".formatted(TRACE, PARENT));
+      Awaitility.await().untilTrue(received);
+    } finally {
+      collector.stop(0);
     }
   }
 }

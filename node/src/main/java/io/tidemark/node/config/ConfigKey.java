@@ -37,6 +37,7 @@ record ConfigKey(String path) {
   static final ConfigKey BACKUP_RETAIN = new ConfigKey(BACKUP + ".retain");
   static final ConfigKey BACKUP_ENCRYPT_TO = new ConfigKey(BACKUP + ".encrypt_to");
   static final ConfigKey ROOT_KEY_FILE = new ConfigKey("root_key_file");
+  static final ConfigKey OUTBOUND_CA_FILE = new ConfigKey("outbound_ca_file");
   static final ConfigKey SKIP_ENTRY = new ConfigKey("skip_entry");
 
   /** Every setting, in the order of the documentation. */
@@ -79,6 +80,7 @@ record ConfigKey(String path) {
                 CORS_ORIGINS,
                 TLS_CERTIFICATE,
                 TLS_KEY,
+                OUTBOUND_CA_FILE,
                 PEER_TLS_MODE,
                 PEER_TLS_CERTIFICATE,
                 PEER_TLS_KEY,

@@ -73,6 +73,9 @@ public record ConfigReport(List<EffectiveSetting> settings, LoadedConfig loaded)
     if (key.equals(ConfigKey.ROOT_KEY_FILE)) {
       return Objects.toString(config.rootKeyFile(), "");
     }
+    if (key.equals(ConfigKey.OUTBOUND_CA_FILE)) {
+      return Objects.toString(config.outboundCaFile(), "");
+    }
     if (key.equals(ConfigKey.CORS_ORIGINS)) {
       return String.join(",", config.corsOrigins());
     }

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param rootKeyFile holds the key by which a new cluster begins; null to let everybody in. Read
  *     only when a cluster is formed
  * @param redis where clients of Redis are served; null to serve none
+ * @param outboundCaFile CAs that outgoing HTTPS requests trust besides the JDK's; null for none
  */
 public record NodeConfig(
     NodeName name,
@@ -49,7 +50,8 @@ public record NodeConfig(
     SortedSet<String> corsOrigins,
     Optional<LogPosition> skipEntry,
     @Nullable Path rootKeyFile,
-    @Nullable HostPort redis) {
+    @Nullable HostPort redis,
+    @Nullable Path outboundCaFile) {
 
   /** Joins the cluster that the peers belong to. */
   public static final String JOIN_EXISTING = "existing";
@@ -92,6 +94,7 @@ public record NodeConfig(
         new TreeSet<>(),
         Optional.empty(),
         null,
+        null,
         null);
   }
 
@@ -120,7 +123,8 @@ public record NodeConfig(
         corsOrigins,
         skipEntry,
         rootKeyFile,
-        redis);
+        redis,
+        outboundCaFile);
   }
 
   /** This member, told to skip an entry. */
@@ -139,7 +143,8 @@ public record NodeConfig(
         corsOrigins,
         Optional.of(position),
         rootKeyFile,
-        redis);
+        redis,
+        outboundCaFile);
   }
 
   /** This member, told the root key by which a new cluster begins. */
@@ -158,6 +163,7 @@ public record NodeConfig(
         corsOrigins,
         skipEntry,
         file,
-        redis);
+        redis,
+        outboundCaFile);
   }
 }

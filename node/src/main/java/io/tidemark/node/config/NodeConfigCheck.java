@@ -79,6 +79,7 @@ final class NodeConfigCheck {
     requireApart(redis, raft, "raft");
     BackupSchedule backup = backup();
     TlsFiles tls = tls();
+    Path outboundCaFile = outboundCaFile();
     PeerTls peerTls =
         new PeerTlsCheck(
                 settings,
@@ -113,7 +114,8 @@ final class NodeConfigCheck {
               corsOrigins,
               Optional.ofNullable(skipEntry),
               rootKeyFile,
-              redis),
+              redis,
+              outboundCaFile),
           warnings);
     }
     return new LoadedConfig.Refused(faults.texts());
@@ -230,6 +232,16 @@ final class NodeConfigCheck {
     boolean hasChain = isUsable(ConfigKey.TLS_CERTIFICATE, files::chain);
     boolean hasKey = isUsable(ConfigKey.TLS_KEY, files::privateKey);
     return hasChain && hasKey && isUsable(ConfigKey.TLS_KEY, files::read) ? files : null;
+  }
+
+  private @Nullable Path outboundCaFile() {
+    Path file =
+        settings.containsKey(ConfigKey.OUTBOUND_CA_FILE.path())
+            ? parsed(ConfigKey.OUTBOUND_CA_FILE, NodeConfigCheck::path, "/etc/ca.crt")
+            : null;
+    return file != null && isUsable(ConfigKey.OUTBOUND_CA_FILE, () -> TlsFiles.certificates(file))
+        ? file
+        : null;
   }
 
   private boolean isUsable(ConfigKey key, Supplier<?> reading) {

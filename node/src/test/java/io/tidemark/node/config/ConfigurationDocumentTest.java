@@ -34,6 +34,7 @@ final class ConfigurationDocumentTest {
           entry(ConfigKey.SKIP_ENTRY, "none"),
           entry(ConfigKey.CORS_ORIGINS, "none"),
           entry(ConfigKey.TLS_CERTIFICATE, "none: clear text"),
+          entry(ConfigKey.OUTBOUND_CA_FILE, "none"),
           entry(ConfigKey.TLS_KEY, "none"),
           entry(ConfigKey.PEER_TLS_MODE, "`off`"),
           entry(ConfigKey.PEER_TLS_CERTIFICATE, "none"),
