@@ -86,6 +86,11 @@ final class ConnectionCommands {
     return null;
   }
 
+  boolean isStarting() {
+    return node.serving() instanceof Answer.Denied<ServingNode>(Problem problem)
+        && problem.code() == Problem.Code.NOT_READY;
+  }
+
   /** What to tell a connection that must show a key before this command. */
   String shut(Session session, Verb verb) {
     if (node.serving() instanceof Answer.Denied<ServingNode>(Problem problem)

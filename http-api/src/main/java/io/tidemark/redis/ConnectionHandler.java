@@ -8,12 +8,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.timeout.IdleStateEvent;
-import io.tidemark.core.NamespaceName;
 import io.tidemark.http.edge.AccessLog;
-import io.tidemark.layout.DecimalText;
-import io.tidemark.node.service.IssueRequest;
 import java.io.IOException;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +43,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   private final IncreaseCommands increaseCommands;
   private final KeyCommands keyCommands;
   private final ConnectionCommands connectionCommands;
+  private final TransactionCommands transactions;
   private final CommandReader reader = new CommandReader();
 
   /** What was read and not answered. */
@@ -67,6 +64,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     this.increaseCommands = increaseCommands;
     this.keyCommands = keyCommands;
     this.connectionCommands = connectionCommands;
+    this.transactions = new TransactionCommands(session, keyCommands, connectionCommands);
   }
 
   @Override
@@ -219,37 +217,42 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     }
     Verb verb = Verb.named(command.name());
     if (verb == null) {
-      out(context).error(Verb.unknown(command.name()));
+      transactions.refuse(null, Verb.unknown(command.name()), out(context));
       if (command.isInline()) {
         session.leave(); // It may be HTTP: what follows was not meant for us, and must do nothing.
       }
     } else if (!verb.takes(command.size())) {
-      out(context).error(verb.miscounted());
-    } else if (!verb.isForAnyone() && session.isShut()) {
-      out(context).error(connectionCommands.shut(session, verb));
-    } else if (verb == Verb.INCR || verb == Verb.INCRBY) {
-      beginIncrease(context, verb, command, in, begin);
-    } else if (verb.isAboutKeys()) {
-      await(context, keyCommands.answer(session, verb, command));
+      transactions.refuse(verb, verb.miscounted(), out(context));
+    } else if (!verb.isForAnyone() && session.isShut() && !transactions.needsNoKey(verb)) {
+      transactions.refuse(verb, connectionCommands.shut(session, verb), out(context));
     } else {
-      await(context, connectionCommands.answer(session, verb, command, out(context)));
+      try {
+        dispatch(context, verb, command, in, begin);
+      } catch (RefusedCommandException e) {
+        transactions.refuse(verb, e.error(), out(context));
+      }
     }
     return true;
   }
 
-  private void beginIncrease(
-      ChannelHandlerContext context, Verb verb, Received command, ByteBuf in, int begin) {
-    NamespaceName name = Keys.namespace(command.bytes(1));
-    OptionalLong by = verb == Verb.INCR ? OptionalLong.of(1) : DecimalText.parse(command.text(2));
-    if (name == null) {
-      out(context).error(Keys.refusal(command.text(1)));
-    } else if (by.isEmpty() || by.getAsLong() < 1 || by.getAsLong() > IssueRequest.COUNT_MAX) {
-      out(context)
-          .error(
-              "ERR increment must be 1 to %d: numbers only rise".formatted(IssueRequest.COUNT_MAX));
+  private void dispatch(
+      ChannelHandlerContext context, Verb verb, Received command, ByteBuf in, int begin)
+      throws RefusedCommandException {
+    if (transactions.handles(verb)) {
+      await(context, transactions.answer(verb, command, in.readerIndex() - begin, out(context)));
+    } else if (verb.isAboutKeys()) {
+      KeyRequest request = KeyRequest.parse(verb, command);
+      if (request.count() > 0) {
+        int commands = verb == Verb.INCR ? 1 + skipSame(in, begin) : 1;
+        increase = new Increase(request.name(), request.count(), commands);
+      } else {
+        await(context, keyCommands.answer(session, request));
+      }
     } else {
-      int commands = verb == Verb.INCR ? 1 + skipSame(in, begin) : 1;
-      increase = new Increase(name, (int) by.getAsLong(), commands);
+      if (verb == Verb.RESET) {
+        transactions.discard();
+      }
+      await(context, connectionCommands.answer(session, verb, command, out(context)));
     }
   }
 

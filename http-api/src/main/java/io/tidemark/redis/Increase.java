@@ -23,7 +23,7 @@ final class Increase {
    * limits. The second time they come of a range that was reserved for as many, unless others took
    * of it.
    */
-  private static final int ATTEMPTS_MAX = 3;
+  static final int ATTEMPTS_MAX = 3;
 
   private final NamespaceName name;
   private final int by;
@@ -103,7 +103,7 @@ final class Increase {
 
   private @Nullable Problem writeEach(Numbers numbers, AnswerWriter out) {
     if (!numbers.arePlain()) {
-      return notPlain();
+      return notPlain(name);
     }
     numbers.writeEach(out);
     commands -= together ? commands : 1;
@@ -112,7 +112,7 @@ final class Increase {
 
   private @Nullable Problem writeLast(Numbers numbers, AnswerWriter out) {
     if (!numbers.arePlain()) {
-      return notPlain();
+      return notPlain(name);
     }
     if (numbers.areInARow()) {
       out.number(numbers.last());
@@ -120,15 +120,17 @@ final class Increase {
       return null;
     }
     attempts++;
-    return attempts < ATTEMPTS_MAX
-        ? null
-        : Problem.unavailable(
-            Problem.Code.RANGE_EXHAUSTED,
-            "other nodes took numbers between those for this command; ask again, or for fewer");
+    return attempts < ATTEMPTS_MAX ? null : notInARow();
+  }
+
+  static Problem notInARow() {
+    return Problem.unavailable(
+        Problem.Code.RANGE_EXHAUSTED,
+        "other nodes took numbers between those for this command; ask again, or for fewer");
   }
 
   /** The rule was changed between a look at it and its first ID. */
-  private Problem notPlain() {
+  static Problem notPlain(NamespaceName name) {
     return Problem.refused(
         Problem.Code.WRONG_KIND,
         "the rule of namespace %s was just changed, and prints no plain numbers".formatted(name));

@@ -77,9 +77,9 @@ final class Journal {
     }
   }
 
-  /** Another command was granted. */
-  void granted(Entry entry, Session session) {
-    issued(entry, 1);
+  /** Another command, or those of a transaction, were granted. */
+  void granted(Entry entry, Session session, int commands) {
+    issued(entry, commands);
     note(entry, session, OK);
   }
 

@@ -1,19 +1,49 @@
 package io.tidemark.redis;
 
+import io.tidemark.access.Permission;
 import io.tidemark.core.NamespaceName;
-import io.tidemark.core.SequenceRule;
-import io.tidemark.layout.DecimalText;
 import io.tidemark.node.service.Answer;
+import io.tidemark.node.service.Caller;
 import io.tidemark.node.service.Credential;
+import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.Namespaces.Consistency;
+import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.RequestContext;
+import io.tidemark.redis.KeyRequest.Create;
+import io.tidemark.redis.KeyRequest.Expire;
+import io.tidemark.redis.KeyRequest.Increment;
+import io.tidemark.redis.KeyRequest.Read;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** What is asked about keys, but for new numbers. For all connections. */
+/**
+ * Runs commands about one key: a single command, or those of a {@link Transaction}. Shared by all
+ * connections.
+ *
+ * <p>There are up to three steps, and a step that fails prevents the later ones:
+ *
+ * <ol>
+ *   <li>Check the permissions and read the key.
+ *   <li>Create the key, if the first command is a {@code SET}.
+ *   <li>Take the numbers of all increments as one consecutive block.
+ * </ol>
+ *
+ * <p>All responses are computed from the last step, so they describe one moment.
+ */
 final class KeyCommands {
+
+  private static final int NO_EXPIRY = -1;
+  private static final int NO_KEY = -2;
 
   private final Sequences sequences;
   private final Journal journal;
@@ -23,105 +53,212 @@ final class KeyCommands {
     this.journal = journal;
   }
 
+  /** Writes the response to each command. Call it for each in order, on the event loop. */
+  interface Responses {
+    void write(KeyRequest request, AnswerWriter out);
+  }
+
   /**
-   * Answers a command about keys.
+   * Runs one command.
    *
-   * @return writes the answer, on the connection's event loop
+   * @return writes the response, on the connection's event loop
    */
-  CompletionStage<Consumer<AnswerWriter>> answer(Session session, Verb verb, Received command) {
-    NamespaceName name = Keys.namespace(command.bytes(1));
-    if (name == null) {
-      return CompletableFuture.completedStage(out -> out.error(Keys.refusal(command.text(1))));
-    }
-    Journal.Entry entry = journal.begin(session, verb.name(), name);
-    Credential who = session.credential();
-    String id = entry.requestId();
-    return switch (verb) {
-      case GET ->
-          told(session, entry, sequences.last(who, id, name), (out, last) -> value(out, last));
-      case EXISTS ->
-          told(
-              session,
-              entry,
-              sequences.exists(who, id, name),
-              (out, there) -> out.number(there ? 1 : 0));
-      case TYPE ->
-          told(
-              session,
-              entry,
-              sequences.exists(who, id, name),
-              (out, there) -> out.word(there ? "string" : "none"));
-      case SET, SETNX -> begin(session, entry, verb, command, name);
-      default -> throw new IllegalArgumentException(verb + " is not about a key");
-    };
+  CompletionStage<Consumer<AnswerWriter>> answer(Session session, KeyRequest request) {
+    return run(session, request.verb(), List.of(request))
+        .thenApply(responses -> out -> responses.get().write(request, out));
   }
 
-  private static void value(AnswerWriter out, OptionalLong last) {
-    if (last.isPresent()) {
-      out.text(Long.toString(last.getAsLong()));
-    } else {
-      out.nothing();
-    }
+  /**
+   * Runs commands that a {@link Transaction} has accepted.
+   *
+   * @param verb the name under which they are logged
+   * @return records the outcome; call it once, on the connection's event loop
+   */
+  CompletionStage<Supplier<Responses>> run(Session session, Verb verb, List<KeyRequest> requests) {
+    Execution execution = new Execution(session, verb, requests);
+    return execution
+        .read()
+        .thenCompose(_ -> execution.create())
+        .thenCompose(_ -> execution.increment(1))
+        .handle((_, failure) -> () -> execution.finish(failure));
   }
 
-  private CompletionStage<Consumer<AnswerWriter>> begin(
-      Session session, Journal.Entry entry, Verb verb, Received command, NamespaceName name) {
-    boolean conditional = command.size() == 4 && command.says(3, "NX");
-    if (command.size() > 3 && !conditional) {
-      return CompletableFuture.completedStage(
-          out ->
-              out.error(
-                  "ERR syntax error: NX is the only option here; for a lock, get a lease over"
-                      + " HTTP"));
-    }
-    OptionalLong last = DecimalText.parse(command.text(2));
-    if (last.isEmpty() || last.getAsLong() >= SequenceRule.VALUE_MAX) {
-      return CompletableFuture.completedStage(
-          out ->
-              out.error(
-                  "ERR value is not an integer or out of range: a key starts at 0 to %d"
-                      .formatted(SequenceRule.VALUE_MAX - 1)));
-    }
-    boolean absent = verb == Verb.SETNX || conditional;
-    return told(
-        session,
-        entry,
-        sequences.begin(session.credential(), entry.requestId(), name, last.getAsLong(), absent),
-        (out, done) -> {
-          if (verb == Verb.SETNX) {
-            out.number(done ? 1 : 0);
-          } else if (done) {
-            out.word("OK");
-          } else if (absent) {
-            out.nothing();
-          } else {
-            out.error(
-                "ERR namespace %s exists, and a number that was given away must not come again; to go on higher up: tidemark namespace raise %s VALUE"
-                    .formatted(name, name));
-          }
-        });
-  }
+  /** One run. Its steps may use different threads, but never overlap. */
+  private final class Execution {
+    private final Session session;
+    private final List<KeyRequest> requests;
+    private final KeyRequest.Action first;
+    private final NamespaceName name;
+    private final Journal.Entry entry;
+    private final Credential credential;
+    private final RequestContext context;
 
-  private <T> CompletionStage<Consumer<AnswerWriter>> told(
-      Session session,
-      Journal.Entry entry,
-      CompletionStage<Answer<T>> asked,
-      BiConsumer<AnswerWriter, T> granted) {
-    return asked.handle(
-        (answer, failure) ->
-            out -> {
-              if (failure != null) {
-                out.error(journal.failed(entry, failure));
-                return;
-              }
+    private @Nullable Problem problem;
+    private @Nullable Listed stored;
+    private boolean created;
+
+    /** The state of the key as the next response sees it. */
+    private boolean exists;
+
+    private OptionalLong value = OptionalLong.empty();
+
+    /** The number before the next one to return. */
+    private long counter;
+
+    Execution(Session session, Verb verb, List<KeyRequest> requests) {
+      this.session = session;
+      this.requests = requests;
+      this.first = requests.getFirst().action();
+      this.name = requests.getFirst().name();
+      this.entry = journal.begin(session, verb.name(), name);
+      this.credential = session.credential();
+      this.context = session.context().named(entry.requestId());
+    }
+
+    CompletionStage<Void> read() {
+      Set<Permission> needed = EnumSet.noneOf(Permission.class);
+      requests.forEach(request -> needed.add(permission(request.action())));
+      boolean reads = needed.contains(Permission.READ);
+      if (!reads && (first instanceof Create || first instanceof Increment)) {
+        return done(); // The later steps check the permission, and find all that is needed.
+      }
+      // EXPIRE often follows every INCR, and is not worth a round trip to a majority.
+      Consistency consistency = reads ? Consistency.LINEARIZABLE : Consistency.LOCAL;
+      return step(
+          sequences.find(credential, entry.requestId(), needed, name, consistency),
+          found -> {
+            found.ifPresent(this::see);
+            return done();
+          });
+    }
+
+    CompletionStage<Void> create() {
+      if (problem != null || !(first instanceof Create create)) {
+        return done();
+      }
+      return step(
+          sequences.begin(credential, entry.requestId(), name, create),
+          result -> {
+            see(result.stored());
+            created = result.succeeded();
+            if (created) {
+              value = OptionalLong.of(create.last());
+            }
+            return done();
+          });
+    }
+
+    CompletionStage<Void> increment(int attempt) {
+      int count = requests.stream().mapToInt(KeyRequest::count).sum();
+      if (problem != null || count == 0) {
+        return done();
+      }
+      return step(
+          sequences.issue(context, credential, name, count),
+          ids -> {
+            IdText text = new IdText().begin(IdText.Shape.LINES);
+            ids.accept(text);
+            Numbers numbers = new Numbers(text);
+            if (!numbers.arePlain()) {
+              problem = Increase.notPlain(name);
+            } else if (numbers.areInARow()) {
+              counter = numbers.last() - count;
+              exists |= counter > 0; // Another client has created it since the first step.
+              value = exists && counter >= 0 ? OptionalLong.of(counter) : OptionalLong.empty();
+            } else if (attempt < Increase.ATTEMPTS_MAX) {
+              return increment(attempt + 1);
+            } else {
+              problem = Increase.notInARow();
+            }
+            return done();
+          });
+    }
+
+    /** A client that may only issue needs the expiry commands for dated keys. */
+    private Permission permission(KeyRequest.Action action) {
+      if (action == Read.TIME_TO_LIVE) {
+        Caller caller = context.caller();
+        boolean onlyReads =
+            caller.may(Permission.READ, name) && !caller.may(Permission.ISSUE, name);
+        return onlyReads ? Permission.READ : Permission.ISSUE;
+      }
+      return action instanceof Read ? Permission.READ : Permission.ISSUE;
+    }
+
+    private void see(Listed listed) {
+      stored = listed;
+      exists = true;
+      if (requests.stream().anyMatch(request -> request.action() == Read.VALUE)) {
+        switch (PlainRule.last(listed)) {
+          case Answer.Granted<OptionalLong>(OptionalLong last) -> value = last;
+          case Answer.Denied<OptionalLong>(Problem unknown) -> problem = unknown;
+        }
+      }
+    }
+
+    private <T> CompletionStage<Void> step(
+        CompletionStage<Answer<T>> call, Function<T, CompletionStage<Void>> granted) {
+      return call.thenCompose(
+          answer ->
               switch (answer) {
-                case Answer.Granted<T>(T value) -> {
-                  journal.granted(entry, session);
-                  granted.accept(out, value);
+                case Answer.Granted<T>(T result) -> granted.apply(result);
+                case Answer.Denied<T>(Problem refusal) -> {
+                  problem = refusal;
+                  yield done();
                 }
-                case Answer.Denied<T>(Problem problem) ->
-                    out.error(journal.refused(entry, session, 1, problem));
-              }
-            });
+              });
+    }
+
+    Responses finish(@Nullable Throwable failure) {
+      String error;
+      if (failure != null) {
+        error = journal.failed(entry, failure);
+      } else if (problem != null) {
+        error = journal.refused(entry, session, requests.size(), problem);
+      } else {
+        journal.granted(entry, session, requests.size());
+        return this::write;
+      }
+      return (request, out) -> {
+        if (created && request.action() instanceof Create) {
+          write(request, out); // The key stays although a later step failed.
+        } else {
+          out.error(error);
+        }
+      };
+    }
+
+    private void write(KeyRequest request, AnswerWriter out) {
+      switch (request.action()) {
+        case Increment(int count) -> {
+          counter += count;
+          exists = true;
+          value = OptionalLong.of(counter);
+          out.number(counter);
+        }
+        case Create create -> writeCreated(request.verb(), create, out);
+        case Expire(boolean applies) -> out.number(exists && applies ? 1 : 0);
+        case Read.VALUE -> value.ifPresentOrElse(n -> out.text(Long.toString(n)), out::nothing);
+        case Read.EXISTENCE -> out.number(exists ? 1 : 0);
+        case Read.TYPE -> out.word(exists ? "string" : "none");
+        case Read.TIME_TO_LIVE -> out.number(exists ? NO_EXPIRY : NO_KEY);
+      }
+    }
+
+    private void writeCreated(Verb verb, Create create, AnswerWriter out) {
+      if (verb == Verb.SETNX) {
+        out.number(created ? 1 : 0);
+      } else if (created) {
+        out.word("OK");
+      } else if (create.ifAbsent()) {
+        out.nothing();
+      } else {
+        out.error(SetAdvice.existing(Objects.requireNonNull(stored), create.last()));
+      }
+    }
+  }
+
+  private static CompletionStage<Void> done() {
+    return CompletableFuture.allOf();
   }
 }

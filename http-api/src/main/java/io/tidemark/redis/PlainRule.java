@@ -79,11 +79,14 @@ final class PlainRule {
 
   /** Whether this number was the last one, and none came after it. */
   static boolean stoodAt(Listed listed, long last) {
-    NamespaceRecord namespace = listed.namespace();
-    return unfit(namespace) == null
+    return unfit(listed.namespace()) == null
         && listed.highWaterMark().orElse(-1) == last + 1
-        // In mode range a node may still have lower ones to give away.
-        && (!namespace.reserved() || isMonotonic(namespace.rule().sequence()));
+        && issuesFromMark(listed);
+  }
+
+  /** Whether the next number is the high-water mark. In mode range a node may hold lower ones. */
+  static boolean issuesFromMark(Listed listed) {
+    return !listed.namespace().reserved() || isMonotonic(listed.namespace().rule().sequence());
   }
 
   private static boolean isMonotonic(@Nullable SequenceRule rule) {

@@ -21,7 +21,7 @@ import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
 import io.tidemark.node.service.ServingNode;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -102,7 +102,7 @@ final class Sequences {
                 admitted(
                     credential,
                     context.requestId(),
-                    Permission.ISSUE,
+                    Set.of(Permission.ISSUE),
                     name,
                     admitted -> issueWaited(admitted, name, count))),
         Answer::denied);
@@ -114,92 +114,102 @@ final class Sequences {
         && problem.code() == Problem.Code.NAMESPACE_NOT_FOUND;
   }
 
-  /** The last number that was given away, by whichever node; empty if there is no such key. */
-  CompletionStage<Answer<OptionalLong>> last(
-      Credential credential, String requestId, NamespaceName name) {
-    return look(
-        credential,
-        requestId,
-        Permission.READ,
-        name,
-        PlainRule::last,
-        context -> Answer.of(OptionalLong.empty()));
-  }
-
-  /** Whether there is a namespace of that name, of whatever kind. */
-  CompletionStage<Answer<Boolean>> exists(
-      Credential credential, String requestId, NamespaceName name) {
-    return look(
-        credential,
-        requestId,
-        Permission.READ,
-        name,
-        listed -> Answer.of(true),
-        context -> Answer.of(false));
-  }
-
   /**
-   * Makes a namespace whose first number is the one behind the given one.
+   * Reads a namespace of any kind; empty if there is none, which a majority has confirmed.
    *
-   * @param absent whether there must be none
-   * @return whether things are so now: also if somebody else did it, unless {@code absent}
+   * @param permissions the caller needs all of them
    */
-  CompletionStage<Answer<Boolean>> begin(
-      Credential credential, String requestId, NamespaceName name, long last, boolean absent) {
-    Function<Listed, Answer<Boolean>> there =
-        listed -> Answer.of(!absent && PlainRule.stoodAt(listed, last));
-    return look(
-        credential,
-        requestId,
-        Permission.ISSUE,
-        name,
-        there,
-        context -> {
-          Problem problem = make(context, name, last + 1);
-          return problem == null || isOvertaken(problem)
-              ? found(
-                  context,
-                  name,
-                  Consistency.LINEARIZABLE,
-                  problem == null ? made -> begun(made, last) : there,
-                  () -> deletedNow(name))
-              : Answer.denied(problem);
-        });
-  }
-
-  /** One that was deleted, or is in a restored cluster, may go on higher up than it was told to. */
-  private static Answer<Boolean> begun(Listed made, long last) {
-    return PlainRule.stoodAt(made, last)
-        ? Answer.of(true)
-        : Answer.denied(
-            Problem.refused(
-                Problem.Code.PRECONDITION_FAILED,
-                "namespace %s exists now, but goes on at %d: the numbers before may have been given away"
-                    .formatted(made.namespace().name(), made.highWaterMark().orElse(0))));
-  }
-
-  private <T> CompletionStage<Answer<T>> look(
+  CompletionStage<Answer<Optional<Listed>>> find(
       Credential credential,
       String requestId,
-      Permission permission,
+      Set<Permission> permissions,
       NamespaceName name,
-      Function<Listed, Answer<T>> there,
-      Function<RequestContext, Answer<T>> missing) {
+      Consistency consistency) {
     return waitingCalls.run(
         () ->
             admitted(
                 credential,
                 requestId,
-                permission,
+                permissions,
                 name,
-                context ->
-                    found(
-                        context,
-                        name,
-                        Consistency.LINEARIZABLE,
-                        there,
-                        () -> missing.apply(context))),
+                context -> find(context, name, consistency)),
         Answer::denied);
+  }
+
+  private Answer<Optional<Listed>> find(
+      RequestContext context, NamespaceName name, Consistency consistency) {
+    return found(
+        context,
+        name,
+        consistency,
+        listed -> Answer.of(Optional.of(listed)),
+        () ->
+            consistency == Consistency.LINEARIZABLE
+                ? Answer.of(Optional.empty())
+                : find(context, name, Consistency.LINEARIZABLE));
+  }
+
+  /**
+   * The outcome of {@code SET}.
+   *
+   * @param succeeded whether it created the key or, without {@code NX}, found it at that value
+   */
+  record SetResult(boolean succeeded, Listed stored) {}
+
+  /** Creates a namespace whose first number follows the given one, unless it exists. */
+  CompletionStage<Answer<SetResult>> begin(
+      Credential credential, String requestId, NamespaceName name, KeyRequest.Create create) {
+    return waitingCalls.run(
+        () ->
+            admitted(
+                credential,
+                requestId,
+                Set.of(Permission.ISSUE),
+                name,
+                context -> begin(context, name, create)),
+        Answer::denied);
+  }
+
+  private Answer<SetResult> begin(
+      RequestContext context, NamespaceName name, KeyRequest.Create create) {
+    Function<Listed, Answer<SetResult>> there =
+        listed ->
+            Answer.of(
+                new SetResult(
+                    !create.ifAbsent() && PlainRule.stoodAt(listed, create.last()), listed));
+    Function<Function<Listed, Answer<SetResult>>, Answer<SetResult>> readBack =
+        then -> found(context, name, Consistency.LINEARIZABLE, then, () -> deletedNow(name));
+    return found(
+        context,
+        name,
+        Consistency.LINEARIZABLE,
+        there,
+        () ->
+            switch (make(context, name, create.last() + 1)) {
+              case Answer.Granted<Change>(Change change) ->
+                  readBack.apply(listed -> begun(change, listed, create));
+              case Answer.Denied<Change>(Problem problem) ->
+                  isOvertaken(problem) ? readBack.apply(there) : Answer.denied(problem);
+            });
+  }
+
+  /**
+   * A key that was deleted, or is in a restored cluster, may continue higher than requested. That
+   * is an error, except for a dated key: in a restored cluster it would fail every day. A new key
+   * that another client has already incremented is no error either.
+   */
+  private static Answer<SetResult> begun(Change change, Listed made, KeyRequest.Create create) {
+    long mark = made.highWaterMark().orElse(0);
+    boolean usedSince = !change.namespace().reserved() && made.namespace().reserved();
+    if (PlainRule.stoodAt(made, create.last())
+        || (mark > create.last() && (usedSince || create.expiring()))) {
+      return Answer.of(new SetResult(true, made));
+    }
+    return Answer.denied(
+        Problem.refused(
+            Problem.Code.PRECONDITION_FAILED,
+            "namespace %s exists now, but goes on at %d: the numbers before may have been given away"
+                .formatted(made.namespace().name(), mark)));
   }
 
   private Answer<List<String>> issueWaited(RequestContext context, NamespaceName name, int count) {
@@ -226,16 +236,18 @@ final class Sequences {
             Consistency.LOCAL,
             this::take,
             () -> {
-              Problem problem = make(context, name, SequenceRule.DEFAULT.start());
-              return problem == null || isOvertaken(problem)
-                  ? found(
-                      context, name, Consistency.LINEARIZABLE, this::take, () -> deletedNow(name))
-                  : Answer.denied(problem);
+              if (make(context, name, SequenceRule.DEFAULT.start())
+                      instanceof Answer.Denied<Change>(Problem problem)
+                  && !isOvertaken(problem)) {
+                return Answer.denied(problem);
+              }
+              return found(
+                  context, name, Consistency.LINEARIZABLE, this::take, () -> deletedNow(name));
             });
     return taken instanceof Answer.Denied<Boolean>(Problem problem) ? problem : null;
   }
 
-  private static Answer<Boolean> deletedNow(NamespaceName name) {
+  private static <T> Answer<T> deletedNow(NamespaceName name) {
     return Answer.denied(
         Problem.unavailable(
             Problem.Code.NO_QUORUM, "namespace %s was deleted at this moment".formatted(name)));
@@ -255,13 +267,15 @@ final class Sequences {
     return Answer.of(true);
   }
 
-  private @Nullable Problem make(RequestContext context, NamespaceName name, long start) {
+  private Answer<Change> make(RequestContext context, NamespaceName name, long start) {
+    NamespaceKey key = new NamespaceKey(context.tenant(), name);
     Problem refusal = node.admission().refusal(context.caller(), Permission.MANAGE, name);
     if (refusal != null) {
-      return Problem.refused(
-          refusal.code(),
-          "namespace %s does not exist, and %s; somebody who may has to make it: tidemark namespace put %s kind=sequence mode=monotonic"
-              .formatted(name, refusal.detail(), name));
+      return Answer.denied(
+          Problem.refused(
+              refusal.code(),
+              "namespace %s does not exist, and %s; an administrator can create it with: %s"
+                  .formatted(name, refusal.detail(), SetAdvice.create(key, start))));
     }
     Answer<Change> made =
         served(
@@ -269,15 +283,15 @@ final class Sequences {
                 serving
                     .namespaces()
                     .put(context, name, PlainRule.startingAt(start), new Precondition.Absent()));
-    if (!(made instanceof Answer.Denied<Change>(Problem problem))) {
-      return null;
+    if (made instanceof Answer.Denied<Change>(Problem problem)
+        && problem.code() == Problem.Code.RULE_FROZEN) {
+      return Answer.denied(
+          Problem.refused(
+              problem.code(),
+              "namespace %s was deleted, and comes back only by the rule that it had; %s"
+                  .formatted(name, SetAdvice.recreate(key, start))));
     }
-    return problem.code() == Problem.Code.RULE_FROZEN
-        ? Problem.refused(
-            problem.code(),
-            "namespace %s was deleted, and comes back only by the rule that it had; make it by that one (tidemark namespace put %s kind=sequence mode=MODE start=START), or take another key"
-                .formatted(name, name))
-        : problem;
+    return made;
   }
 
   /** Whether somebody else has just made it. */
@@ -289,21 +303,26 @@ final class Sequences {
   private <T> Answer<T> admitted(
       Credential credential,
       String requestId,
-      Permission permission,
+      Set<Permission> permissions,
       NamespaceName name,
       Function<RequestContext, Answer<T>> call) {
     Admission admission = node.admission();
-    Problem stale = admission.confirm(permission);
-    if (stale != null) {
-      return Answer.denied(stale);
+    for (Permission permission : permissions) {
+      Problem stale = admission.confirm(permission);
+      if (stale != null) {
+        return Answer.denied(stale);
+      }
     }
     return switch (admission.identify(credential)) {
       case Answer.Denied<Caller>(Problem problem) -> Answer.denied(problem);
       case Answer.Granted<Caller>(Caller caller) -> {
-        Problem refusal = admission.refusal(caller, permission, name);
-        yield refusal == null
-            ? call.apply(new RequestContext(caller, requestId))
-            : Answer.denied(refusal);
+        for (Permission permission : permissions) {
+          Problem refusal = admission.refusal(caller, permission, name);
+          if (refusal != null) {
+            yield Answer.denied(refusal);
+          }
+        }
+        yield call.apply(new RequestContext(caller, requestId));
       }
     };
   }

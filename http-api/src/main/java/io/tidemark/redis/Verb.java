@@ -14,8 +14,24 @@ enum Verb {
   GET(2, 2),
   SET(3, CommandReader.WORDS_MAX),
   SETNX(3, 3),
+  SETEX(4, 4),
+  PSETEX(4, 4),
   EXISTS(2, 2),
   TYPE(2, 2),
+  EXPIRE(3, CommandReader.WORDS_MAX),
+  PEXPIRE(3, CommandReader.WORDS_MAX),
+  EXPIREAT(3, CommandReader.WORDS_MAX),
+  PEXPIREAT(3, CommandReader.WORDS_MAX),
+  PERSIST(2, 2),
+  TTL(2, 2),
+  PTTL(2, 2),
+  EXPIRETIME(2, 2),
+  PEXPIRETIME(2, 2),
+  MULTI(1, 1),
+  EXEC(1, 1),
+  DISCARD(1, 1),
+  WATCH(2, CommandReader.WORDS_MAX),
+  UNWATCH(1, 1),
   AUTH(2, 3),
   HELLO(1, 8),
   PING(1, 2),
@@ -33,12 +49,8 @@ enum Verb {
           .collect(Collectors.toUnmodifiableMap(Verb::name, Function.identity()));
 
   private static final String NO_WAY_BACK = "numbers only rise: INCR and INCRBY give them";
-  private static final String NO_END =
-      "a key has no end; for numbers that start again each day, give a namespace a template and"
-          + " reset=daily, and get its IDs over HTTP";
-  private static final String SEVERAL =
-      "INCRBY key n gives n numbers in a row; a pipeline works without a transaction, in redis-py"
-          + " by pipeline(transaction=False)";
+  private static final String NO_SCRIPTS =
+      "scripts are not supported; send INCR and EXPIRE as commands, or between MULTI and EXEC";
   private static final String LIST = "run: tidemark namespace list";
   private static final String DELETE = "run: tidemark namespace delete NAME";
 
@@ -51,18 +63,9 @@ enum Verb {
           Map.entry("GETDEL", DELETE),
           Map.entry("DEL", DELETE),
           Map.entry("UNLINK", DELETE),
-          Map.entry("EXPIRE", NO_END),
-          Map.entry("EXPIREAT", NO_END),
-          Map.entry("PEXPIRE", NO_END),
-          Map.entry("PEXPIREAT", NO_END),
-          Map.entry("SETEX", NO_END),
-          Map.entry("PSETEX", NO_END),
-          Map.entry("TTL", NO_END),
-          Map.entry("PTTL", NO_END),
-          Map.entry("MULTI", SEVERAL),
-          Map.entry("EXEC", SEVERAL),
-          Map.entry("EVAL", SEVERAL),
-          Map.entry("EVALSHA", SEVERAL),
+          Map.entry("EVAL", NO_SCRIPTS),
+          Map.entry("EVALSHA", NO_SCRIPTS),
+          Map.entry("SCRIPT", NO_SCRIPTS),
           Map.entry("KEYS", LIST),
           Map.entry("SCAN", LIST),
           Map.entry("CLUSTER", "connect to any node as to a single server, not to a cluster"),
@@ -92,9 +95,14 @@ enum Verb {
     return this == AUTH || this == HELLO || this == RESET || this == QUIT;
   }
 
-  /** Whether it is about a key that exists, or is to exist, and gives no new number. */
+  /** Whether its first argument is a key that it reads or changes. */
   boolean isAboutKeys() {
-    return this == GET || this == SET || this == SETNX || this == EXISTS || this == TYPE;
+    return switch (this) {
+      case INCR, INCRBY, GET, SET, SETNX, SETEX, PSETEX, EXISTS, TYPE -> true;
+      case EXPIRE, PEXPIRE, EXPIREAT, PEXPIREAT, PERSIST -> true;
+      case TTL, PTTL, EXPIRETIME, PEXPIRETIME -> true;
+      default -> false;
+    };
   }
 
   /** The refusal of a command that there is not. Clients look for its first words. */

@@ -282,7 +282,7 @@ final class ConnectionHandlerTest {
     assertAnswers("+OK\r\n", "AUTH monitor");
 
     for (Verb verb : Verb.values()) {
-      if (verb.isAboutKeys() || verb.name().startsWith("INCR")) {
+      if (verb.isAboutKeys()) {
         assertRefused("NOPERM", shortest(verb));
       }
     }
@@ -322,7 +322,7 @@ final class ConnectionHandlerTest {
         "$3\r\napp\r\n:5\r\n_\r\n%0\r\n%0\r\n",
         "CLIENT GETNAME", "CLIENT ID", "GET missing", "COMMAND DOCS", "CONFIG GET save");
     assertRefused("NOPROTO", "HELLO 4");
-    assertRefused("ERR unknown command 'EXPIRE'; a key has no end", "expire a 10");
+    assertRefused("ERR unknown command 'DECR'; numbers only rise", "decr a");
     assertRefused("ERR unknown command 'LPUSH'; Tidemark only gives out numbers", "LPUSH a 10");
     assertRefused("ERR wrong number of arguments for 'incr' command", "INCR");
     assertAnswers("+OK\r\n", "QUIT");

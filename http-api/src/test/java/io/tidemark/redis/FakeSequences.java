@@ -49,6 +49,9 @@ final class FakeSequences implements NodeServices, Namespaces {
   /** If set, why nothing is served. */
   volatile @Nullable Problem closed;
 
+  /** How many numbers others take from a namespace as soon as it is created. */
+  int takenOnCreation;
+
   /** How often IDs were issued. */
   int requests;
 
@@ -169,6 +172,9 @@ final class FakeSequences implements NodeServices, Namespaces {
     }
     NamespaceRecord made = record(context.tenant(), name, rule);
     rules.put(name, made);
+    if (takenOnCreation > 0) {
+      issue(new IssueRequest(context, new Source.OfNamespace(name), takenOnCreation));
+    }
     return Answer.of(new Change(made, true, List.of(self()), List.of(), 0));
   }
 

@@ -26,7 +26,10 @@ final class NamespaceRaiseCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "NAME", description = "The namespace.")
   private String name = "";
 
-  @Parameters(index = "1", paramLabel = "VALUE", description = "The next value to be reserved.")
+  @Parameters(
+      index = "1",
+      paramLabel = "VALUE",
+      description = "The next value to be issued. To continue after 48211, give 48212.")
   private long to;
 
   @Option(

@@ -1,12 +1,14 @@
 package io.tidemark.tools.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
+import io.tidemark.tools.CommandRun;
 import io.tidemark.tools.FreePorts;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +32,7 @@ import org.springframework.data.redis.support.atomic.RedisAtomicLong;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Response;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Programs that use {@code INCR} on Redis get numbers of the cluster, whatever they use for it. */
 @ExtendWith(ClusterLogs.class)
@@ -67,7 +70,31 @@ final class RedisIT {
         dynamicTest("Spring Data Redis", () -> onAllNodes(RedisIT::askBySpring)),
         dynamicTest("redis-cli", () -> onAllNodes(RedisPrograms.command(KEY, SINGLE, RUN)::ask)),
         dynamicTest("redis-py", () -> onAllNodes(RedisPrograms.python(KEY, SINGLE, RUN)::ask)),
-        dynamicTest("ioredis", () -> onAllNodes(RedisPrograms.node(KEY, SINGLE, RUN)::ask)));
+        dynamicTest("ioredis", () -> onAllNodes(RedisPrograms.node(KEY, SINGLE, RUN)::ask)),
+        dynamicTest("MULTI in Jedis", () -> RedisTransactions.jedis(firstPort)),
+        dynamicTest("MULTI in Lettuce", () -> RedisTransactions.lettuce(firstPort)),
+        dynamicTest("MULTI in Spring Data Redis", () -> RedisTransactions.spring(firstPort)),
+        dynamicTest("MULTI in redis-py", () -> RedisTransactions.python(firstPort)),
+        dynamicTest("MULTI in ioredis", () -> RedisTransactions.node(firstPort)),
+        dynamicTest("a new dated key on all nodes", () -> RedisTransactions.race(firstPort, 3)),
+        dynamicTest("the advice after a refused SET", this::followTheAdviceAfterARefusedSet));
+  }
+
+  private void followTheAdviceAfterARefusedSet() {
+    try (Jedis jedis = new Jedis("127.0.0.1", firstPort)) {
+      jedis.incr("moved");
+      String error =
+          assertThrows(JedisDataException.class, () -> jedis.set("moved", "48211")).getMessage();
+      String advice = error.substring(error.indexOf("run: tidemark ") + "run: tidemark ".length());
+
+      CommandRun raise =
+          CommandRun.run(
+              (advice + " --endpoints http://127.0.0.1:" + cluster.node(0).httpPort())
+                  .split(" ", -1));
+
+      assertEquals(0, raise.exit(), raise.err());
+      assertEquals(48_212, jedis.incr("moved"));
+    }
   }
 
   @Test
@@ -160,7 +187,7 @@ final class RedisIT {
         });
   }
 
-  private static List<Long> bySpring(int port, Function<StringRedisTemplate, List<Long>> asks) {
+  static List<Long> bySpring(int port, Function<StringRedisTemplate, List<Long>> asks) {
     LettuceConnectionFactory connections = new LettuceConnectionFactory("127.0.0.1", port);
     connections.start();
     try {

@@ -35,6 +35,16 @@ record RedisPrograms(List<String> command) {
 
   /** The usual client of Python, as Debian has it. */
   static RedisPrograms python(String key, int single, int run) {
+    return python(
+        """
+        for _ in range(%d): print(client.incr('%s'))
+        print(client.incr('%s', %d))
+        """
+            .formatted(single, key, key, run));
+  }
+
+  /** Runs a script that uses {@code client}, a connection of redis-py. */
+  static RedisPrograms python(String script) {
     return new RedisPrograms(
         present(
             "python3-redis",
@@ -42,17 +52,21 @@ record RedisPrograms(List<String> command) {
             List.of("/usr/bin/python3", "-c", "import redis"),
             "/usr/bin/python3",
             "-c",
-            """
-            import redis
-            client = redis.Redis(port=PORT, health_check_interval=1)
-            for _ in range(%d): print(client.incr('%s'))
-            print(client.incr('%s', %d))
-            """
-                .formatted(single, key, key, run)));
+            "import redis\nclient = redis.Redis(port=PORT, health_check_interval=1)\n" + script));
   }
 
   /** A usual client of Node.js. */
   static RedisPrograms node(String key, int single, int run) {
+    return node(
+        """
+        for (let i = 0; i < %d; i++) console.log(await client.incr('%s'));
+        console.log(await client.incrby('%s', %d));
+        """
+            .formatted(single, key, key, run));
+  }
+
+  /** Runs a script that uses {@code client}, a connection of ioredis. */
+  static RedisPrograms node(String script) {
     return new RedisPrograms(
         present(
             "ioredis by npm install -g",
@@ -63,12 +77,11 @@ record RedisPrograms(List<String> command) {
             """
             const client = new (require('ioredis'))(PORT);
             (async () => {
-              for (let i = 0; i < %d; i++) console.log(await client.incr('%s'));
-              console.log(await client.incrby('%s', %d));
+              %s
               await client.quit();
             })();
             """
-                .formatted(single, key, key, run)));
+                .formatted(script)));
   }
 
   /**

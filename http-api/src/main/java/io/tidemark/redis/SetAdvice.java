@@ -1,0 +1,60 @@
+package io.tidemark.redis;
+
+import io.tidemark.core.NamespaceKey;
+import io.tidemark.core.SequenceRule;
+import io.tidemark.core.TenantId;
+import io.tidemark.node.service.Namespaces.Listed;
+import io.tidemark.node.service.Problem;
+
+/**
+ * What to run when a key can't be created or set. {@code SET} takes the last number that was used,
+ * while {@code start} and {@code raise} take the next one, so the commands are printed in full.
+ */
+final class SetAdvice {
+
+  private SetAdvice() {}
+
+  /** The error for {@code SET key last} on a key that stands at another value. */
+  static String existing(Listed stored, long last) {
+    NamespaceKey key = stored.namespace().key();
+    String refusal =
+        "ERR namespace %s exists, and SET can't change it, because numbers could repeat; "
+            .formatted(key.name());
+    Problem unfit = PlainRule.unfit(stored.namespace());
+    if (unfit != null) {
+      return refusal + unfit.detail();
+    }
+    long mark = stored.highWaterMark().orElse(0);
+    if (mark > last && PlainRule.issuesFromMark(stored)) {
+      return refusal + "its next number is %d, which is already above %d".formatted(mark, last);
+    }
+    // In mode range nodes may hold numbers below the mark. Any raise makes them drop those.
+    return refusal
+        + "to continue after %d, run: %s".formatted(last, raise(key, Math.max(last, mark) + 1));
+  }
+
+  /** The command that creates a key whose first number is {@code start}. */
+  static String create(NamespaceKey key, long start) {
+    String from = start == SequenceRule.DEFAULT.start() ? "" : " start=" + start;
+    return command("put", key, "kind=sequence mode=monotonic" + from);
+  }
+
+  /** How to bring back a deleted key, so that it issues nothing below {@code start}. */
+  static String recreate(NamespaceKey key, long start) {
+    String advice =
+        "use another key, or create it with its old mode and start (%s)"
+            .formatted(command("put", key, "kind=sequence mode=OLD_MODE start=OLD_START"));
+    return start == SequenceRule.DEFAULT.start()
+        ? advice
+        : "%s and then run: %s".formatted(advice, raise(key, start));
+  }
+
+  private static String raise(NamespaceKey key, long next) {
+    return command("raise", key, Long.toString(next));
+  }
+
+  private static String command(String verb, NamespaceKey key, String arguments) {
+    String tenant = key.tenant().equals(TenantId.DEFAULT) ? "" : " --tenant " + key.tenant();
+    return "tidemark namespace %s %s %s%s".formatted(verb, key.name(), arguments, tenant);
+  }
+}

@@ -1,0 +1,124 @@
+package io.tidemark.redis;
+
+import io.tidemark.node.service.IssueRequest;
+import io.tidemark.redis.KeyRequest.Create;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commands that a connection has queued since {@code MULTI}. It accepts only what {@link
+ * KeyCommands} can do with one reservation, so everything else is refused before anything runs.
+ */
+final class Transaction {
+
+  static final int COMMANDS_MAX = 1_024;
+
+  /** Of all queued commands, as they were sent. */
+  static final int BYTES_MAX = 128 << 10;
+
+  private static final String WITHOUT =
+      "; send the commands without MULTI, in redis-py with pipeline(transaction=False)";
+
+  /** A queued command. */
+  sealed interface Queued {}
+
+  record OnKey(KeyRequest request) implements Queued {}
+
+  /** One that changes nothing in the cluster, such as {@code PING}. */
+  record OnConnection(Verb verb, Received command) implements Queued {}
+
+  private final boolean watching;
+  private final List<Queued> queued = new ArrayList<>();
+  private final List<KeyRequest> requests = new ArrayList<>();
+  private int bytes;
+  private int numbers;
+  private @Nullable String firstError;
+
+  /**
+   * @param watching whether the connection has sent {@code WATCH}
+   */
+  Transaction(boolean watching) {
+    this.watching = watching;
+  }
+
+  /**
+   * Queues a command. The caller {@linkplain #fail fails} the transaction if it is refused.
+   *
+   * @param length its size in bytes
+   */
+  void add(Verb verb, Received command, int length) throws RefusedCommandException {
+    if (verb == Verb.AUTH || verb == Verb.HELLO) {
+      throw new RefusedCommandException("ERR Command not allowed inside a transaction");
+    }
+    KeyRequest request = verb.isAboutKeys() ? KeyRequest.parse(verb, command) : null;
+    if (firstError != null) {
+      return; // Nothing will run, so nothing is kept.
+    }
+    if (watching) {
+      throw new RefusedCommandException(
+          "ERR a transaction after WATCH can't be atomic here; remove WATCH: INCR alone returns a"
+              + " unique number");
+    }
+    if (queued.size() == COMMANDS_MAX || bytes + length > BYTES_MAX) {
+      throw new RefusedCommandException(
+          "ERR a transaction holds at most %d commands and %d bytes; use INCRBY, or split it"
+              .formatted(COMMANDS_MAX, BYTES_MAX));
+    }
+    if (request != null) {
+      requireAtomic(request);
+      requests.add(request);
+      numbers += request.count();
+    }
+    queued.add(request == null ? new OnConnection(verb, command) : new OnKey(request));
+    bytes += length;
+  }
+
+  private void requireAtomic(KeyRequest next) throws RefusedCommandException {
+    if (requests.isEmpty()) {
+      return;
+    }
+    KeyRequest first = requests.getFirst();
+    if (!next.name().equals(first.name())) {
+      throw new RefusedCommandException(
+          "ERR a transaction is atomic for one key only, and this one uses %s and %s%s"
+              .formatted(first.name(), next.name(), WITHOUT));
+    }
+    if (next.action() instanceof Create) {
+      throw new RefusedCommandException(
+          "ERR in a transaction, SET must be the first command on its key" + WITHOUT);
+    }
+    if (next.count() > 0 && first.action() instanceof Create create && !create.ifAbsent()) {
+      throw new RefusedCommandException(
+          "ERR SET without NX can't be atomic with an increment; add NX, or send SET first and"
+              + " check its response");
+    }
+    if (numbers + next.count() > IssueRequest.COUNT_MAX) {
+      throw new RefusedCommandException(
+          "ERR a transaction takes at most %d numbers; split it".formatted(IssueRequest.COUNT_MAX));
+    }
+  }
+
+  /** Records that a command was refused, so that {@code EXEC} runs nothing. */
+  void fail(String error) {
+    if (firstError == null) {
+      firstError = error;
+      queued.clear();
+      requests.clear();
+    }
+  }
+
+  /** Why the first refused command was refused; null if none was. */
+  @Nullable String firstError() {
+    return firstError;
+  }
+
+  List<Queued> queued() {
+    return queued;
+  }
+
+  /** The queued commands that are about the key. */
+  List<KeyRequest> requests() {
+    return requests;
+  }
+}

@@ -1,0 +1,148 @@
+package io.tidemark.redis;
+
+import io.tidemark.redis.KeyCommands.Responses;
+import io.tidemark.redis.Transaction.OnConnection;
+import io.tidemark.redis.Transaction.OnKey;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** {@code MULTI}, {@code EXEC} and their relatives, for one connection and its event loop. */
+final class TransactionCommands {
+
+  private final Session session;
+  private final KeyCommands keyCommands;
+  private final ConnectionCommands connectionCommands;
+  private @Nullable Transaction open;
+
+  /**
+   * {@code WATCH} succeeds and the transaction after it is refused. If {@code WATCH} itself failed,
+   * a client that does not wait for its response would run the transaction unguarded.
+   */
+  private boolean watching;
+
+  TransactionCommands(
+      Session session, KeyCommands keyCommands, ConnectionCommands connectionCommands) {
+    this.session = session;
+    this.keyCommands = keyCommands;
+    this.connectionCommands = connectionCommands;
+  }
+
+  /** Whether this class handles the command now. */
+  boolean handles(Verb verb) {
+    return switch (verb) {
+      case MULTI, EXEC, DISCARD, WATCH, UNWATCH -> true;
+      case QUIT, RESET -> false;
+      default -> open != null;
+    };
+  }
+
+  /** Whether the command is accepted from a connection that has yet to authenticate. */
+  boolean needsNoKey(Verb verb) {
+    // A node can become ready at any moment. If it had refused MULTI, it would then run the
+    // commands behind it one by one.
+    return verb == Verb.MULTI
+        ? connectionCommands.isStarting()
+        : verb == Verb.DISCARD && open != null;
+  }
+
+  /**
+   * Handles a command.
+   *
+   * @param length its size in bytes
+   * @return null if the response is written; else writes it, on the connection's event loop
+   */
+  @Nullable CompletionStage<Consumer<AnswerWriter>> answer(
+      Verb verb, Received command, int length, AnswerWriter out) throws RefusedCommandException {
+    Transaction transaction = open;
+    if (transaction == null) {
+      outside(verb, out);
+      return null;
+    }
+    switch (verb) {
+      case MULTI -> out.error("ERR MULTI calls can not be nested");
+      case WATCH -> out.error("ERR WATCH inside MULTI is not allowed");
+      case DISCARD -> {
+        discard();
+        out.word("OK");
+      }
+      case EXEC -> {
+        discard();
+        return execute(transaction, out);
+      }
+      default -> {
+        transaction.add(verb, command, length);
+        out.word("QUEUED");
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Refuses a command, which fails an open transaction.
+   *
+   * @param verb null if the command is unknown
+   */
+  void refuse(@Nullable Verb verb, String error, AnswerWriter out) {
+    Transaction transaction = open;
+    if (transaction != null && verb == Verb.EXEC) {
+      discard();
+      out.error("EXECABORT Transaction discarded because of: " + error);
+      return;
+    }
+    if (transaction != null) {
+      transaction.fail(error);
+    }
+    out.error(error);
+  }
+
+  void discard() {
+    open = null;
+    watching = false;
+  }
+
+  private void outside(Verb verb, AnswerWriter out) {
+    switch (verb) {
+      case MULTI -> open = new Transaction(watching);
+      case WATCH -> watching = true;
+      case UNWATCH -> watching = false;
+      default -> {
+        out.error("ERR %s without MULTI".formatted(verb));
+        return;
+      }
+    }
+    out.word("OK");
+  }
+
+  private @Nullable CompletionStage<Consumer<AnswerWriter>> execute(
+      Transaction transaction, AnswerWriter out) {
+    String error = transaction.firstError();
+    if (error != null) {
+      // Some clients show only this error, so it repeats the cause.
+      out.error("EXECABORT Transaction discarded because of previous errors. First: " + error);
+      return null;
+    }
+    if (transaction.requests().isEmpty()) {
+      write(transaction, null, out);
+      return null;
+    }
+    return keyCommands
+        .run(session, Verb.EXEC, transaction.requests())
+        .thenApply(responses -> late -> write(transaction, responses.get(), late));
+  }
+
+  private void write(Transaction transaction, @Nullable Responses responses, AnswerWriter out) {
+    out.list(transaction.queued().size());
+    for (Transaction.Queued queued : transaction.queued()) {
+      switch (queued) {
+        case OnKey(KeyRequest request) -> Objects.requireNonNull(responses).write(request, out);
+        case OnConnection(Verb verb, _) when verb == Verb.UNWATCH -> out.word("OK");
+        case OnConnection(Verb verb, Received command) -> {
+          // Only AUTH and HELLO respond later, and they are never queued.
+          var _ = connectionCommands.answer(session, verb, command, out);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package io.tidemark.redis;
+
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.tidemark.http.edge.RequestIds;
+import io.tidemark.http.edge.WaitingBound;
+import io.tidemark.http.edge.WaitingCalls;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+
+/** A connection to a fake node that renders each response on one line, such as {@code [:1, :2]}. */
+final class TestConnection implements AutoCloseable {
+
+  private final WaitingCalls waitingCalls = new WaitingCalls(new WaitingBound(8));
+  private final EmbeddedChannel channel;
+
+  TestConnection(FakeSequences node) {
+    Journal journal = new Journal(new SimpleMeterRegistry(), System::nanoTime, () -> 1);
+    Sequences sequences = new Sequences(node, waitingCalls);
+    channel =
+        new EmbeddedChannel(
+            new ConnectionHandler(
+                new Session(
+                    node.admission,
+                    new RequestIds(RandomGenerator.of("L64X128MixRandom")).series(),
+                    InetAddress.getLoopbackAddress(),
+                    1),
+                new IncreaseCommands(sequences, journal),
+                new KeyCommands(sequences, journal),
+                new ConnectionCommands(node, waitingCalls, journal)));
+  }
+
+  /**
+   * Sends the commands in one write and checks their responses.
+   *
+   * @param script lines of {@code COMMAND => RESPONSE}; the response may be a regular expression
+   */
+  void expect(String script) {
+    List<String[]> lines = script.lines().map(line -> line.split(" => ", 2)).toList();
+    assertLinesMatch(
+        lines.stream().map(line -> line[1]).toList(),
+        send(lines.stream().map(line -> line[0]).toList()));
+  }
+
+  List<String> send(List<String> commands) {
+    channel.writeInbound(
+        Unpooled.wrappedBuffer(
+            commands.stream()
+                .map(command -> CommandReaderTest.array(List.of(command.split(" ", -1))))
+                .toArray(byte[][]::new)));
+    List<String> responses = new ArrayList<>();
+    Awaitility.await()
+        .pollInSameThread()
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(1))
+        .until(
+            () -> {
+              channel.runPendingTasks();
+              for (ByteBuf in = channel.readOutbound(); in != null; in = channel.readOutbound()) {
+                Deque<String> lines =
+                    new ArrayDeque<>(in.toString(StandardCharsets.UTF_8).lines().toList());
+                in.release();
+                while (!lines.isEmpty()) {
+                  responses.add(render(lines));
+                }
+              }
+              return responses.size() >= commands.size();
+            });
+    return responses;
+  }
+
+  private static String render(Deque<String> lines) {
+    String line = lines.removeFirst();
+    if (line.startsWith("*") || line.startsWith("%")) {
+      int size = Integer.parseInt(line.substring(1)) * (line.startsWith("%") ? 2 : 1);
+      return Stream.generate(() -> render(lines)).limit(size).toList().toString();
+    }
+    if (line.equals("$-1")) {
+      return "nil";
+    }
+    return line.startsWith("$") ? "'" + lines.removeFirst() + "'" : line;
+  }
+
+  @Override
+  public void close() {
+    channel.finishAndReleaseAll();
+    waitingCalls.interrupt();
+  }
+}
