@@ -11,6 +11,7 @@ import io.tidemark.core.NodeName;
 import io.tidemark.core.Outcome;
 import io.tidemark.core.RejectionReason;
 import io.tidemark.core.Reply;
+import io.tidemark.core.TokenCommand;
 import io.tidemark.core.TransactionCommand;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.Submission.Committed;
@@ -49,6 +50,9 @@ public final class Proposer {
 
   /** Commands with free text weigh as many plain ones, so that an entry stays small in bytes. */
   private static final int TEXT_COMMAND_WEIGHT = 50;
+
+  /** The weight of one public key of a token issuer, which has up to a kilobyte. */
+  private static final int JWK_WEIGHT = 3;
 
   private final ReplicatedLog log;
   private final NodeName self;
@@ -275,6 +279,8 @@ public final class Proposer {
       case Command.PutNamespace _, CompensationCommand.Register _ -> TEXT_COMMAND_WEIGHT;
       case TransactionCommand.Reserve c -> 1 + TEXT_COMMAND_WEIGHT * c.compensations().size();
       case TransactionCommand.Annul c -> 1 + c.scope().patterns().size() / 2;
+      case TokenCommand.PutTokenIssuer c -> TEXT_COMMAND_WEIGHT + JWK_WEIGHT * c.keys().size();
+      case TokenCommand.RenewIssuerKeys c -> 1 + JWK_WEIGHT * c.keys().size();
       default -> 1;
     };
   }
