@@ -17,9 +17,15 @@ final class Node {
   static Node at(String url) {
     if (!isAddress(url.strip())) {
       throw new IllegalArgumentException(
-          "\"%s\" is no address of a node, such as http://10.0.0.1:8080".formatted(url));
+          "\"%s\" is no address of a node, such as http://10.0.0.1:8080"
+              .formatted(withoutUser(url)));
     }
-    return new Node(url.strip().replaceAll("/+$", ""));
+    return new Node(url.strip().replaceFirst("://[^/]*@", "://").replaceAll("/+$", ""));
+  }
+
+  /** User and password are never sent, and must not reach a message. */
+  private static String withoutUser(String url) {
+    return url.replaceFirst("(?s)^(\\w+://)?.*@", "$1");
   }
 
   private static boolean isAddress(String url) {

@@ -68,9 +68,19 @@ public final class TidemarkClient implements AutoCloseable {
       return this;
     }
 
-    /** The key to show, such as {@code tmk_...}, or a token. */
+    /**
+     * The key to show, such as {@code tmk_...}, or a token.
+     *
+     * @throws IllegalArgumentException if it has a character that no key has, such as a line break
+     */
     public Builder apiKey(String key) {
-      apiKey = key.strip(); // Files end in a newline.
+      String stripped = key.strip(); // Files end in a newline.
+      // The JDK would refuse it later, with a message that quotes it.
+      if (!stripped.chars().allMatch(c -> c >= ' ' && c <= '~')) {
+        throw new IllegalArgumentException(
+            "the API key has a line break or another character that no key has; give the key only");
+      }
+      apiKey = stripped;
       return this;
     }
 

@@ -58,6 +58,20 @@ final class TidemarkClientTest {
         assertThrows(IllegalArgumentException.class, () -> builder.urls(url)).getMessage());
   }
 
+  @Test
+  void credentialsAreNotQuoted() {
+    TidemarkClient.Builder builder = TidemarkClient.builder();
+
+    assertEquals(
+        "the API key has a line break or another character that no key has; give the key only",
+        assertThrows(IllegalArgumentException.class, () -> builder.apiKey("a\nb")).getMessage());
+    assertEquals(
+        "\"ftp://node\" is no address of a node, such as http://10.0.0.1:8080",
+        assertThrows(IllegalArgumentException.class, () -> builder.urls("ftp://ann:secret@node"))
+            .getMessage());
+    assertEquals("http://node:8080", Node.at("http://ann:secret@node:8080/").toString());
+  }
+
   @ParameterizedTest
   @EnumSource(value = Behaviour.class, names = "ANSWERS", mode = EnumSource.Mode.EXCLUDE)
   void whatANodeCannotDoAnotherDoesUntilItCanAgain(Behaviour broken) {

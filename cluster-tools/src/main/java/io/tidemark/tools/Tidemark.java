@@ -19,6 +19,7 @@ import io.tidemark.tools.ids.GenerateCommand;
 import io.tidemark.tools.lease.LeaseCommand;
 import io.tidemark.tools.namespace.GapsCommand;
 import io.tidemark.tools.namespace.NamespaceCommand;
+import io.tidemark.tools.output.RedactingStream;
 import io.tidemark.tools.saga.DestinationCommand;
 import io.tidemark.tools.saga.SagaCommand;
 import io.tidemark.tools.server.Member;
@@ -95,6 +96,7 @@ public final class Tidemark implements Runnable {
   public static void main(String[] args) {
     // Numbers in messages look the same on every machine.
     Locale.setDefault(Locale.ROOT);
+    System.setErr(RedactingStream.around(System.err));
     System.exit(commandLine(ServingMember::start, System.getenv(), args).execute(args));
   }
 

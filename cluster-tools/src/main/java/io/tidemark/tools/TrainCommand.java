@@ -130,7 +130,7 @@ final class TrainCommand implements Callable<Integer> {
   private static boolean awaitReady(ApiClient client) {
     for (int i = 0; i < READY_TRIES_MAX; i++) {
       if (call(client, "GET", "/health/readiness", null)
-              instanceof ApiResult.Answered(var _, int status, var _, var _)
+              instanceof ApiResult.Answered(var _, int status, var _, var _, var _)
           && status == 200) {
         return true;
       }

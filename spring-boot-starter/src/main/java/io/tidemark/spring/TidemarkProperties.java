@@ -22,9 +22,10 @@ public record TidemarkProperties(
     urls = List.copyOf(urls);
   }
 
-  /** Without the key, because logs may have it. */
+  /** Without the key and passwords in URLs, because logs may have it. */
   @Override
   public String toString() {
-    return "urls %s, deadline %s".formatted(urls, deadline);
+    return "urls %s, deadline %s"
+        .formatted(urls.toString().replaceAll("://[^/]*@", "://"), deadline);
   }
 }

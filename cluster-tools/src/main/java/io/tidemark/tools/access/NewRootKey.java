@@ -30,7 +30,14 @@ final class NewRootKey {
      * @param endpoint the node that made it
      * @param answer as the node told it
      */
-    record Made(Endpoint endpoint, String key, String answer) implements Result {}
+    record Made(Endpoint endpoint, String key, String answer) implements Result {
+
+      /** Without the key, which the response has too. */
+      @Override
+      public String toString() {
+        return "a root key of " + endpoint;
+      }
+    }
 
     /** None was made. */
     record Refused(Failure failure) implements Result {}

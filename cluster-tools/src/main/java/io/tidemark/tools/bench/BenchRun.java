@@ -1,8 +1,10 @@
 package io.tidemark.tools.bench;
 
+import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.Endpoint;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.HttpURLConnection;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -147,7 +149,7 @@ final class BenchRun {
   private void take(HttpResponse<String> answer, long at) {
     long done = nanos.getAsLong();
     if (answer.statusCode() != 200) {
-      tally.failed("status " + answer.statusCode());
+      tally.failed("status " + answer.statusCode() + reasonOfDenial(answer));
       return;
     }
     int count = 0;
@@ -163,6 +165,17 @@ final class BenchRun {
     } else if (at >= measuredFrom) {
       tally.answered(done - at, count);
     }
+  }
+
+  /** Other responses may each have a text of their own, and are counted by status only. */
+  private String reasonOfDenial(HttpResponse<String> response) {
+    int status = response.statusCode();
+    if (status != HttpURLConnection.HTTP_UNAUTHORIZED
+        && status != HttpURLConnection.HTTP_FORBIDDEN) {
+      return "";
+    }
+    return ": "
+        + new ApiResult.Answered(plan.endpoints().getFirst(), status, response.body()).why();
   }
 
   private long tell(long lastNanos) {

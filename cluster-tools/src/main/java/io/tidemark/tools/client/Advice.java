@@ -56,6 +56,8 @@ final class Advice {
         "use --key or --ref, or a transaction ('tidemark tx')");
     words.put("\"never_issued\": true", "--never-issued");
     words.put("commit it with after_restore", "commit it with --after-restore");
+    words.put(", sent as Authorization: Bearer tmk_...", "");
+    words.put(": Authorization: Bearer tmk_...", "");
     return words;
   }
 }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class ApiClient {
   private static final int CONNECT_MILLIS_MAX = 2_000;
   private static final String LAST_EVENT = "Last-Event-ID";
+  private static final String SCOPE = "Tidemark-Scope";
   private static final int BODY_BYTES_MAX = 16 << 20;
 
   private final List<Endpoint> endpoints;
@@ -48,6 +49,11 @@ public final class ApiClient {
       }
       try {
         ApiResult.Answered answered = exchange(endpoint, connection, sent(call));
+        if (answered.status() == HttpURLConnection.HTTP_UNAUTHORIZED && sent(call) != null) {
+          // HttpURLConnection discards the body of a 401 to a streamed request, and with it the
+          // reason. The request was refused, so sending it again can't make it happen twice.
+          answered = SingleRequest.send(endpoint, call, "application/json");
+        }
         boolean elsewhere =
             answered.status() == HttpURLConnection.HTTP_UNAVAILABLE
                 && (call.repeatable() || Failure.nothingHappened(answered));
@@ -115,7 +121,8 @@ public final class ApiClient {
           endpoint,
           status,
           new String(answer, StandardCharsets.UTF_8),
-          Objects.requireNonNullElse(connection.getHeaderField(LAST_EVENT), ""));
+          Objects.requireNonNullElse(connection.getHeaderField(LAST_EVENT), ""),
+          Objects.requireNonNullElse(connection.getHeaderField(SCOPE), ""));
     }
   }
 

@@ -21,13 +21,14 @@ public sealed interface ApiResult {
    * A node answered, whatever it said.
    *
    * @param lastEvent from where to go on with a feed; empty if it is none
+   * @param scope whose events a feed has; empty if it is none, or the node is too old to report it
    */
-  record Answered(Endpoint endpoint, int status, String text, String lastEvent)
+  record Answered(Endpoint endpoint, int status, String text, String lastEvent, String scope)
       implements ApiResult {
 
     /** An answer that is no feed. */
     public Answered(Endpoint endpoint, int status, String text) {
-      this(endpoint, status, text, "");
+      this(endpoint, status, text, "", "");
     }
 
     /** Whether the status is one of success. */

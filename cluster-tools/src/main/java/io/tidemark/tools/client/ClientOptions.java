@@ -112,14 +112,27 @@ public final class ClientOptions {
 
   private String apiKey() {
     if (apiKeyFile.isEmpty()) {
-      return KEY_OF_ENVIRONMENT.strip();
+      String key = KEY_OF_ENVIRONMENT.strip();
+      if (!key.chars().allMatch(c -> c >= ' ' && c <= '~')) {
+        throw new ParameterException(
+            spec.commandLine(),
+            "TIDEMARK_API_KEY has a line break or another character that no key has; set it to the"
+                + " key only, or name the file that holds the key with --api-key-file");
+      }
+      return key;
     }
     return understood(
         "--api-key-file or TIDEMARK_API_KEY_FILE", () -> KeyFile.read(Path.of(apiKeyFile)));
   }
 
   private static List<Endpoint> parsed(List<String> endpoints) {
-    return endpoints.stream().map(Endpoint::parse).toList();
+    try {
+      return endpoints.stream().map(Endpoint::parse).toList();
+    } catch (IllegalArgumentException e) {
+      // A comma may have split a password, so that the faulty part has no '@' of its own.
+      String all = String.join(",", endpoints);
+      throw all.contains("@") ? new IllegalArgumentException(Endpoint.notAnEndpoint(all)) : e;
+    }
   }
 
   private <T> T understood(String option, Supplier<T> reading) {

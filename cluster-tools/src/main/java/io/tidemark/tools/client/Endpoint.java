@@ -29,10 +29,12 @@ public record Endpoint(URI base, @Nullable SSLContext trust, @Nullable String ke
       URI uri = new URI(stripped.contains("://") ? stripped : "http://" + stripped);
       boolean schemeKnown = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
       if (schemeKnown && uri.getHost() != null && uri.getRawPath().isEmpty()) {
-        return new Endpoint(uri, null, null);
+        // User and password are never sent, and must not reach a message.
+        String server = uri.getRawAuthority().replaceFirst(".*@", "");
+        return new Endpoint(new URI(uri.getScheme() + "://" + server), null, null);
       }
     } catch (URISyntaxException e) {
-      throw new IllegalArgumentException(notAnEndpoint(text), e);
+      throw new IllegalArgumentException(notAnEndpoint(text)); // The cause quotes the text.
     }
     throw new IllegalArgumentException(notAnEndpoint(text));
   }
@@ -72,8 +74,9 @@ public record Endpoint(URI base, @Nullable SSLContext trust, @Nullable String ke
     return connection;
   }
 
-  private static String notAnEndpoint(String text) {
-    return "'%s' is not an endpoint; write it like http://127.0.0.1:8080".formatted(text);
+  static String notAnEndpoint(String text) {
+    return "'%s' is not an endpoint; write it like http://127.0.0.1:8080"
+        .formatted(text.replaceFirst("(?s)^(\\w+://)?.*@", "$1(hidden)@"));
   }
 
   @Override

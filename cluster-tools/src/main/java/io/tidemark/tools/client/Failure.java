@@ -3,6 +3,7 @@ package io.tidemark.tools.client;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -47,9 +48,10 @@ public record Failure(ExitCode exitCode, List<String> lines) {
     String said = problem.path("detail").asText(problem.path("title").asText(""));
     List<String> lines = new ArrayList<>();
     lines.add(
-        said.isEmpty()
-            ? "the node answered with status " + answered.status()
-            : Advice.forCommands(said));
+        (said.isEmpty()
+                ? "the node answered with status " + answered.status()
+                : Advice.forCommands(said))
+            + keyAdvice(answered));
     for (JsonNode fault : problem.path("errors")) {
       lines.add(
           "  %s: %s"
@@ -65,6 +67,16 @@ public record Failure(ExitCode exitCode, List<String> lines) {
                 problem.path("request_id").asText("unknown")));
     boolean unknown = problem.path("outcome").asText("").equals("unknown");
     return new Failure(unknown ? ExitCode.OUTCOME_UNKNOWN : exitCode(answered.status()), lines);
+  }
+
+  /** How to supply a key, if the response asks for one. */
+  private static String keyAdvice(ApiResult.Answered answered) {
+    if (answered.status() != HttpURLConnection.HTTP_UNAUTHORIZED) {
+      return "";
+    }
+    return answered.endpoint().key() == null
+        ? "; supply a key with --api-key-file FILE or TIDEMARK_API_KEY"
+        : "; check the key in --api-key-file, TIDEMARK_API_KEY_FILE or TIDEMARK_API_KEY";
   }
 
   /** Whether the answer is a problem that says so. */

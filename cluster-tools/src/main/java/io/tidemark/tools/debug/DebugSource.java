@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.access.Redaction;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;
@@ -117,7 +118,8 @@ record DebugSource(String name, @Nullable Endpoint endpoint, String trouble) {
       ApiResult result = new ApiClient(List.of(asked)).call(file.getValue());
       if (result instanceof ApiResult.Answered answered) {
         noted.put("status", answered.status());
-        archive.add(name + "/" + file.getKey(), answered.text());
+        // An older node doesn't redact its log.
+        archive.add(name + "/" + file.getKey(), Redaction.apply(answered.text()));
       } else {
         noted.put("trouble", result.why());
       }

@@ -2,6 +2,7 @@ package io.tidemark.tools.server;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
+import io.tidemark.access.Redaction;
 
 /** Keeps the last part of the log in memory. Made by logback.xml. */
 public final class LogTail extends OutputStreamAppender<ILoggingEvent> {
@@ -19,6 +20,6 @@ public final class LogTail extends OutputStreamAppender<ILoggingEvent> {
 
   /** Whole lines, the oldest first. */
   String text() {
-    return ring.text();
+    return Redaction.apply(ring.text());
   }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.http.edge;
 
+import io.tidemark.access.Redaction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,14 @@ public final class RecentRequests {
       String method,
       String path,
       int status,
-      long micros) {}
+      long micros) {
+
+    /** Redacts when it is read, which is rare: a caller may have put a key where its id belongs. */
+    @Override
+    public String path() {
+      return Redaction.apply(path);
+    }
+  }
 
   /** Takes note of an answer. */
   public void note(Request request) {

@@ -1,5 +1,7 @@
 package io.tidemark.node.config;
 
+import io.tidemark.access.Redaction;
+
 /**
  * A setting as a node takes it.
  *
@@ -33,7 +35,7 @@ public record EffectiveSetting(String key, String value, Source source, String o
 
   /** What may be shown of a value. */
   static String shown(ConfigKey key, String value) {
-    return key.isSecret() && !value.isEmpty() ? HIDDEN : value;
+    return key.isSecret() && !value.isEmpty() ? HIDDEN : Redaction.apply(value);
   }
 
   private static Source sourceOf(String origin) {

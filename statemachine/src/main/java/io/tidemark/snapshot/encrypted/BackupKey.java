@@ -52,6 +52,10 @@ public final class BackupKey {
     try (InputStream in = Files.newInputStream(file)) {
       bytes = in.readNBytes(FILE_BYTES_MAX + 1);
     } catch (IOException e) {
+      if (file.toString().matches("\\p{XDigit}{64}")) {
+        throw new IllegalArgumentException(
+            "that looks like the key itself; save it in a file, and give the name of the file");
+      }
       throw new IllegalArgumentException("%s can't be read: %s".formatted(file, e), e);
     }
     String text = new String(bytes, StandardCharsets.UTF_8).strip();

@@ -1,0 +1,53 @@
+package io.tidemark.tools.output;
+
+import io.tidemark.access.Redaction;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+
+/** Passes text on without credentials, at the end of each line and when it is flushed. */
+public final class RedactingStream extends OutputStream {
+
+  private final OutputStream out;
+  private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+
+  private RedactingStream(OutputStream out) {
+    this.out = out;
+  }
+
+  /** Wraps a stream such as standard error, which gets usage errors, stack traces and the log. */
+  public static PrintStream around(PrintStream stream) {
+    // Without automatic flushing, which could cut a credential in two.
+    return new PrintStream(new RedactingStream(stream), false, stream.charset());
+  }
+
+  @Override
+  public void write(int b) throws IOException {
+    write(new byte[] {(byte) b}, 0, 1);
+  }
+
+  @Override
+  public void write(byte[] bytes, int offset, int length) throws IOException {
+    int end = offset + length;
+    int whole = end;
+    while (whole > offset && bytes[whole - 1] != '\n') {
+      whole--;
+    }
+    if (whole > offset) {
+      line.write(bytes, offset, whole - offset);
+      flush();
+    }
+    line.write(bytes, whole, end - whole);
+  }
+
+  /** Credentials are ASCII, and ISO 8859-1 leaves all other bytes as they are. */
+  @Override
+  public void flush() throws IOException {
+    String text = line.toString(StandardCharsets.ISO_8859_1);
+    line.reset();
+    out.write(Redaction.apply(text).getBytes(StandardCharsets.ISO_8859_1));
+    out.flush();
+  }
+}
