@@ -2,6 +2,7 @@ package io.tidemark.jepsen;
 
 import io.tidemark.jepsen.mutant.MutantsCommand;
 import io.tidemark.jepsen.run.AnalyzeCommand;
+import io.tidemark.jepsen.run.FormationsCommand;
 import io.tidemark.jepsen.run.RegressionsCommand;
 import io.tidemark.jepsen.run.ReleaseCommand;
 import io.tidemark.jepsen.run.ReportCommand;
@@ -18,6 +19,7 @@ import picocli.CommandLine.Command;
       TestCommand.class,
       RegressionsCommand.class,
       ReleaseCommand.class,
+      FormationsCommand.class,
       MutantsCommand.class,
       AnalyzeCommand.class,
       ReportCommand.class

@@ -39,6 +39,9 @@ public final class Db implements AutoCloseable {
   /** Where the nodes' files are, in the directory of a run. */
   public static final String DATA = "data";
 
+  /** A host on the same network where no node of the cluster runs. */
+  public static final String OUTSIDE_HOST = "out";
+
   /** What tells what nodes have forced to disk, beside their directories. */
   static final String FORCED_LIBRARY = "forced.so";
 
@@ -76,7 +79,7 @@ public final class Db implements AutoCloseable {
     List<String> names =
         IntStream.rangeClosed(1, plan.voters() + plan.spares()).mapToObj(i -> "n" + i).toList();
     PeerCertificates certificates =
-        PeerCertificates.make(plan, data.resolve("certificates"), names);
+        plan.peerTls() ? PeerCertificates.make(plan, data.resolve("certificates"), names) : null;
     for (String name : names) {
       network.add(name);
       Node node =
@@ -88,8 +91,14 @@ public final class Db implements AutoCloseable {
               logs.resolve(name + ".log"),
               db.http,
               db.key,
-              certificates.flags(name));
+              certificates == null ? List.of() : certificates.flags(name));
       (db.voters.size() < plan.voters() ? db.voters : db.spares).add(node);
+    }
+    network.add(OUTSIDE_HOST);
+    if (plan.hostNames()) {
+      for (Node node : db.everyone()) {
+        names.forEach(name -> node.hostNames().resolve(name, network.addressOf(name)));
+      }
     }
     return db;
   }
@@ -97,6 +106,12 @@ public final class Db implements AutoCloseable {
   /** Where nodes find what runs beside the clients. */
   public String clientHost() {
     return network.addressOfClients();
+  }
+
+  /** Sends requests to a node that runs on {@link #OUTSIDE_HOST}. */
+  public NodeClient outsideClient() {
+    return new NodeClient(
+        http, new ApiKey(), "%s:%d".formatted(network.addressOf(OUTSIDE_HOST), Node.HTTP_PORT));
   }
 
   /** The nodes that form the cluster. */

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param voters nodes that form the cluster
  * @param spares nodes that may join it
  * @param flags of every {@code tidemark server}
+ * @param peerTls whether nodes require TLS of one another
+ * @param hostNames whether peers are addressed by names that can be changed, not by IP address
  * @param fakeClocks whether nodes live by clocks that can be changed
  * @param dataMebibytes size of the file system that each data directory is; 0 for none of its own
  * @param powerCuts whether it is known what nodes have forced to disk
@@ -21,6 +23,8 @@ public record DbPlan(
     int voters,
     int spares,
     List<String> flags,
+    boolean peerTls,
+    boolean hostNames,
     boolean fakeClocks,
     int dataMebibytes,
     boolean powerCuts,

@@ -41,6 +41,7 @@ public final class Node {
   private final Path log;
   private final List<String> flags;
   private final NodeClient client;
+  private final @Nullable HostNames hostNames;
   private final @Nullable FakeClock clock;
   private final @Nullable Disk disk;
   private final @Nullable ForcedFiles forced;
@@ -75,6 +76,7 @@ public final class Node {
     this.flags = List.copyOf(flags);
     this.client = new NodeClient(http, key, httpAddress());
     this.service = client;
+    this.hostNames = plan.hostNames() ? new HostNames(beside(".hosts")) : null;
     this.clock = plan.fakeClocks() ? new FakeClock(beside(".clock")) : null;
     this.disk = plan.dataMebibytes() > 0 ? Disk.mount(home, plan.dataMebibytes()) : null;
     this.forced =
@@ -95,7 +97,7 @@ public final class Node {
 
   /** Host and port of Raft. */
   public String raftAddress() {
-    return "%s:%d".formatted(network.addressOf(name), RAFT_PORT);
+    return "%s:%d".formatted(plan.hostNames() ? name : host(), RAFT_PORT);
   }
 
   /** The address of its machine. */
@@ -170,6 +172,18 @@ public final class Node {
   }
 
   /**
+   * How it resolves the names of its peers.
+   *
+   * @throws IllegalStateException if the plan has no host names
+   */
+  public HostNames hostNames() {
+    if (hostNames == null) {
+      throw new IllegalStateException("the nodes of this run use IP addresses");
+    }
+    return hostNames;
+  }
+
+  /**
    * Its wall clock.
    *
    * @throws IllegalStateException if the plan has no clocks that can be changed
@@ -198,7 +212,7 @@ public final class Node {
       throw new IllegalStateException(name + " runs already");
     }
     ended = false;
-    Process started = start(dataDir, 0, peers, more, log);
+    Process started = start(name, dataDir, 0, peers, more, log);
     process = started;
     endedNanos = started.onExit().thenApply(exited -> System.nanoTime());
   }
@@ -208,12 +222,18 @@ public final class Node {
    * same machine, at the next ports.
    */
   public Process startTwin(Path copy, String peers) {
-    return start(copy, 1, peers, List.of(), log.resolveSibling(name + "-twin.log"));
+    return start(name, copy, 1, peers, List.of(), log.resolveSibling(name + "-twin.log"));
+  }
+
+  /** Starts a new cluster on another host, whose only node has this node's name. */
+  public Process startNamesake(String host, Path directory) {
+    String peers = "%s=%s:%d".formatted(name, network.addressOf(host), RAFT_PORT);
+    return start(host, directory, 0, peers, List.of(), log.resolveSibling(name + "-namesake.log"));
   }
 
   private Process start(
-      Path directory, int portsLater, String peers, List<String> more, Path output) {
-    List<String> command = new ArrayList<>(network.on(name));
+      String host, Path directory, int portsLater, String peers, List<String> more, Path output) {
+    List<String> command = new ArrayList<>(network.on(host));
     command.addAll(Launch.words(plan));
     command.addAll(
         List.of(
@@ -223,9 +243,9 @@ public final class Node {
             "--data-dir",
             directory.toString(),
             "--http",
-            "%s:%d".formatted(host(), HTTP_PORT + portsLater),
+            "%s:%d".formatted(network.addressOf(host), HTTP_PORT + portsLater),
             "--raft",
-            "%s:%d".formatted(host(), RAFT_PORT + portsLater),
+            "%s:%d".formatted(network.addressOf(host), RAFT_PORT + portsLater),
             "--peers",
             peers,
             "--exit-on-stdin-close"));
@@ -237,6 +257,9 @@ public final class Node {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
     builder.environment().keySet().removeIf(variable -> variable.startsWith("TIDEMARK_"));
+    if (hostNames != null) {
+      builder.environment().putAll(hostNames.variables());
+    }
     List<String> libraries = new ArrayList<>();
     if (clock != null) {
       libraries.add(clock.library().toString());

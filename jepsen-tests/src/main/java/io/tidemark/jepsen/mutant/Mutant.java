@@ -11,6 +11,7 @@ import java.util.List;
  * @param faults that bring it out, in turn
  * @param caughtBy the checker that must say so
  * @param quick whether a run without waiting for faults is enough
+ * @param nodes how many form the cluster
  * @param edits what is changed
  */
 record Mutant(
@@ -19,11 +20,23 @@ record Mutant(
     List<String> faults,
     String caughtBy,
     boolean quick,
+    int nodes,
     List<Edit> edits) {
 
   Mutant {
     faults = List.copyOf(faults);
     edits = List.copyOf(edits);
+  }
+
+  /** One that shows on three nodes. */
+  Mutant(
+      String name,
+      String workload,
+      List<String> faults,
+      String caughtBy,
+      boolean quick,
+      List<Edit> edits) {
+    this(name, workload, faults, caughtBy, quick, 3, edits);
   }
 
   /**

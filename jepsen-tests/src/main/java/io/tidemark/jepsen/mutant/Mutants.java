@@ -43,6 +43,18 @@ final class Mutants {
                     "import io.tidemark.core.Command;",
                     "import io.tidemark.core.Command;\nimport io.tidemark.core.IdRange;"))),
         new Mutant(
+            "member-counted-twice",
+            "monotonic",
+            List.of("dns-to-member"),
+            "unique",
+            false,
+            5,
+            List.of(
+                new Edit(
+                    NODE + "exchange/PeerId.java",
+                    "return node.equals(other.node)",
+                    "return true"))),
+        new Mutant(
             "revoked-key-remembered",
             "keys",
             List.of(),

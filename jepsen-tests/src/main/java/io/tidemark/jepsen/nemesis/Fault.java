@@ -23,6 +23,8 @@ public record Fault(String name, Need need, Blow blow) {
     NOTHING,
     /** Clocks that can be changed. */
     CLOCKS,
+    /** Peer addresses with host names that can be changed. */
+    HOST_NAMES,
     /** A small file system for each node. */
     DISKS,
     /** That nobody else changes the members: a node may have to be taken in anew. */

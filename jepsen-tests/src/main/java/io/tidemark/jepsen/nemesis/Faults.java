@@ -9,6 +9,7 @@ public final class Faults {
       Stream.of(
               ProcessFaults.all(),
               NetworkFaults.all(),
+              RoutingFaults.all(),
               ClockFaults.all(),
               RelayFaults.all(),
               DiskFaults.all(),

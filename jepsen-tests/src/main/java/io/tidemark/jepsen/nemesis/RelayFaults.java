@@ -68,7 +68,13 @@ final class RelayFaults {
     Relay relay =
         Relay.delaying(db.network().clientAddress(), addressOf(to, Node.RAFT_PORT), DELAY);
     relays.add(relay);
-    db.network().divert(from.name(), to.name(), Node.RAFT_PORT, relay.address().getPort());
+    db.network()
+        .divert(
+            from.name(),
+            to.name(),
+            Node.RAFT_PORT,
+            db.network().clientAddress(),
+            relay.address().getPort());
   }
 
   private static InetSocketAddress addressOf(Node node, int port) {

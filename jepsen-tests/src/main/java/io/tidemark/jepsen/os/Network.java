@@ -204,15 +204,20 @@ public final class Network implements AutoCloseable {
   }
 
   /**
-   * From now on connections that {@code from} makes to a port of {@code to} go to a port of the
-   * clients' host instead. Those that it has are reset, for as long as that takes.
+   * From now on connections that {@code from} makes to a port of {@code to} go to another address
+   * instead. Those that it has are reset, for as long as that takes.
    */
-  public void divert(String from, String to, int port, int through) {
+  public void divert(String from, String to, int port, String newAddress, int newPort) {
     in(
         from,
         "nft",
         "add rule ip jepsen divert ip daddr %s tcp dport %d dnat to %s:%d"
-            .formatted(addressOf(to), port, clientAddress(), through));
+            .formatted(addressOf(to), port, newAddress, newPort));
+    reset(from, to, port);
+  }
+
+  /** From now on connections of {@code from} to a port of {@code to} are reset. */
+  public void reset(String from, String to, int port) {
     in(
         from,
         "nft",

@@ -37,7 +37,8 @@ public final class ReleaseCommand implements Callable<Integer> {
       description =
           "leader-kill, follower-kill, all-kill, isolation, revoked-keys, stuck-connections,"
               + " pause-70s, clocks, corruption, disk-full, power-cut, copies, ring, members,"
-              + " backups, lost-disks, snapshots, mix (default: all).")
+              + " misrouted, misrouted-no-tls,"
+              + " backups, lost-disks, snapshots, mix, mix-no-tls (default: all).")
   private List<String> names = List.of();
 
   @Option(
@@ -103,6 +104,7 @@ public final class ReleaseCommand implements Callable<Integer> {
             run.calm(),
             Duration.ofMinutes(minutes == null ? run.minutesMax() : minutes),
             run.nodes(),
+            run.peerTls(),
             run.clients(),
             run.rate(),
             drawn,

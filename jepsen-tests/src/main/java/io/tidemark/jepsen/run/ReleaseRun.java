@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param name as it is called on the command line
  * @param workload what clients do
  * @param nodes how many form the cluster
+ * @param peerTls whether they require TLS of one another
  * @param faults in turn; 'mix' draws from all
  * @param faultsMax after so many it ends
  * @param calm how long the cluster is whole before each fault, at least
@@ -30,6 +31,7 @@ record ReleaseRun(
     String name,
     String workload,
     int nodes,
+    boolean peerTls,
     List<String> faults,
     int faultsMax,
     Duration calm,
@@ -142,6 +144,8 @@ record ReleaseRun(
         usual("power-cut", 20, List.of("power-cut", "power-cut-all")),
         usual("copies", 10, List.of("twin", "clone")),
         usual("ring", 10, List.of("majorities-ring")).of(Workloads.ALL, 5),
+        misrouted(),
+        misrouted().withoutTls(),
         usual("members", 12, List.of("kill-leader", "kill-follower", "isolate-leader"))
             .of("membership", NODES),
         usual("backups", 12, List.of("kill-leader", "kill-follower", "isolate-leader"))
@@ -156,7 +160,8 @@ record ReleaseRun(
                 "kill-snapshot-rename",
                 "kill-snapshot-install",
                 "kill-install-rename")),
-        mix());
+        mix(),
+        mix().withoutTls());
   }
 
   private static ReleaseRun usual(String name, int count, List<String> faults, Demand... demands) {
@@ -165,17 +170,64 @@ record ReleaseRun(
     faults.forEach(fault -> all.add(atLeast("recovery", "faults." + fault, each)));
     Collections.addAll(all, demands);
     return new ReleaseRun(
-        name, Workloads.ALL, NODES, faults, count, TestPlan.USUAL_CALM, 90, CLIENTS, RATE, all);
+        name,
+        Workloads.ALL,
+        NODES,
+        true,
+        faults,
+        count,
+        TestPlan.USUAL_CALM,
+        90,
+        CLIENTS,
+        RATE,
+        all);
   }
 
   private ReleaseRun withCalm(Duration longer) {
     return new ReleaseRun(
-        name, workload, nodes, faults, faultsMax, longer, minutesMax, clients, rate, demands);
+        name,
+        workload,
+        nodes,
+        peerTls,
+        faults,
+        faultsMax,
+        longer,
+        minutesMax,
+        clients,
+        rate,
+        demands);
   }
 
   private ReleaseRun of(String other, int so) {
     return new ReleaseRun(
-        name, other, so, faults, faultsMax, calm, minutesMax, clients, rate, demands);
+        name, other, so, peerTls, faults, faultsMax, calm, minutesMax, clients, rate, demands);
+  }
+
+  private ReleaseRun withoutTls() {
+    return new ReleaseRun(
+        name + "-no-tls",
+        workload,
+        nodes,
+        false,
+        faults,
+        faultsMax,
+        calm,
+        minutesMax,
+        clients,
+        rate,
+        demands);
+  }
+
+  private static ReleaseRun misrouted() {
+    List<String> faults =
+        List.of(
+            "dns-to-member",
+            "dns-to-self",
+            "dns-to-other-cluster",
+            "forward-to-member",
+            "forward-to-self",
+            "forward-to-other-cluster");
+    return usual("misrouted", 2 * faults.size(), faults).of(Workloads.ALL, 5);
   }
 
   private static ReleaseRun corruption() {
@@ -201,6 +253,7 @@ record ReleaseRun(
         "corruption",
         Workloads.ALL,
         NODES,
+        true,
         faults,
         HITS_EACH * types.size(),
         TestPlan.USUAL_CALM,
@@ -215,6 +268,7 @@ record ReleaseRun(
         "mix",
         Workloads.ALL,
         NODES,
+        true,
         List.of("mix"),
         Integer.MAX_VALUE,
         TestPlan.USUAL_CALM,

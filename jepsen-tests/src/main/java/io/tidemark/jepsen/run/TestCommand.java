@@ -86,6 +86,11 @@ public final class TestCommand implements Callable<Integer> {
   private int nodes;
 
   @Option(
+      names = "--no-peer-tls",
+      description = "Let nodes talk to one another in clear text, as they do by default.")
+  private boolean noPeerTls;
+
+  @Option(
       names = "--clients",
       defaultValue = "4",
       paramLabel = "N",
@@ -125,6 +130,7 @@ public final class TestCommand implements Callable<Integer> {
             Duration.ofSeconds(calm),
             Duration.ofSeconds(seconds),
             nodes,
+            !noPeerTls,
             clients,
             rate,
             drawn,

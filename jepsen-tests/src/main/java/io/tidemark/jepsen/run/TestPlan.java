@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param calm how long the cluster is whole before each fault, at least
  * @param lasts how long clients go on
  * @param voters nodes of the cluster
+ * @param peerTls whether nodes require TLS of one another
  * @param sessionsPerNode clients of each node
  * @param rate calls per second that each client makes, unless answers are slower
  * @param seed what everything random is drawn from
@@ -30,6 +31,7 @@ public record TestPlan(
     Duration calm,
     Duration lasts,
     int voters,
+    boolean peerTls,
     int sessionsPerNode,
     double rate,
     long seed,
@@ -61,7 +63,7 @@ public record TestPlan(
 
   /** The options of {@code test} that draw the same faults, victims and clients again. */
   String options() {
-    return "--workload %s --faults %s%s --faults-max %d --calm %d --time %d --nodes %d --clients %d --rate %s --seed %d"
+    return "--workload %s --faults %s%s --faults-max %d --calm %d --time %d --nodes %d%s --clients %d --rate %s --seed %d"
         .formatted(
             workload,
             faults.isEmpty() ? "none" : String.join(",", faults.stream().map(Fault::name).toList()),
@@ -70,6 +72,7 @@ public record TestPlan(
             calm.toSeconds(),
             lasts.toSeconds(),
             voters,
+            peerTls ? "" : " --no-peer-tls",
             sessionsPerNode,
             rate,
             seed);

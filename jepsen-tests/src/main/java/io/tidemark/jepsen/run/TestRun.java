@@ -165,6 +165,8 @@ public final class TestRun {
         plan.voters(),
         Math.max(plan.needs(Fault.Need.SPARE) ? 1 : 0, Workloads.of(plan.workload()).spares()),
         FLAGS,
+        plan.peerTls(),
+        plan.needs(Fault.Need.HOST_NAMES),
         plan.needs(Fault.Need.CLOCKS),
         plan.needs(Fault.Need.DISKS) ? DISK_MEBIBYTES : 0,
         plan.needs(Fault.Need.POWER),

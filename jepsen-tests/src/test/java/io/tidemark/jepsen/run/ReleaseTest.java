@@ -44,6 +44,7 @@ final class ReleaseTest {
             "r",
             Workloads.ALL,
             3,
+            true,
             List.of("kill-all"),
             1,
             TestPlan.USUAL_CALM,
@@ -95,6 +96,7 @@ final class ReleaseTest {
             TestPlan.USUAL_CALM,
             Duration.ofMinutes(1),
             3,
+            false,
             4,
             10,
             42,
@@ -102,7 +104,7 @@ final class ReleaseTest {
             null);
     assertEquals(
         "--workload ranges --faults kill-all,twin --in-order --faults-max 7 --calm 2 --time 60"
-            + " --nodes 3 --clients 4 --rate 10.0 --seed 42",
+            + " --nodes 3 --no-peer-tls --clients 4 --rate 10.0 --seed 42",
         plan.options());
   }
 
