@@ -208,6 +208,11 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   @Override
   public void reinitialize() throws IOException {
     loader = Thread.currentThread();
+    if (!isReloading()) {
+      // Fails every test that installs a snapshot if a Ratis upgrade renames the method.
+      throw new IllegalStateException(
+          "Ratis no longer reloads in StateMachineUpdater.reload; adapt isReloading()");
+    }
     replica.endInstall();
     setLastAppliedTermIndex(termIndex(replica.applied()));
     getLifeCycle().transition(LifeCycle.State.STARTING);
