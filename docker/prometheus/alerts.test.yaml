@@ -389,3 +389,15 @@ tests:
       - expr: 'ALERTS{alertstate="firing"}'
         eval_time: 5m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkCompensationDead", alertstate="firing", severity="warning"}', value: 1}]
+
+  - name: an address that keeps leading to the wrong node, and one that did so briefly
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x40'}
+      - {series: 'tidemark_peer_mismatches_total{job="tidemark", node="n1"}', values: '0+15x40'}
+      - {series: 'tidemark_peer_mismatches_total{job="tidemark", node="n2"}', values: '0 15 30x38'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 4m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 6m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkWrongPeer", alertstate="firing", job="tidemark", node="n1", severity="warning"}', value: 1}]

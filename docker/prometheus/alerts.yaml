@@ -30,6 +30,15 @@ groups:
           summary: "only {{ $value }} voters follow a leader: one failure more, and nothing can be reserved"
           action: "Bring back what is down; tidemark cluster status tells which."
 
+      - alert: TidemarkWrongPeer
+        # DNS can be stale for a moment while a pod restarts.
+        expr: rate(tidemark_peer_mismatches_total{job="tidemark"}[1m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "peer requests from or to {{ $labels.node }} reach the wrong node"
+          action: "Its log names both nodes; correct the DNS record or the port forwarding."
+
       - alert: TidemarkLag
         # Nodes are scraped one after the other, and a busy cluster commits thousands of entries in between.
         # So what a node has applied is compared with what was committed a minute before.
