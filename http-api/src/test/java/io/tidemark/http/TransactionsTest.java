@@ -5,6 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.NamePattern;
+import io.tidemark.access.Role;
+import io.tidemark.core.TenantId;
 import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.node.service.Gaps.Gap;
 import io.tidemark.node.service.Transactions.Name;
@@ -77,6 +82,18 @@ final class TransactionsTest {
     server.post(
         "/v1/transactions/t1/compensations", "{\"url\":\"https://a.example/b\"," + attempt + "}");
     assertEquals(FakeTransactions.ATTEMPT, server.node.compensations.attempt);
+  }
+
+  @Test
+  void anIssuerReadsTheTransactionsThatItMayCommitButCanNotListThem() throws Exception {
+    put("t1", ONE);
+    for (String namespace : List.of("invoices", "parcels")) {
+      Grant grant = new Grant(Role.ISSUER, List.of(new NamePattern(namespace)));
+      server.node.admission.make(namespace, TenantId.DEFAULT, new Grants(List.of(grant)));
+    }
+    assertEquals(200, server.get("/v1/transactions/t1", "X-API-Key", "invoices").status());
+    assertProblem(server.get("/v1/transactions/t1", "X-API-Key", "parcels"), 403, "not_allowed");
+    assertProblem(server.get("/v1/transactions", "X-API-Key", "invoices"), 403, "not_allowed");
   }
 
   @Test

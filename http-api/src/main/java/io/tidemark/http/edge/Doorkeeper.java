@@ -51,7 +51,14 @@ final class Doorkeeper {
     if (tenant != null) {
       caller = granted(admission.into(caller, tenant));
     }
-    Problem refusal = admission.refusal(caller, permission, namespace(route, permission));
+    NamespaceName namespace = namespace(route, permission);
+    for (Permission other :
+        route.getAnnotationMetadata().enumValues(Needs.class, "or", Permission.class)) {
+      if (caller.may(other, namespace)) {
+        permission = other;
+      }
+    }
+    Problem refusal = admission.refusal(caller, permission, namespace);
     if (refusal != null) {
       throw Refusal.of(refusal).asException();
     }

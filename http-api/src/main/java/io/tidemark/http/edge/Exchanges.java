@@ -1,10 +1,13 @@
 package io.tidemark.http.edge;
 
 import io.micronaut.http.HttpHeaders;
+import io.micronaut.http.HttpMethod;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.ServerHttpRequest;
 import io.micronaut.http.body.ByteBody;
+import io.micronaut.web.router.RouteAttributes;
+import io.micronaut.web.router.UriRouteInfo;
 import jakarta.inject.Singleton;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
@@ -25,6 +28,7 @@ public final class Exchanges {
 
   private final RequestIds requestIds;
   private final Doorkeeper doorkeeper;
+  private final QueryCheck queryCheck;
   private final Answers answers;
   private final Ticker ticker;
   private final WaitingCalls waitingCalls;
@@ -32,12 +36,14 @@ public final class Exchanges {
   Exchanges(
       RequestIds requestIds,
       Doorkeeper doorkeeper,
+      QueryCheck queryCheck,
       Answers answers,
       Ticker ticker,
       WaitingCalls waitingCalls) {
     this.waitingCalls = waitingCalls;
     this.requestIds = requestIds;
     this.doorkeeper = doorkeeper;
+    this.queryCheck = queryCheck;
     this.answers = answers;
     this.ticker = ticker;
   }
@@ -157,10 +163,23 @@ public final class Exchanges {
     try {
       Exchange admitted = doorkeeper.admit(exchange);
       exchange.request().setAttribute(ATTRIBUTE, admitted);
+      checkQuery(exchange.request());
       return call.answer(admitted);
     } catch (RefusedException e) {
       return answers.problem(exchange, e.refusal());
     }
+  }
+
+  private void checkQuery(HttpRequest<?> request) throws RefusedException {
+    if (request.getParameters().isEmpty()) {
+      return;
+    }
+    String method = request.getMethod() == HttpMethod.HEAD ? "GET" : request.getMethodName();
+    String path =
+        RouteAttributes.getRouteInfo(request).orElseThrow() instanceof UriRouteInfo<?, ?> route
+            ? route.getUriMatchTemplate().toPathString().replace("{+", "{")
+            : request.getPath();
+    queryCheck.check(method + " " + path, request.getParameters().names());
   }
 
   private CompletionStage<HttpResponse<byte[]>> blocking(

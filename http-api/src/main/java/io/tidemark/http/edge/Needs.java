@@ -16,4 +16,7 @@ import java.lang.annotation.Target;
 public @interface Needs {
   /** The permission. */
   Permission value();
+
+  /** Permissions that are accepted instead. */
+  Permission[] or() default {};
 }

@@ -10,6 +10,7 @@ import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.edge.ServerBounds;
 import io.tidemark.http.json.JsonFields;
+import io.tidemark.http.openapi.QueryParameters;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
@@ -38,6 +39,9 @@ record Ask(IssueRequest request, boolean counted, boolean plain) {
   private static final Ask NOTHING_PLAIN = new Ask(USUAL, false, true);
 
   private static final String TENANT = "tenant";
+
+  private static final List<String> FIELDS = List.of("namespace", "format", "date", "ref", "count");
+  private static final QueryParameters QUERY_CHECK = new QueryParameters();
 
   /** Another name for the default kind. */
   private static final String ALIAS_OF_UUID7 = "uuid";
@@ -145,10 +149,13 @@ record Ask(IssueRequest request, boolean counted, boolean plain) {
     return date.orElse(null);
   }
 
-  /** Parameters of other names mean nothing here. */
-  private static void addParameters(JsonFields fields, String query) {
+  /** Adds the parameters that stand for fields, and refuses those of related routes. */
+  private static void addParameters(JsonFields fields, String query) throws RefusedException {
     Map<String, List<String>> parameters = parameters(query);
-    for (String name : List.of("namespace", "format", "date", "ref", "count")) {
+    if (!FIELDS.containsAll(parameters.keySet())) {
+      QUERY_CHECK.check(QueryParameters.GENERATE, parameters.keySet());
+    }
+    for (String name : FIELDS) {
       List<String> values = parameters.getOrDefault(name, List.of());
       if (values.size() > 1) {
         fields.fault(name, "is given more than once in the query");

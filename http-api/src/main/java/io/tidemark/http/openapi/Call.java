@@ -23,6 +23,8 @@ final class Call {
   private final String route;
   private final ObjectNode json = JsonNodeFactory.instance.objectNode();
   private final List<Model> models = new ArrayList<>();
+  private final List<String> queryParameters = new ArrayList<>();
+  private final List<String> bodyFields = new ArrayList<>();
   private boolean forAnyKey;
 
   private Call(String route) {
@@ -59,7 +61,9 @@ final class Call {
     return this;
   }
 
+  /** The parameters that the route honours; {@link QueryParameters} refuses related ones. */
   Call query(Field... parameters) {
+    Stream.of(parameters).map(Field::name).forEach(queryParameters::add);
     Stream.of(parameters).map(field -> field.parameter("query")).forEach(parameters()::add);
     return this;
   }
@@ -71,6 +75,7 @@ final class Call {
 
   Call takes(Model body) {
     models.add(body);
+    body.schema().path("properties").fieldNames().forEachRemaining(bodyFields::add);
     ObjectNode request = json.putObject("requestBody");
     request.put("required", body.schema().has("required"));
     request.putObject("content").putObject(Answers.JSON).set("schema", body.reference());
@@ -153,6 +158,14 @@ final class Call {
 
   List<Model> models() {
     return List.copyOf(models);
+  }
+
+  List<String> queryParameters() {
+    return List.copyOf(queryParameters);
+  }
+
+  List<String> bodyFields() {
+    return List.copyOf(bodyFields);
   }
 
   boolean isForAnyKey() {

@@ -18,6 +18,9 @@ final class TransactionCalls {
 
   private static final String MOMENTS = "commit, reserve";
 
+  private static final String ALSO_FOR_ISSUERS =
+      "The permission `issue` is accepted instead of `read`.";
+
   private static final Field REASON =
       Field.text("reason", "For people").max(TransactionRecord.REASON_LENGTH_MAX);
 
@@ -123,6 +126,7 @@ final class TransactionCalls {
           opening("PUT /v1/transactions/{id}", "putTransaction", "Opens a transaction by your id")
               .note("If you ask again, it is the same transaction."),
           Call.of("GET /v1/transactions/{id}", "getTransaction", "Tells how a transaction stands")
+              .note(ALSO_FOR_ISSUERS)
               .gives(TRANSACTION)
               .refuses(Code.TRANSACTION_NOT_FOUND, Code.TRANSACTION_FORGOTTEN),
           ending("commit", "commitTransaction", "Gives the numbers of a transaction")
@@ -163,6 +167,7 @@ final class TransactionCalls {
                   "GET /v1/compensations/{id}",
                   "getCompensation",
                   "Tells how a compensation stands")
+              .note(ALSO_FOR_ISSUERS)
               .gives(COMPENSATION)
               .refuses(Code.COMPENSATION_NOT_FOUND),
           Call.of("POST /v1/compensations/{id}/retry", "retryCompensation", "Calls it at once")

@@ -83,13 +83,14 @@ final class CompensationsResource {
   }
 
   @Get("/{id}")
-  @Needs(Permission.READ)
+  @Needs(value = Permission.READ, or = Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request, @PathVariable String id) {
     return exchanges.blocking(
         request,
         exchange -> {
           answers.negotiated(exchange, OFFERS);
-          requireAll(exchange, Permission.READ, id);
+          services.requireReadOrIssue(
+              exchange, answers.granted(compensations().namespaces(exchange.context(), id)));
           Standing compensation = answers.granted(compensations().get(exchange.context(), id));
           return answers.json(exchange, json -> CompensationWriting.write(json, compensation));
         });

@@ -96,6 +96,12 @@ final class GapsResource {
   /** All of it, or nothing: half a file is soon taken for a whole one. */
   private HttpResponse<byte[]> csv(Exchange exchange, NamespaceName name, Optional<String> period)
       throws RefusedException {
+    for (String paging : List.of("limit", "page_token")) {
+      if (exchange.parameter(paging).isPresent()) {
+        throw Refusal.invalid(paging, "is not supported for CSV, which lists all gaps; remove it")
+            .asException();
+      }
+    }
     CsvText csv =
         new CsvText("first", "last", "count", "cause", "reason", "time", "by", "transaction");
     Optional<String> next = Optional.empty();

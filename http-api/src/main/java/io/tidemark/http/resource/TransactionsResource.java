@@ -139,14 +139,16 @@ final class TransactionsResource {
   }
 
   @Get("/{id}")
-  @Needs(Permission.READ)
+  @Needs(value = Permission.READ, or = Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request, @PathVariable String id) {
     return exchanges.blocking(
         request,
         exchange -> {
           answers.negotiated(exchange, OFFERS);
-          requireAll(exchange, Permission.READ, id(id));
-          Standing transaction = answers.granted(transactions().get(exchange.context(), id));
+          Standing transaction = answers.granted(transactions().get(exchange.context(), id(id)));
+          services.requireReadOrIssue(
+              exchange,
+              transaction.numbers().stream().map(Transactions.Numbers::namespace).toList());
           return answers.json(exchange, json -> TransactionWriting.write(json, transaction));
         });
   }

@@ -20,6 +20,7 @@ final class ExchangesTest {
         new Exchanges(
             new RequestIds(RandomGenerator.of("L64X128MixRandom")),
             new Doorkeeper(new FakeAdmission()),
+            (_, _) -> {},
             new Answers(() -> 0, CrossOrigin.NONE),
             () -> 0,
             waitingCalls);

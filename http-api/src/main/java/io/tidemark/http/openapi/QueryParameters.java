@@ -1,0 +1,104 @@
+package io.tidemark.http.openapi;
+
+import io.tidemark.core.FieldFault;
+import io.tidemark.http.edge.QueryCheck;
+import io.tidemark.http.edge.Refusal;
+import io.tidemark.http.edge.RefusedException;
+import jakarta.inject.Singleton;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Decides which query parameters each route refuses, from the descriptions of the routes.
+ *
+ * <p>A route honours the parameters that it declares. It refuses its own body fields, and the
+ * parameters and body fields of related routes. Other names are ignored, because proxies and cache
+ * busters add them. Probes, metrics and the API's description ignore all names.
+ */
+@Singleton
+public final class QueryParameters implements QueryCheck {
+
+  /** The one route that also takes its body fields in the query. */
+  public static final String GENERATE = "POST /generate";
+
+  private static final String TENANT = "tenant";
+
+  /** Filters and paging, which a caller may expect of any read. */
+  private static final List<String> OF_READS =
+      List.of("limit", "page_token", "after", "since", "namespace", "state", "wait");
+
+  @Override
+  public void check(String route, Set<String> parameters) throws RefusedException {
+    Map<String, String> refused = Table.REFUSED.getOrDefault(route, Map.of());
+    List<FieldFault> faults =
+        refused.entrySet().stream()
+            .filter(entry -> parameters.contains(entry.getKey()))
+            .sorted(Map.Entry.comparingByKey())
+            .map(entry -> new FieldFault(entry.getKey(), entry.getValue()))
+            .toList();
+    if (!faults.isEmpty()) {
+      throw Refusal.invalid(faults).asException();
+    }
+  }
+
+  /** Built on first use, so that it doesn't delay a node's start. */
+  private static final class Table {
+
+    /** By route and parameter, why it is refused. */
+    static final Map<String, Map<String, String>> REFUSED = build();
+
+    private static Map<String, Map<String, String>> build() {
+      List<List<Call>> groups =
+          List.of(
+              Stream.of(IdCalls.ALL, NamespaceCalls.ALL, TransactionCalls.ALL)
+                  .flatMap(List::stream)
+                  .toList(),
+              LeaseCalls.ALL,
+              EventCalls.ALL,
+              AccessCalls.ALL,
+              ClusterCalls.ALL,
+              NodeCalls.ALL);
+      Map<String, Map<String, String>> table = new HashMap<>();
+      for (List<Call> related : groups) {
+        for (Call call : related) {
+          String route = call.route();
+          if (route.contains(" /v1/") || route.equals(GENERATE) || route.equals("GET /logs")) {
+            table.put(route, refusedBy(call, related));
+          }
+        }
+      }
+      return Map.copyOf(table);
+    }
+
+    private static Map<String, String> refusedBy(Call call, List<Call> related) {
+      String unsupported = "is not supported by %s; remove it".formatted(call.route());
+      Map<String, String> refused = new HashMap<>();
+      for (String name : call.bodyFields()) {
+        refused.put(name, "must be sent in the JSON body, not in the query");
+      }
+      for (Call other : related) {
+        String reason = "%s (it belongs to %s)".formatted(unsupported, other.route());
+        other.queryParameters().forEach(name -> refused.putIfAbsent(name, reason));
+        other.bodyFields().forEach(name -> refused.putIfAbsent(name, reason));
+      }
+      if (call.route().startsWith("GET ")) {
+        OF_READS.forEach(name -> refused.putIfAbsent(name, unsupported));
+      }
+      call.queryParameters().forEach(refused::remove);
+      if (call.route().equals(GENERATE)) {
+        call.bodyFields().forEach(refused::remove);
+        refused.remove("limit"); // Released clients may send it; they get fewer IDs than that.
+      }
+      // The permission check honours it. A route for any key has none, and acts as that key.
+      if (call.isForAnyKey()) {
+        refused.put(TENANT, unsupported);
+      } else {
+        refused.remove(TENANT);
+      }
+      return Map.copyOf(refused);
+    }
+  }
+}

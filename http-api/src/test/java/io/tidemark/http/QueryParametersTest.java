@@ -1,0 +1,151 @@
+package io.tidemark.http;
+
+import static io.tidemark.http.ProblemAssertions.assertProblem;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.http.RunningServer.Reply;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A query parameter that means something on a related route is honoured or refused. */
+final class QueryParametersTest {
+
+  private static final Set<String> NUMBERING = Set.of("IDs", "Namespaces", "Transactions");
+
+  private static RunningServer server;
+
+  @BeforeAll
+  static void start() throws Exception {
+    server = new RunningServer();
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  static Stream<String> apiRoutes() {
+    return AccessTest.routes().stream()
+        .filter(route -> route.contains(" /v1/") || route.matches(".* /(generate|logs)"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("apiRoutes")
+  void everyRouteRefusesTheNamesOfRelatedRoutesThatItDoesNotDeclare(String route) throws Exception {
+    String method = route.split(" ", 2)[0];
+    String path = route.split(" ", 2)[1].replace("{+", "{");
+    JsonNode own =
+        Contract.DOCUMENT
+            .path("paths")
+            .path(path.replace("/v1/generate", "/generate"))
+            .path(method.toLowerCase(Locale.ROOT));
+    Set<String> honoured = new HashSet<>(parameters(own));
+    if (path.endsWith("/generate")) {
+      honoured.addAll(fields(own));
+      honoured.add("limit"); // Ignored, as released.
+    }
+    Set<String> foreign = new TreeSet<>();
+    for (JsonNode methods : Contract.DOCUMENT.path("paths")) {
+      for (JsonNode other : methods) {
+        if (group(other).equals(group(own))) {
+          foreign.addAll(parameters(other));
+          foreign.addAll(fields(other));
+        }
+      }
+    }
+    if (method.equals("GET")) {
+      foreign.addAll(List.of("limit", "page_token", "namespace"));
+    }
+    foreign.removeAll(honoured);
+    foreign.remove("tenant");
+    assertFalse(foreign.isEmpty());
+
+    honoured.remove("tenant");
+    String query =
+        Stream.of(foreign, honoured, Set.of("unknown"))
+            .flatMap(Set::stream)
+            .collect(Collectors.joining("=1&", "?", "=1"));
+    Reply reply =
+        server.send(method, path.replaceAll("\\{[^}]*}", "x1") + query, BodyPublishers.noBody());
+    assertProblem(reply, 422, "request_invalid");
+    assertEquals(foreign, new TreeSet<>(reply.json().path("errors").findValuesAsText("field")));
+  }
+
+  private static String group(JsonNode operation) {
+    String tag = operation.at("/tags/0").asText();
+    return NUMBERING.contains(tag) ? "numbering" : tag;
+  }
+
+  private static List<String> parameters(JsonNode operation) {
+    return operation
+        .path("parameters")
+        .valueStream()
+        .filter(parameter -> parameter.path("in").asText().equals("query"))
+        .map(parameter -> parameter.path("name").asText())
+        .toList();
+  }
+
+  private static List<String> fields(JsonNode operation) {
+    String schema = operation.at("/requestBody/content/application~1json/schema/$ref").asText("#");
+    return Contract.DOCUMENT.at(schema.substring(1) + "/properties").properties().stream()
+        .map(field -> field.getKey())
+        .toList();
+  }
+
+  @Test
+  void aCommitWithADateIsRefusedBeforeItNumbersAnything() throws Exception {
+    Reply refused = server.post("/v1/transactions/dated/commit?date=2026-11-30", "");
+    assertProblem(refused, 422, "request_invalid");
+    assertEquals(
+        "date is not supported by POST /v1/transactions/{id}/commit; remove it (it belongs to POST"
+            + " /generate)",
+        refused.json().path("detail").asText());
+    assertFalse(server.get("/v1/transactions").body().contains("dated"));
+  }
+
+  @Test
+  void headIsCheckedLikeGet() throws Exception {
+    String response =
+        server.rawUntilClosed(
+            "HEAD /v1/namespaces?state=open HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n"
+                .getBytes(StandardCharsets.US_ASCII));
+    assertTrue(response.startsWith("HTTP/1.1 422"), response);
+  }
+
+  @Test
+  void aBodyFieldInTheQueryIsRefusedWithWhereItBelongs() throws Exception {
+    Reply refused = server.post("/v1/transactions/t1/void?attempt=7", "");
+    assertTrue(refused.json().path("detail").asText().contains("in the JSON body"), refused.body());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "POST, /generate?unknown=1&request_id=7, */*, 200",
+    "GET, /v1/namespaces?_=1, */*, 200",
+    "GET, /health/liveness?token=1&limit=1, */*, 200",
+    "GET, /metrics?format=prometheus&namespace=a, */*, 200",
+    "POST, /v1/tokens?tenant=acme, */*, 422",
+    "GET, /v1/namespaces/a/gaps?limit=1, text/csv, 422",
+  })
+  void onlyNamesThatWouldMisleadAreRefused(String method, String target, String accept, int status)
+      throws Exception {
+    assertEquals(
+        status, server.send(method, target, BodyPublishers.noBody(), "Accept", accept).status());
+  }
+}
