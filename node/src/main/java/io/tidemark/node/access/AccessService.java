@@ -1,5 +1,6 @@
 package io.tidemark.node.access;
 
+import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.access.AccessMode;
 import io.tidemark.core.AccessCommand;
 import io.tidemark.core.AccessOutcome;
@@ -109,14 +110,15 @@ public final class AccessService {
             config.limits().holdMillisMax(),
             wall);
     this.tokens = new TokenDesk(commands, known, tokenState, gate, random, wall);
-    this.issuers = new TokenIssuerDesk(commands, tokenState, read, desk::inForce);
+    KeyFetch fetch = new KeyFetch(new OutboundTrust(config.outboundCaFile()));
+    this.issuers = new TokenIssuerDesk(commands, tokenState, read, desk::inForce, fetch);
     this.issuerKeys =
         proposer ->
             new IssuerKeys(
                 tokenState,
                 gate.outsideTokens(),
                 () -> config.name().equals(log.leader()),
-                KeyFetch::at,
+                fetch,
                 proposer,
                 nanos);
   }

@@ -22,6 +22,12 @@ import org.slf4j.LoggerFactory;
  */
 final class IssuerKeys {
 
+  /** Fetches the keys at an address, and blocks. */
+  @FunctionalInterface
+  interface Source {
+    List<String> at(String address) throws KeyFetch.FailedException;
+  }
+
   private static final Logger LOG = LoggerFactory.getLogger(IssuerKeys.class);
 
   private static final long PAUSE_NANOS = TokenIssuerRecord.KEYS_PAUSE_MILLIS * 1_000_000;
@@ -30,19 +36,16 @@ final class IssuerKeys {
   private final TokenState tokens;
   private final OutsideTokens seen;
   private final BooleanSupplier leads;
-  private final Function<String, List<String>> fetch;
+  private final Source fetch;
   private final Proposer proposer;
   private final LongSupplier nanos;
   private final Map<IssuerName, Long> askedNanos = new HashMap<>();
 
-  /**
-   * @param fetch the keys at an address; none if there are none, or nobody answers. Blocks
-   */
   IssuerKeys(
       TokenState tokens,
       OutsideTokens seen,
       BooleanSupplier leads,
-      Function<String, List<String>> fetch,
+      Source fetch,
       Proposer proposer,
       LongSupplier nanos) {
     this.tokens = tokens;
@@ -73,13 +76,18 @@ final class IssuerKeys {
   }
 
   private void renew(TokenIssuerRecord issuer) {
-    KeySelection selection =
-        KeySelection.of(fetch.apply(issuer.trusted().keysFrom()), tokens.featureLevel());
+    KeySelection selection;
+    try {
+      selection = KeySelection.of(fetch.at(issuer.trusted().keysFrom()), tokens.featureLevel());
+    } catch (KeyFetch.FailedException e) {
+      LOG.warn("issuer {} keeps its old keys: {}", issuer.name(), e.getMessage());
+      return;
+    }
     selection.warnings().forEach(warning -> LOG.warn("issuer {}: {}", issuer.name(), warning));
     List<String> keys = selection.keys();
     if (keys.isEmpty()) {
       LOG.warn(
-          "issuer {} publishes no keys at {}, or does not answer; its old keys stay",
+          "issuer {} publishes no usable keys at {}; its old keys stay",
           issuer.name(),
           issuer.trusted().keysFrom());
     } else if (!keys.equals(issuer.keys())) {

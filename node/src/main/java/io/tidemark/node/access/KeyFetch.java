@@ -1,5 +1,8 @@
 package io.tidemark.node.access;
 
+import io.tidemark.node.outbound.RequestFailure;
+import io.tidemark.node.outbound.OutboundTrust;
+import java.util.Objects;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpClient;
@@ -18,13 +21,26 @@ import java.util.concurrent.TimeoutException;
  * Fetches the public keys of an issuer: by HTTPS, or from this machine, without redirects, within
  * bounds of size and time.
  */
-final class KeyFetch {
+final class KeyFetch implements IssuerKeys.Source {
 
   private static final Duration TIME_MAX = Duration.ofSeconds(5);
   private static final long BYTES_MAX = 256 << 10;
   private static final Set<String> THIS_MACHINE = Set.of("localhost", "127.0.0.1", "[::1]");
 
-  private KeyFetch() {}
+  private final OutboundTrust trust;
+
+  KeyFetch(OutboundTrust trust) {
+    this.trust = trust;
+  }
+
+  /** No keys could be fetched; the message says why. */
+  static final class FailedException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    FailedException(String address, String reason) {
+      super("%s does not answer with keys: %s".formatted(address, reason));
+    }
+  }
 
   /** Whether keys may be fetched there. */
   static boolean isAllowed(String address) {
@@ -40,14 +56,32 @@ final class KeyFetch {
     }
   }
 
-  /** The keys at an allowed address; none if there are none, or nobody answers. Blocks. */
-  static List<String> at(String address) {
+  /** Returns the keys at an allowed address, at least one. Blocks. */
+  @Override
+  public List<String> at(String address) throws FailedException {
     if (!isAllowed(address)) {
-      return List.of();
+      throw new FailedException(address, "only https is allowed, or http from localhost");
     }
+    HttpResponse<String> response = get(address);
+    if (response.statusCode() != 200) {
+      throw new FailedException(
+          address,
+          "the response has status " + response.statusCode()
+              + response.headers().firstValue("Location").map(", and redirects are not followed; use the URL that it leads to, %.200s"::formatted).orElse(""));
+    }
+    List<String> keys = PublishedKeys.in(response.body());
+    if (keys.isEmpty()) {
+      throw new FailedException(
+          address, "the response is not a JWK set with a public key of kind RSA or EC; use the jwks_uri of the issuer's /.well-known/openid-configuration");
+    }
+    return keys;
+  }
+
+  private HttpResponse<String> get(String address) throws FailedException {
     try (HttpClient client =
         HttpClient.newBuilder()
             .followRedirects(HttpClient.Redirect.NEVER)
+            .sslContext(trust.context())
             .connectTimeout(TIME_MAX)
             .build()) {
       CompletableFuture<HttpResponse<String>> answer =
@@ -55,17 +89,18 @@ final class KeyFetch {
               HttpRequest.newBuilder(URI.create(address)).timeout(TIME_MAX).build(),
               BodyHandlers.limiting(BodyHandlers.ofString(), BYTES_MAX));
       try {
-        HttpResponse<String> response = answer.get(TIME_MAX.toMillis(), TimeUnit.MILLISECONDS);
-        return response.statusCode() == 200 ? PublishedKeys.in(response.body()) : List.of();
-      } catch (ExecutionException | TimeoutException _) {
-        return List.of();
+        return answer.get(TIME_MAX.toMillis(), TimeUnit.MILLISECONDS);
+      } catch (ExecutionException e) {
+        throw new FailedException(address, RequestFailure.describe(Objects.requireNonNullElse(e.getCause(), e)));
+      } catch (TimeoutException _) {
+        throw new FailedException(address, "the request timed out after %d s".formatted(TIME_MAX.toSeconds()));
       } finally {
         answer.cancel(true);
         client.shutdownNow();
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      return List.of();
+      throw new FailedException(address, "the request was interrupted");
     }
   }
 }

@@ -31,7 +31,8 @@ final class PublishedKeys {
           .distinct()
           .sorted()
           .toList();
-    } catch (ParseException _) {
+    } catch (ParseException | RuntimeException _) {
+      // The library throws unchecked exceptions for JSON nulls.
       return List.of();
     }
   }

@@ -30,6 +30,7 @@ final class TokenIssuerDesk implements TokenIssuers {
   private final TokenState tokens;
   private final Supplier<@Nullable Problem> read;
   private final Function<LogPosition, InForce> inForce;
+  private final KeyFetch fetch;
 
   /**
    * @param read makes a linearizable read, and blocks; null, or why it could not be made
@@ -39,11 +40,12 @@ final class TokenIssuerDesk implements TokenIssuers {
       CallerCommands commands,
       TokenState tokens,
       Supplier<@Nullable Problem> read,
-      Function<LogPosition, InForce> inForce) {
+      Function<LogPosition, InForce> inForce, KeyFetch fetch) {
     this.commands = commands;
     this.tokens = tokens;
     this.read = read;
     this.inForce = inForce;
+    this.fetch = fetch;
   }
 
   @Override
@@ -61,13 +63,14 @@ final class TokenIssuerDesk implements TokenIssuers {
     if (!from.isEmpty() && !KeyFetch.isAllowed(from)) {
       return missing("the keys of an issuer are fetched by https only, or by http from localhost");
     }
-    List<String> keys = from.isEmpty() ? PublishedKeys.in(given) : KeyFetch.at(from);
+    List<String> keys;
+    try {
+      keys = from.isEmpty() ? PublishedKeys.in(given) : fetch.at(from);
+    } catch (KeyFetch.FailedException e) {
+      return missing(String.valueOf(e.getMessage()));
+    }
     if (keys.isEmpty()) {
-      return missing(
-          from.isEmpty()
-              ? "jwks has no public key of kind RSA or EC"
-              : "%s does not answer with a JWK set that has a public key of kind RSA or EC"
-                  .formatted(from));
+      return missing("jwks has no public key of kind RSA or EC");
     }
     KeySelection selection = KeySelection.of(keys, level);
     if (selection.keys().isEmpty()) {

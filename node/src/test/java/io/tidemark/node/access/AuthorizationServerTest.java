@@ -1,5 +1,6 @@
 package io.tidemark.node.access;
 
+import io.tidemark.node.outbound.OutboundTrust;
 import static io.tidemark.node.access.TokenCluster.caller;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -31,13 +32,13 @@ final class AuthorizationServerTest {
           cluster.commands(),
           stored,
           () -> null,
-          position -> new InForce(List.of(), List.of(), null));
+          position -> new InForce(List.of(), List.of(), null), new KeyFetch(new OutboundTrust(null)));
   private final IssuerKeys keys =
       new IssuerKeys(
           stored,
           cluster.gate.outsideTokens(),
           () -> true,
-          KeyFetch::at,
+          new KeyFetch(new OutboundTrust(null)),
           cluster.node.proposer,
           cluster.node.ticker);
 

@@ -1,5 +1,6 @@
 package io.tidemark.node.access;
 
+import io.tidemark.node.outbound.OutboundTrust;
 import static io.tidemark.node.access.TokenCluster.caller;
 import static io.tidemark.node.access.TokenCluster.shown;
 import static io.tidemark.node.issue.TestingNode.problem;
@@ -45,13 +46,13 @@ final class OutsideTokensTest {
           cluster.commands(),
           new StoredTokens(cluster.state),
           () -> null,
-          position -> new InForce(List.of(), List.of(), null));
+          position -> new InForce(List.of(), List.of(), null), new KeyFetch(new OutboundTrust(null)));
   private final IssuerKeys keys =
       new IssuerKeys(
           new StoredTokens(cluster.state),
           gate.outsideTokens(),
           () -> true,
-          KeyFetch::at,
+          new KeyFetch(new OutboundTrust(null)),
           cluster.node.proposer,
           cluster.node.ticker);
   private TestingIssuer issuer;

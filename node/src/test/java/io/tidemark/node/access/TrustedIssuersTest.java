@@ -1,5 +1,6 @@
 package io.tidemark.node.access;
 
+import io.tidemark.node.outbound.OutboundTrust;
 import static io.tidemark.node.issue.TestingNode.problem;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -48,7 +49,7 @@ final class TrustedIssuersTest {
           cluster.commands(),
           stored,
           () -> null,
-          position -> new InForce(List.of(), List.of(), null));
+          position -> new InForce(List.of(), List.of(), null), new KeyFetch(new OutboundTrust(null)));
 
   @BeforeAll
   static void generateKey() throws JOSEException {
