@@ -43,9 +43,23 @@ public sealed interface CompensationCommand extends Command {
    * @param attempt as it was begun
    * @param status of the answer; 0 if there was none
    * @param detail why there was none; may be empty
+   * @param retryAfterMillis how long the receiver asked to wait before the next call; 0 if it
+   *     didn't
    */
-  record EndCall(String saga, int step, int attempt, int status, String detail)
-      implements CompensationCommand {}
+  record EndCall(
+      String saga, int step, int attempt, int status, String detail, long retryAfterMillis)
+      implements CompensationCommand {
+
+    /** Without {@code Retry-After}. */
+    public EndCall(String saga, int step, int attempt, int status, String detail) {
+      this(saga, step, attempt, status, detail, 0);
+    }
+
+    @Override
+    public int featureLevel() {
+      return retryAfterMillis == 0 ? ReplicatedState.ACCESS_LEVEL : ReplicatedState.REGISTRY_LEVEL;
+    }
+  }
 
   /** Has a compensation called at once, and its failures forgotten. */
   record Retry(String saga, int step) implements CompensationCommand {}

@@ -53,6 +53,9 @@ public record CompensationRecord(
   private static final long PAUSE_MILLIS_MIN = 1_000;
   private static final long PAUSE_MILLIS_MAX = 3_600_000;
 
+  /** Leaders look for due calls a few times a second, so less jitter would not separate them. */
+  private static final long JITTER_MILLIS_MIN = 1_000;
+
   static CompensationRecord waiting(String transaction, Compensation call, long nowMillis) {
     return new CompensationRecord(
         transaction, call, CompensationState.WAITING, 0, 0, false, 0, 0, "", nowMillis, "");
@@ -74,13 +77,19 @@ public record CompensationRecord(
   }
 
   /**
-   * How long to wait after a failed call: twice as long as before, up to an hour, and up to a
-   * quarter more, so that not all come back at once.
+   * How long to wait after a failed call: twice as long as before, or as long as the receiver asked
+   * if that is longer, but at most an hour. Jitter of up to a quarter is added. It is derived from
+   * the key, so that all replicas agree.
    */
-  long pauseMillis(CompensationKey key) {
+  long pauseMillis(CompensationKey key, long retryAfterMillis, int featureLevel) {
     int doublings = Math.clamp(attempts - forgiven - 1, 0, 12);
-    long pause = Math.min(PAUSE_MILLIS_MIN << doublings, PAUSE_MILLIS_MAX);
-    return pause + Math.floorMod((key.id() + attempts).hashCode(), pause / 4);
+    long pause =
+        Math.min(Math.max(PAUSE_MILLIS_MIN << doublings, retryAfterMillis), PAUSE_MILLIS_MAX);
+    long jitter =
+        featureLevel < ReplicatedState.REGISTRY_LEVEL
+            ? pause / 4
+            : Math.max(pause / 4, JITTER_MILLIS_MIN);
+    return pause + Math.floorMod((key.id() + attempts).hashCode(), jitter);
   }
 
   CompensationRecord due(boolean answerToCome, long millis, long nowMillis) {

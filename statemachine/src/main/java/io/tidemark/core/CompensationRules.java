@@ -255,7 +255,11 @@ final class CompensationRules {
         known,
         known.isWornOut()
             ? dead(known, command.status(), command.detail(), now)
-            : known.failed(command.status(), command.detail(), now + known.pauseMillis(key), now));
+            : known.failed(
+                command.status(),
+                command.detail(),
+                now + known.pauseMillis(key, command.retryAfterMillis(), transition.featureLevel()),
+                now));
   }
 
   private static Outcome retry(

@@ -150,6 +150,7 @@ final class CommandEncoding {
           case "saga_register",
               "saga_begin",
               "saga_end",
+              "saga_end_retry_after",
               "saga_retry",
               "saga_dismiss",
               "destination_put",

@@ -73,6 +73,15 @@ final class CompensationEncoding {
       }
       case CompensationCommand.BeginCall c ->
           out.array(4).text("saga_begin").text(c.saga()).number(c.step()).number(c.attempt());
+      case CompensationCommand.EndCall c when c.retryAfterMillis() != 0 ->
+          out.array(7)
+              .text("saga_end_retry_after")
+              .text(c.saga())
+              .number(c.step())
+              .number(c.attempt())
+              .number(c.status())
+              .text(c.detail())
+              .number(c.retryAfterMillis());
       case CompensationCommand.EndCall c ->
           out.array(6)
               .text("saga_end")
@@ -108,6 +117,14 @@ final class CompensationEncoding {
       case "saga_end" ->
           new CompensationCommand.EndCall(
               in.text(), in.smallNumber(), in.smallNumber(), in.smallNumber(), in.text());
+      case "saga_end_retry_after" ->
+          new CompensationCommand.EndCall(
+              in.text(),
+              in.smallNumber(),
+              in.smallNumber(),
+              in.smallNumber(),
+              in.text(),
+              in.number());
       case "saga_retry" -> new CompensationCommand.Retry(in.text(), in.smallNumber());
       case "saga_dismiss" ->
           new CompensationCommand.Dismiss(in.text(), in.smallNumber(), in.text());

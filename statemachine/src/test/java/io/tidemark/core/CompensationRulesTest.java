@@ -20,7 +20,9 @@ import io.tidemark.core.CompensationCommand.Retry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class CompensationRulesTest {
@@ -428,5 +430,44 @@ final class CompensationRulesTest {
             "https://shop.example/un do")) {
       assertTrue(CallAddress.parse(text).isEmpty(), text);
     }
+  }
+
+  /** The pause after the first failure of a new compensation. */
+  private long firstPause(String id, long retryAfterMillis) {
+    String saga = open(id, REFUND);
+    annul(id);
+    stands(n1, new BeginCall(saga, 1, 1));
+    CompensationRecord failed = stands(n1, new EndCall(saga, 1, 1, 429, "", retryAfterMillis));
+    return failed.dueMillis() - failed.changedMillis();
+  }
+
+  private void assertPausesSpreadOver(long retryAfterMillis, long from, long to) {
+    LongSummaryStatistics pauses =
+        IntStream.range(0, 40)
+            .mapToLong(i -> firstPause("t" + retryAfterMillis + "-" + i, retryAfterMillis))
+            .summaryStatistics();
+    assertTrue(pauses.getMin() >= from && pauses.getMax() < to, pauses::toString);
+    assertTrue(pauses.getMax() - pauses.getMin() > (to - from) / 2, pauses::toString);
+  }
+
+  @Test
+  void retryAfterLengthensThePauseUpToAnHourAndJitterSpreadsEveryPause() {
+    assertPausesSpreadOver(0, 1_000, 2_000);
+    assertPausesSpreadOver(1, 1_000, 2_000);
+    assertPausesSpreadOver(2 * MINUTE, 2 * MINUTE, 150_000);
+    assertPausesSpreadOver(Long.MAX_VALUE, 60 * MINUTE, 75 * MINUTE);
+  }
+
+  @Test
+  void atLevelFivePausesStayAsTheyWereAndRetryAfterIsRefused() {
+    cluster.changeFeatureLevel(ReplicatedState.ACCESS_LEVEL);
+    String saga = open("a", REFUND);
+    annul("a");
+    stands(n1, new BeginCall(saga, 1, 1));
+    assertInstanceOf(Outcome.Rejected.class, n1.propose(new EndCall(saga, 1, 1, 429, "", MINUTE)));
+    CompensationRecord failed = stands(n1, new EndCall(saga, 1, 1, 429, ""));
+    assertEquals(
+        1_000 + Math.floorMod(("cp_" + saga + "_11").hashCode(), 250),
+        failed.dueMillis() - failed.changedMillis());
   }
 }

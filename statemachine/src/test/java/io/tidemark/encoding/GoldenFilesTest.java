@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.tidemark.core.AnswerCount;
 import io.tidemark.core.Command;
+import io.tidemark.core.CompensationCommand;
 import io.tidemark.core.Entry;
 import io.tidemark.core.Envelope;
 import io.tidemark.core.GapRecord;
@@ -437,6 +438,12 @@ final class GoldenFilesTest {
     }
     goldens.add(
         entry("entry-transaction-reserve-with-compensations", TransactionSamples.undoable()));
+    goldens.add(
+        entry(
+            "entry-compensation-endcall-retry-after",
+            6,
+            new CompensationCommand.EndCall(
+                CompensationSamples.KEY.saga(), 16, 7, 429, "", 120_000)));
     goldens.add(replies("reply-compensation", CompensationSamples.outcomes()));
     goldens.add(
         replies(

@@ -1,6 +1,5 @@
 package io.tidemark.node.access;
 
-import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.access.AccessMode;
 import io.tidemark.core.AccessCommand;
 import io.tidemark.core.AccessOutcome;
@@ -16,6 +15,7 @@ import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.StateReader;
+import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.service.Answer;

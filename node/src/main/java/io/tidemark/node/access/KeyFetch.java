@@ -1,8 +1,7 @@
 package io.tidemark.node.access;
 
-import io.tidemark.node.outbound.RequestFailure;
 import io.tidemark.node.outbound.OutboundTrust;
-import java.util.Objects;
+import io.tidemark.node.outbound.RequestFailure;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpClient;
@@ -11,6 +10,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -66,13 +66,22 @@ final class KeyFetch implements IssuerKeys.Source {
     if (response.statusCode() != 200) {
       throw new FailedException(
           address,
-          "the response has status " + response.statusCode()
-              + response.headers().firstValue("Location").map(", and redirects are not followed; use the URL that it leads to, %.200s"::formatted).orElse(""));
+          "the response has status "
+              + response.statusCode()
+              + response
+                  .headers()
+                  .firstValue("Location")
+                  .map(
+                      ", and redirects are not followed; use the URL that it leads to, %.200s"
+                          ::formatted)
+                  .orElse(""));
     }
     List<String> keys = PublishedKeys.in(response.body());
     if (keys.isEmpty()) {
       throw new FailedException(
-          address, "the response is not a JWK set with a public key of kind RSA or EC; use the jwks_uri of the issuer's /.well-known/openid-configuration");
+          address,
+          "the response is not a JWK set with a public key of kind RSA or EC; use the jwks_uri of"
+              + " the issuer's /.well-known/openid-configuration");
     }
     return keys;
   }
@@ -91,9 +100,11 @@ final class KeyFetch implements IssuerKeys.Source {
       try {
         return answer.get(TIME_MAX.toMillis(), TimeUnit.MILLISECONDS);
       } catch (ExecutionException e) {
-        throw new FailedException(address, RequestFailure.describe(Objects.requireNonNullElse(e.getCause(), e)));
+        throw new FailedException(
+            address, RequestFailure.describe(Objects.requireNonNullElse(e.getCause(), e)));
       } catch (TimeoutException _) {
-        throw new FailedException(address, "the request timed out after %d s".formatted(TIME_MAX.toSeconds()));
+        throw new FailedException(
+            address, "the request timed out after %d s".formatted(TIME_MAX.toSeconds()));
       } finally {
         answer.cancel(true);
         client.shutdownNow();

@@ -40,7 +40,8 @@ final class TokenIssuerDesk implements TokenIssuers {
       CallerCommands commands,
       TokenState tokens,
       Supplier<@Nullable Problem> read,
-      Function<LogPosition, InForce> inForce, KeyFetch fetch) {
+      Function<LogPosition, InForce> inForce,
+      KeyFetch fetch) {
     this.commands = commands;
     this.tokens = tokens;
     this.read = read;

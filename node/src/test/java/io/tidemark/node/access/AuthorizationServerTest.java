@@ -1,6 +1,5 @@
 package io.tidemark.node.access;
 
-import io.tidemark.node.outbound.OutboundTrust;
 import static io.tidemark.node.access.TokenCluster.caller;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,6 +14,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
 import io.tidemark.core.IssuerName;
 import io.tidemark.core.TokenIssuer;
+import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.node.service.AccessControl.InForce;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Caller;
@@ -32,7 +32,8 @@ final class AuthorizationServerTest {
           cluster.commands(),
           stored,
           () -> null,
-          position -> new InForce(List.of(), List.of(), null), new KeyFetch(new OutboundTrust(null)));
+          position -> new InForce(List.of(), List.of(), null),
+          new KeyFetch(new OutboundTrust(null)));
   private final IssuerKeys keys =
       new IssuerKeys(
           stored,

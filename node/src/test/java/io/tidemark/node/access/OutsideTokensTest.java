@@ -1,6 +1,5 @@
 package io.tidemark.node.access;
 
-import io.tidemark.node.outbound.OutboundTrust;
 import static io.tidemark.node.access.TokenCluster.caller;
 import static io.tidemark.node.access.TokenCluster.shown;
 import static io.tidemark.node.issue.TestingNode.problem;
@@ -22,6 +21,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
 import io.tidemark.core.IssuerName;
 import io.tidemark.core.TokenIssuer;
+import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.node.service.AccessControl.InForce;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Caller;
@@ -46,7 +46,8 @@ final class OutsideTokensTest {
           cluster.commands(),
           new StoredTokens(cluster.state),
           () -> null,
-          position -> new InForce(List.of(), List.of(), null), new KeyFetch(new OutboundTrust(null)));
+          position -> new InForce(List.of(), List.of(), null),
+          new KeyFetch(new OutboundTrust(null)));
   private final IssuerKeys keys =
       new IssuerKeys(
           new StoredTokens(cluster.state),

@@ -1,6 +1,5 @@
 package io.tidemark.node.access;
 
-import io.tidemark.node.outbound.OutboundTrust;
 import static io.tidemark.node.issue.TestingNode.problem;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -21,6 +20,7 @@ import io.tidemark.core.TenantId;
 import io.tidemark.core.TenantLimits;
 import io.tidemark.core.TokenCommand;
 import io.tidemark.core.TokenIssuer;
+import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.node.service.AccessControl.Changed;
 import io.tidemark.node.service.AccessControl.InForce;
 import io.tidemark.node.service.Answer;
@@ -49,7 +49,8 @@ final class TrustedIssuersTest {
           cluster.commands(),
           stored,
           () -> null,
-          position -> new InForce(List.of(), List.of(), null), new KeyFetch(new OutboundTrust(null)));
+          position -> new InForce(List.of(), List.of(), null),
+          new KeyFetch(new OutboundTrust(null)));
 
   @BeforeAll
   static void generateKey() throws JOSEException {
