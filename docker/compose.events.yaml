@@ -4,11 +4,11 @@
 #
 # Grafana is on 127.0.0.1, port 3001. docs/events.md tells the rest.
 services:
-  # Makes a key that reads events and nothing else, once: tries until the cluster is there.
+  # Makes a key that reads the events of all tenants and changes nothing, once: tries until the cluster is there.
   events-key:
     extends: {file: node.yaml, service: node}
     depends_on: {root-key: {condition: service_completed_successfully}}
-    command: ["key", "create", "--role", "auditor", "--description", "tidemark ship", "--save", "/run/tidemark/auditor.key"]
+    command: ["key", "create", "--role", "cluster-auditor", "--description", "tidemark ship", "--save", "/run/tidemark/cluster-auditor.key"]
     volumes: ["keys:/run/tidemark"]
     restart: on-failure
 
@@ -18,7 +18,7 @@ services:
     command: ["ship", "--to", "postgresql://tidemark@events-database/tidemark"]
     environment:
       TIDEMARK_ENDPOINTS: http://n1:8080,http://n2:8080,http://n3:8080
-      TIDEMARK_API_KEY_FILE: /run/tidemark/auditor.key
+      TIDEMARK_API_KEY_FILE: /run/tidemark/cluster-auditor.key
       PGPASSWORD: ${EVENTS_PASSWORD:?choose a password for the database of events}
     volumes: ["keys:/run/tidemark:ro"]
     read_only: true

@@ -9,7 +9,9 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -19,6 +21,7 @@ public final class FakeNode implements AutoCloseable {
   private final List<String> calls = new CopyOnWriteArrayList<>();
   private final List<String> conditions = new CopyOnWriteArrayList<>();
   private final Queue<Next> next = new ConcurrentLinkedQueue<>();
+  private final Map<String, String> responseHeaders = new ConcurrentHashMap<>();
   private volatile int status;
   private volatile String body;
   private volatile boolean hangsUp;
@@ -71,6 +74,14 @@ public final class FakeNode implements AutoCloseable {
     return conditions;
   }
 
+  /** Every response has this header, unless the value is empty. */
+  public FakeNode withHeader(String name, String value) {
+    if (!value.isEmpty()) {
+      responseHeaders.put(name, value);
+    }
+    return this;
+  }
+
   private record Next(int status, String body) {}
 
   /** The next call is answered by this body, before all others. */
@@ -107,6 +118,7 @@ public final class FakeNode implements AutoCloseable {
       Next first = next.poll();
       Next answer = first == null ? new Next(status, body) : first;
       byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
+      responseHeaders.forEach(exchange.getResponseHeaders()::set);
       exchange.sendResponseHeaders(answer.status(), bytes.length == 0 ? -1 : bytes.length);
       exchange.getResponseBody().write(bytes);
     }

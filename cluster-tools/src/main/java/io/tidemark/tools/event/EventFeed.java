@@ -20,6 +20,7 @@ public final class EventFeed {
   private final ClientOptions client;
   private final JsonMapper mapper = new JsonMapper();
   private String last;
+  private String scope = "";
 
   /**
    * A reader.
@@ -59,6 +60,7 @@ public final class EventFeed {
     if (!(result instanceof ApiResult.Answered answered) || !answered.succeeded()) {
       return new Page.Failed(result);
     }
+    scope = answered.scope();
     List<String> lines = answered.text().lines().toList();
     String gap = "";
     if (!lines.isEmpty() && !mapper.readTree(lines.getFirst()).has("id")) {
@@ -85,6 +87,17 @@ public final class EventFeed {
   /** From where it goes on: the last event, also if the caller may not read it. */
   public String last() {
     return last;
+  }
+
+  /** The {@link FeedScope} of the last page; empty if the node didn't report one. */
+  public String scope() {
+    return scope;
+  }
+
+  /** The number at the end of an event's id; events are numbered without gaps. 0 if it has none. */
+  public static long numberOf(String id) {
+    String number = id.substring(id.lastIndexOf('-') + 1);
+    return number.matches("[0-9]{1,18}") ? Long.parseLong(number) : 0;
   }
 
   JsonNode read(String line) throws JsonProcessingException {

@@ -8,6 +8,7 @@ import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +74,8 @@ final class EventsExportCommand implements Callable<Integer> {
     }
     EventFeed feed = new EventFeed(client, after);
     long count = 0;
+    long before = EventFeed.numberOf(after);
+    long skipped = 0;
     try (BufferedWriter out =
         Files.newBufferedWriter(PrivateFiles.recreate(temporary), StandardCharsets.US_ASCII)) {
       boolean done = after.equals(end);
@@ -85,12 +88,16 @@ final class EventsExportCommand implements Callable<Integer> {
             if (!gap.isEmpty() || lines.isEmpty()) {
               return fail(
                   "the events up to %s are not all here: %s"
-                      .formatted(end, gap.isEmpty() ? "only a root key reads all of them" : gap));
+                      .formatted(end, gap.isEmpty() ? FeedScope.describe(feed.scope()) : gap));
             }
             for (int i = 0; i < lines.size() && !done; i++) {
               out.append(lines.get(i)).append('\n');
               count++;
-              done = feed.read(lines.get(i)).path("id").asText().equals(end);
+              String id = feed.read(lines.get(i)).path("id").asText();
+              long number = EventFeed.numberOf(id);
+              skipped += before == 0 ? 0 : number - before - 1;
+              before = number;
+              done = id.equals(end);
             }
           }
         }
@@ -98,6 +105,17 @@ final class EventsExportCommand implements Callable<Integer> {
       out.append(signature).append('\n');
     }
     CommandOutput.print(spec, "saved %s: %d events, up to %s".formatted(file, count, end));
+    if (count > 0) {
+      CommandOutput.print(spec, FeedScope.describe(feed.scope()));
+    }
+    if (skipped > 0) {
+      PrintWriter err = spec.commandLine().getErr();
+      err.printf(
+          "warning: the file lacks %d events that this key can't read, so 'tidemark events verify'"
+              + " will reject it%n",
+          skipped);
+      err.flush();
+    }
     return ExitCode.OK.code();
   }
 

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,11 +34,13 @@ final class DirectoryTarget implements Target {
   private static final String PAST = ".jsonl.gz";
   private static final String PART = ".part";
   private static final String LOCK = ".lock";
+  private static final String SCOPE = ".scope";
 
   private final Path directory;
   private final UnaryOperator<String> signing;
   private final FileChannel lock;
   private String last = "";
+  private String scope = "";
   private String presentDay = "";
 
   /**
@@ -63,6 +66,45 @@ final class DirectoryTarget implements Target {
   @Override
   public String last() {
     return last;
+  }
+
+  @Override
+  public String scope() {
+    return scope;
+  }
+
+  @Override
+  public void recordScope(String cursor, String scope) throws IOException {
+    Path part = PrivateFiles.recreate(directory.resolve(SCOPE + PART));
+    append(part, scope + "\n");
+    Files.move(part, directory.resolve(SCOPE), StandardCopyOption.ATOMIC_MOVE);
+    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+      channel.force(true);
+    }
+    this.scope = scope;
+  }
+
+  /** Days before the oldest file may have been archived. */
+  @Override
+  public Optional<Inventory> inventory(String cursor) throws IOException {
+    Inventory inventory = new Inventory(cursor);
+    List<Path> days =
+        Stream.concat(files(PAST).stream(), files(PRESENT).stream()).sorted().toList();
+    if (!days.isEmpty()) {
+      String name = days.getFirst().getFileName().toString();
+      inventory.prunedBefore(
+          Instant.parse(name.substring(BEGIN.length(), name.indexOf('.')) + "T00:00:00Z"));
+    }
+    for (Path day : days) {
+      try (var lines = EventFile.reader(day)) {
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+          if (line.startsWith(ShippedEvent.BEGIN)) {
+            inventory.add(ShippedEvent.of(line));
+          }
+        }
+      }
+    }
+    return Optional.of(inventory);
   }
 
   @Override
@@ -143,6 +185,9 @@ final class DirectoryTarget implements Target {
 
   /** Whatever was being written when an earlier run ended is undone. */
   private void recover() throws IOException {
+    if (Files.exists(directory.resolve(SCOPE))) {
+      scope = Files.readString(directory.resolve(SCOPE)).strip();
+    }
     for (Path part : files(PART)) {
       Files.delete(part);
     }
@@ -189,7 +234,7 @@ final class DirectoryTarget implements Target {
     String last = "";
     try (var lines = EventFile.reader(file)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        last = line.startsWith("{\"id\":") ? line : last;
+        last = line.startsWith(ShippedEvent.BEGIN) ? line : last;
       }
     }
     return last.isEmpty() ? "" : ShippedEvent.of(last).id();

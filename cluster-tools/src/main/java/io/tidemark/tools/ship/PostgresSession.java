@@ -22,6 +22,14 @@ final class PostgresSession implements AutoCloseable {
 
   private static final String SCHEMA = "postgresql.sql";
   private static final String IS_MADE = "select to_regclass('tidemark.shipped') is not null";
+  private static final String HAS_SCOPE =
+      "select exists (select from pg_attribute where attrelid = 'tidemark.shipped'::regclass"
+          + " and attname = 'scope')";
+
+  /** For a schema that an older version has made. */
+  private static final String ADD_SCOPE =
+      "alter table tidemark.shipped add column if not exists scope text not null default ''";
+
   private static final int SIGN_OF_LIFE_SECONDS_MAX = 10;
   private static final String LOGIN_SECONDS_MAX = "30";
   private static final String SILENCE_SECONDS_MAX = "300";
@@ -95,16 +103,19 @@ final class PostgresSession implements AutoCloseable {
     made.setAutoCommit(false);
     try (Statement statement = made.createStatement()) {
       statement.execute(BOUNDS);
-      if (!isMade(statement)) {
+      if (!holds(statement, IS_MADE)) {
         statement.execute(schema());
+      }
+      if (!holds(statement, HAS_SCOPE)) {
+        statement.execute(ADD_SCOPE);
       }
     }
     made.commit();
     return made;
   }
 
-  private static boolean isMade(Statement statement) throws SQLException {
-    try (ResultSet found = statement.executeQuery(IS_MADE)) {
+  private static boolean holds(Statement statement, String query) throws SQLException {
+    try (ResultSet found = statement.executeQuery(query)) {
       return found.next() && found.getBoolean(1);
     }
   }

@@ -20,9 +20,13 @@ final class PostgresTarget implements Target {
   private static final int MONTH_LENGTH = "2026-12".length();
   private static final String INSERT =
       "insert into tidemark.events (id, time, tenant, principal, action, object, outcome,"
-          + " request_id, line) values (?, ?, ?, ?, ?, ?, ?, ?, ?)";
+          + " request_id, line) values (?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing";
 
   private final PostgresSession session;
+  private String scope = "";
+
+  /** The row of {@code tidemark.shipped}. */
+  private record Cursor(String last, String scope) {}
 
   PostgresTarget(PostgresAddress address) {
     this.session = new PostgresSession(address);
@@ -30,31 +34,56 @@ final class PostgresTarget implements Target {
 
   @Override
   public String last() throws IOException {
-    return session.inTransaction(connection -> shipped(connection, false));
+    Cursor cursor = session.inTransaction(connection -> shipped(connection, false));
+    scope = cursor.scope();
+    return cursor.last();
+  }
+
+  @Override
+  public String scope() {
+    return scope;
+  }
+
+  @Override
+  public void recordScope(String cursor, String scope) throws IOException {
+    move(cursor, List.of(), new Cursor(cursor, scope));
+  }
+
+  /** The primary key keeps out the events that come a second time. */
+  @Override
+  public boolean rewind(String cursor, String scope) throws IOException {
+    move(cursor, List.of(), new Cursor("", scope));
+    return true;
   }
 
   @Override
   public void put(String before, List<ShippedEvent> events, String last) throws IOException {
+    move(before, events, new Cursor(last, scope));
+  }
+
+  private void move(String before, List<ShippedEvent> events, Cursor to) throws IOException {
     session.inTransaction(
         connection -> {
-          if (!shipped(connection, true).equals(before)) {
+          if (!shipped(connection, true).equals(new Cursor(before, scope))) {
             throw new RivalException("somebody else ships to this database");
           }
           createMonths(connection, events);
           insert(connection, events);
           try (PreparedStatement moved =
-              connection.prepareStatement("update tidemark.shipped set last = ?")) {
-            moved.setString(1, last);
+              connection.prepareStatement("update tidemark.shipped set last = ?, scope = ?")) {
+            moved.setString(1, to.last());
+            moved.setString(2, to.scope());
             return moved.executeUpdate();
           }
         });
+    scope = to.scope();
   }
 
-  private static String shipped(Connection connection, boolean locking) throws SQLException {
-    String query = "select last from tidemark.shipped" + (locking ? " for update" : "");
+  private static Cursor shipped(Connection connection, boolean locking) throws SQLException {
+    String query = "select last, scope from tidemark.shipped" + (locking ? " for update" : "");
     try (Statement statement = connection.createStatement();
         ResultSet found = statement.executeQuery(query)) {
-      return found.next() ? found.getString(1) : "";
+      return found.next() ? new Cursor(found.getString(1), found.getString(2)) : new Cursor("", "");
     }
   }
 

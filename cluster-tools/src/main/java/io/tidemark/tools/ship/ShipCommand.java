@@ -58,6 +58,14 @@ public final class ShipCommand implements Callable<Integer> {
   @Option(names = "--once", description = "End when all events of now are there.")
   private boolean once;
 
+  @Option(
+      names = "--accept-scope",
+      paramLabel = "SCOPE",
+      description =
+          "Continue with a key of this scope, cluster or tenant:NAME, although the target was"
+              + " filled with another one. Missing events stay missing.")
+  private String acceptedScope = "";
+
   private String trouble = "";
   private long pauseMillis = PAUSE_MILLIS_MIN;
   private boolean standingBy;
@@ -72,12 +80,15 @@ public final class ShipCommand implements Callable<Integer> {
     } catch (IOException | IllegalArgumentException e) {
       return fail(String.valueOf(e.getMessage()));
     }
+    ScopeCheck scopes = new ScopeCheck(client, acceptedScope, this::say);
     try (Target target = made) {
       while (true) {
         try {
-          if (ship(target)) {
+          if (ship(target, scopes)) {
             return ExitCode.OK.code();
           }
+        } catch (ScopeCheck.RefusedException e) {
+          return fail(String.valueOf(e.getMessage()));
         } catch (IOException e) {
           if (once) {
             return fail(String.valueOf(e.getMessage()));
@@ -119,21 +130,37 @@ public final class ShipCommand implements Callable<Integer> {
     }
   }
 
-  /** Goes on from what the target has; answers true when it is done. */
-  private boolean ship(Target target) throws IOException, InterruptedException {
+  /**
+   * Goes on from what the target has; returns true when it is done, false to read the cursor again.
+   */
+  private boolean ship(Target target, ScopeCheck scopes)
+      throws IOException, InterruptedException, ScopeCheck.RefusedException {
     if (standingBy) {
       new Standby(client, SILENCE_MILLIS_MAX).awaitSilence(target);
       standingBy = false;
     }
     String kept = target.last();
     EventFeed feed = new EventFeed(client, kept);
-    while (true) {
-      EventFeed.Page.Lines page = feed.nextLines(!once);
+    // The first request doesn't wait for events, so that the scope is checked at once.
+    for (boolean wait = false; ; wait = !once) {
+      EventFeed.Page.Lines page = feed.nextLines(wait);
+      List<ShippedEvent> events = events(page.lines());
+      if (wait && !feed.scope().isEmpty() && !feed.scope().equals(target.scope())) {
+        return false; // The key has changed, and empty pages took the feed past the target's
+        // cursor.
+      }
       if (!page.gap().isEmpty()) {
         say("not all events are there: " + page.gap());
       }
-      if (!page.lines().isEmpty()) {
-        target.put(kept, events(page.lines()), feed.last());
+      long next =
+          events.isEmpty()
+              ? EventFeed.numberOf(feed.last()) + 1
+              : EventFeed.numberOf(events.getFirst().id());
+      if (scopes.rewinds(target, kept, feed.scope(), next)) {
+        return false;
+      }
+      if (!events.isEmpty()) {
+        target.put(kept, events, feed.last());
         kept = feed.last();
         trouble = "";
         pauseMillis = PAUSE_MILLIS_MIN;

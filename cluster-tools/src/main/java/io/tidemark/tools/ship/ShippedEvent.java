@@ -12,10 +12,14 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
  */
 public record ShippedEvent(String id, String time, JsonNode fields, String line) {
 
+  /** How the line of every event begins. */
+  public static final String BEGIN = "{\"id\":";
+
   private static final JsonMapper MAPPER = new JsonMapper();
   private static final int DAY_LENGTH = "2026-12-22".length();
 
-  static ShippedEvent of(String line) throws JsonProcessingException {
+  /** Reads the line of an event. */
+  public static ShippedEvent of(String line) throws JsonProcessingException {
     JsonNode fields = MAPPER.readTree(line);
     return new ShippedEvent(fields.path("id").asText(), fields.path("time").asText(), fields, line);
   }

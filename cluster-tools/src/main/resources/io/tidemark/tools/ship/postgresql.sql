@@ -19,7 +19,8 @@ create index if not exists events_by_object on tidemark.events (tenant, object, 
 -- Which event came last: written with the events, so that nothing is missed or taken twice.
 create table if not exists tidemark.shipped (
   only_row boolean primary key default true check (only_row),
-  last text not null
+  last text not null,
+  scope text not null default '' -- 'cluster' or 'tenant:NAME'; empty if it is unknown
 );
 
 insert into tidemark.shipped (last) values ('') on conflict do nothing;

@@ -308,6 +308,28 @@ final class LocalKafka implements AutoCloseable {
     return producer;
   }
 
+  /** The address at which a client has all rights. */
+  String adminAddress(String topic) {
+    return "kafka://127.0.0.1:%d/%s".formatted(port + 1, topic);
+  }
+
+  /** Rewrites the cursor of a topic as older versions did, followed by many aborted records. */
+  void forgetScope(String topic) throws ExecutionException, InterruptedException {
+    String cursor = topic + "-cursor";
+    String last = committed(cursor, 1).getLast().value();
+    try (Producer<String, String> producer =
+        new KafkaProducer<>(own(), new StringSerializer(), new StringSerializer())) {
+      producer.send(new ProducerRecord<>(cursor, 0, "last", last)).get();
+    }
+    try (Producer<String, String> producer = undecided(cursor)) {
+      for (int i = 0; i < 100; i++) {
+        producer.send(new ProducerRecord<>(cursor, 0, "last", "aborted"));
+      }
+      producer.flush();
+      producer.abortTransaction();
+    }
+  }
+
   /** All that is committed in a topic, each partition in its order. */
   List<ConsumerRecord<String, String>> committed(String topic, int partitions) {
     try (KafkaConsumer<String, String> consumer =

@@ -42,6 +42,16 @@ final class StandbyTest {
     }
 
     @Override
+    public String scope() {
+      return "";
+    }
+
+    @Override
+    public void recordScope(String cursor, String scope) {
+      throw new AssertionError("whoever ships was disturbed");
+    }
+
+    @Override
     public void close() {}
   }
 

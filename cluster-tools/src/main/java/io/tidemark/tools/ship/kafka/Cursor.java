@@ -1,5 +1,6 @@
 package io.tidemark.tools.ship.kafka;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +15,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
@@ -23,6 +26,10 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 final class Cursor {
 
   private static final String KEY = "last";
+
+  /** A header, because older versions take the whole value for the id of an event. */
+  private static final String SCOPE = "scope";
+
   private static final Duration POLL = Duration.ofSeconds(1);
   private static final long WINDOW_FIRST = 16;
   private static final int EMPTY_POLLS_MAX = 20;
@@ -47,17 +54,30 @@ final class Cursor {
   }
 
   /** What moves it to an event. */
-  ProducerRecord<String, String> at(String event) {
-    return new ProducerRecord<>(place.topic(), place.partition(), KEY, event);
+  ProducerRecord<String, String> at(String event, String scope) {
+    Header header = new RecordHeader(SCOPE, scope.getBytes(StandardCharsets.UTF_8));
+    return new ProducerRecord<>(place.topic(), place.partition(), KEY, event, List.of(header));
   }
 
   /**
-   * The id of the last event; empty for none. The segment that is not compacted yet can be large,
-   * so this reads a growing window at the end until it has a committed record.
+   * Where the cursor stands.
+   *
+   * @param event the id of the last event; empty for none
+   * @param scope empty if none was recorded
    */
-  String read() {
-    try (KafkaConsumer<String, String> consumer =
-        new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+  record Position(String event, String scope) {}
+
+  /** A consumer of committed records. */
+  KafkaConsumer<String, String> consumer() {
+    return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
+  }
+
+  /**
+   * Reads the position. The segment that is not compacted yet can be large, so this reads a growing
+   * window at the end until it has a committed record.
+   */
+  Position read() {
+    try (KafkaConsumer<String, String> consumer = consumer()) {
       consumer.assign(List.of(place));
       long begin = Objects.requireNonNull(consumer.beginningOffsets(List.of(place)).get(place));
       long end = Objects.requireNonNull(consumer.endOffsets(List.of(place)).get(place));
@@ -68,7 +88,12 @@ final class Cursor {
         scan(consumer, place, from, end, last::set);
       }
       ConsumerRecord<String, String> found = last.get();
-      return found == null ? "" : found.value();
+      if (found == null) {
+        return new Position("", "");
+      }
+      Header scope = found.headers().lastHeader(SCOPE);
+      return new Position(
+          found.value(), scope == null ? "" : new String(scope.value(), StandardCharsets.UTF_8));
     }
   }
 

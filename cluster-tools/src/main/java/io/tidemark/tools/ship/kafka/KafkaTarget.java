@@ -1,13 +1,16 @@
 package io.tidemark.tools.ship.kafka;
 
+import io.tidemark.tools.ship.Inventory;
 import io.tidemark.tools.ship.ShippedEvent;
 import io.tidemark.tools.ship.Target;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -40,6 +43,7 @@ final class KafkaTarget implements Target {
   private final Properties settings;
   private final Cursor cursor;
   private @Nullable KafkaProducer<String, String> open;
+  private String scope = "";
 
   /**
    * A topic.
@@ -81,7 +85,9 @@ final class KafkaTarget implements Target {
       open = producer;
       producer.initTransactions();
       undo(producer, topics);
-      return cursor.read();
+      Cursor.Position position = cursor.read();
+      scope = position.scope();
+      return position.event();
     } catch (KafkaException e) {
       throw KafkaTrouble.explained(address, settings, e);
     }
@@ -109,7 +115,28 @@ final class KafkaTarget implements Target {
   @Override
   public String seen() throws IOException {
     try {
-      return cursor.read();
+      return cursor.read().event();
+    } catch (KafkaException e) {
+      throw KafkaTrouble.explained(address, settings, e);
+    }
+  }
+
+  @Override
+  public String scope() {
+    return scope;
+  }
+
+  /** After a failure, {@link #last} reads which scope was committed. */
+  @Override
+  public void recordScope(String event, String scope) throws IOException {
+    this.scope = scope;
+    put(event, List.of(), event);
+  }
+
+  @Override
+  public Optional<Inventory> inventory(String event) throws IOException {
+    try (KafkaConsumer<String, String> consumer = cursor.consumer()) {
+      return TopicInventory.read(consumer, address.topic(), event);
     } catch (KafkaException e) {
       throw KafkaTrouble.explained(address, settings, e);
     }
@@ -123,7 +150,7 @@ final class KafkaTarget implements Target {
       for (ShippedEvent event : events) {
         var _ = producer.send(new ProducerRecord<>(address.topic(), key(event), event.line()));
       }
-      var _ = producer.send(cursor.at(last));
+      var _ = producer.send(cursor.at(last, scope));
       producer.flush(); // A commit has less time.
       producer.commitTransaction(); // Fails if one of them did.
     } catch (KafkaException e) {

@@ -1,0 +1,43 @@
+package io.tidemark.tools.ship;
+
+import io.tidemark.tools.event.EventFeed;
+import java.time.Instant;
+import java.util.BitSet;
+
+/** Which events a target has, by their numbers, counted back from its cursor. */
+public final class Inventory {
+
+  /** Far more events than a cluster keeps. */
+  private static final int DEPTH_MAX = 1 << 27;
+
+  private final long cursor;
+  private final BitSet present = new BitSet();
+  private Instant since = Instant.MIN;
+
+  /** An empty inventory of a target whose cursor is the event with this id. */
+  public Inventory(String cursor) {
+    this.cursor = EventFeed.numberOf(cursor);
+  }
+
+  /** Notes an event that the target has. */
+  public void add(ShippedEvent event) {
+    long depth = cursor - EventFeed.numberOf(event.id());
+    if (depth >= 0 && depth < DEPTH_MAX) {
+      present.set((int) depth);
+    }
+  }
+
+  /** Notes that events before this time may have been shipped and later deleted or archived. */
+  public void prunedBefore(Instant time) {
+    since = time.isAfter(since) ? time : since;
+  }
+
+  /** Whether an event up to the cursor was never shipped. */
+  boolean lacks(ShippedEvent event) {
+    long depth = cursor - EventFeed.numberOf(event.id());
+    return depth >= 0
+        && depth < DEPTH_MAX
+        && !present.get((int) depth)
+        && !Instant.parse(event.time()).isBefore(since);
+  }
+}
