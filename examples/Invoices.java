@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -35,6 +36,8 @@ final class Invoices {
 
   /** Your JSON library does this better. */
   private static final Pattern FIRST_ID = Pattern.compile("\"ids\":\\[\"([^\"]+)\"");
+
+  private static final Pattern ATTEMPT = Pattern.compile("\"attempt\":\"[^\"]+\"");
 
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
@@ -83,13 +86,20 @@ final class Invoices {
         continue;
       }
       String transaction = "/v1/transactions/" + order;
-      call("PUT", transaction, "{\"reserve\":[{\"namespace\":\"invoices\"}],\"ttl\":\"1d\"}");
+      String reserve = "{\"reserve\":[{\"namespace\":\"invoices\"}],\"ttl\":\"1d\"}";
+      // If we stall until it expires and another worker opens it again, our attempt is refused.
+      Matcher attempt = ATTEMPT.matcher(call("PUT", transaction, reserve));
+      StringJoiner body = new StringJoiner(",", "{", "}");
+      if (attempt.find()) {
+        body.add(attempt.group());
+      }
       String invoice = "-";
       if (charge(order)) {
-        Matcher id = FIRST_ID.matcher(call("POST", transaction + "/commit", "{}"));
+        Matcher id = FIRST_ID.matcher(call("POST", transaction + "/commit", body.toString()));
         invoice = id.find() ? id.group(1) : "";
       } else {
-        call("POST", transaction + "/void", "{\"reason\":\"the card was declined\"}");
+        body.add("\"reason\":\"the card was declined\"");
+        call("POST", transaction + "/void", body.toString());
       }
       Files.writeString(
           books,

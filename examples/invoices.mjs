@@ -36,12 +36,13 @@ const done = new Set(lines.map((line) => line.split("\t")[0]));
 for (const order of readFileSync(0, "utf8").split(/\s+/).filter(Boolean)) {
   if (done.has(order)) continue;
   const transaction = `/v1/transactions/${order}`;
-  await call("PUT", transaction, { reserve: [{ namespace: "invoices" }], ttl: "1d" });
+  // If we stall until it expires and another worker opens it again, our attempt is refused.
+  const { attempt } = await call("PUT", transaction, { reserve: [{ namespace: "invoices" }], ttl: "1d" });
   let invoice = "-";
   if (charge(order)) {
-    invoice = (await call("POST", `${transaction}/commit`, {})).reserved[0].ids[0];
+    invoice = (await call("POST", `${transaction}/commit`, { attempt })).reserved[0].ids[0];
   } else {
-    await call("POST", `${transaction}/void`, { reason: "the card was declined" });
+    await call("POST", `${transaction}/void`, { attempt, reason: "the card was declined" });
   }
   appendFileSync(books, `${order}\t${invoice}\n`);
 }

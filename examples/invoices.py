@@ -46,11 +46,13 @@ def main(books):
         if order in done:
             continue
         transaction = "/v1/transactions/" + order
-        call("PUT", transaction, {"reserve": [{"namespace": "invoices"}], "ttl": "1d"})
+        opened = call("PUT", transaction, {"reserve": [{"namespace": "invoices"}], "ttl": "1d"})
+        # If we stall until it expires and another worker opens it again, our commit or void is refused.
+        ours = {"attempt": opened["attempt"]} if "attempt" in opened else {}
         if charge(order):
-            invoice = call("POST", transaction + "/commit", {})["reserved"][0]["ids"][0]
+            invoice = call("POST", transaction + "/commit", ours)["reserved"][0]["ids"][0]
         else:
-            call("POST", transaction + "/void", {"reason": "the card was declined"})
+            call("POST", transaction + "/void", {**ours, "reason": "the card was declined"})
             invoice = "-"
         with open(books, "a", encoding="utf-8") as lines:
             lines.write(f"{order}\t{invoice}\n")

@@ -86,16 +86,17 @@ def take_order(cluster, payment, stock, fate):
     """Says how to undo each step before it takes the step."""
     transaction = f"{cluster}/v1/transactions/{ORDER}"
     dies = fate == "dies"
-    call("PUT", transaction, {"reserve": [{"namespace": "invoices"}], "ttl": "3s" if dies else "5m"})
+    opened = call("PUT", transaction, {"reserve": [{"namespace": "invoices"}], "ttl": "3s" if dies else "5m"})
+    ours = {"attempt": opened["attempt"]}  # Refused once another worker has opened it again.
     say("order", f"opens {ORDER}")
     for service in (payment, stock):
-        undo = call("POST", transaction + "/compensations", {"url": service + "/undo", "body": {"order": ORDER}})
+        undo = call("POST", transaction + "/compensations", {**ours, "url": service + "/undo", "body": {"order": ORDER}})
         if dies and service == stock:
             say("order", "says how to undo the stock, and is killed before it takes any")
             os.kill(os.getpid(), signal.SIGKILL)
         # The key of the call that undoes the step. If the order is taken again, its steps have others.
         call("POST", service + "/do", {"order": ORDER, "step": undo["id"]})
-    invoice = call("POST", transaction + "/commit")["reserved"][0]["ids"][0]
+    invoice = call("POST", transaction + "/commit", ours)["reserved"][0]["ids"][0]
     say("order", f"commits {ORDER}, which has invoice {invoice}")
 
 

@@ -91,23 +91,53 @@ public final class AsyncTidemarkClient {
     return send(request.call(), Transaction::read);
   }
 
-  /** Gives a transaction its numbers. */
-  public CompletableFuture<Transaction> commit(String id) {
-    return send(Call.post(Transaction.path(id, "/commit"), Map.of()), Transaction::read);
+  /**
+   * Gives a transaction its numbers, unless it has expired and been opened again since {@link
+   * #reserve} returned it. In that case the code is {@code transaction_ended}.
+   */
+  public CompletableFuture<Transaction> commit(Transaction opened) {
+    return commit(opened.id(), opened.attempt());
   }
 
-  /** Ends a transaction: there will be no document. */
+  /** The same for a stored {@link Transaction#attempt()}; an empty one matches any attempt. */
+  public CompletableFuture<Transaction> commit(String id, String attempt) {
+    return end(id, "/commit", attempt, "");
+  }
+
+  /** Gives a transaction its numbers, whichever attempt is current. */
+  public CompletableFuture<Transaction> commit(String id) {
+    return commit(id, "");
+  }
+
+  /**
+   * Ends a transaction without a document, unless it has expired and been opened again since {@link
+   * #reserve} returned it. In that case the code is {@code transaction_ended}.
+   */
+  public CompletableFuture<Transaction> voidTransaction(Transaction opened, String reason) {
+    return voidTransaction(opened.id(), opened.attempt(), reason);
+  }
+
+  /** The same for a stored {@link Transaction#attempt()}; an empty one matches any attempt. */
+  public CompletableFuture<Transaction> voidTransaction(String id, String attempt, String reason) {
+    return end(id, "/void", attempt, reason);
+  }
+
+  /** Ends a transaction without a document, whichever attempt is current. */
   public CompletableFuture<Transaction> voidTransaction(String id, String reason) {
-    return end(id, "/void", reason);
+    return voidTransaction(id, "", reason);
   }
 
   /** Marks the numbers of a committed transaction as those of a document that is void now. */
   public CompletableFuture<Transaction> cancel(String id, String reason) {
-    return end(id, "/cancel", reason);
+    return end(id, "/cancel", "", reason);
   }
 
-  private CompletableFuture<Transaction> end(String id, String action, String reason) {
+  private CompletableFuture<Transaction> end(
+      String id, String action, String attempt, String reason) {
     Map<String, Object> body = new LinkedHashMap<>();
+    if (!attempt.isEmpty()) {
+      body.put("attempt", attempt);
+    }
     if (!reason.isEmpty()) {
       body.put("reason", reason);
     }

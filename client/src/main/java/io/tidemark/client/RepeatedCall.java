@@ -38,7 +38,7 @@ final class RepeatedCall<T> {
   private long pauseMillis = PAUSE_MILLIS_MIN;
   private @Nullable TidemarkException problem;
 
-  /** Whether a request was sent that nobody has answered. */
+  /** Whether any request so far may have taken effect. A later refusal doesn't change that. */
   private boolean openEnded;
 
   private RepeatedCall(
@@ -128,6 +128,7 @@ final class RepeatedCall<T> {
       return;
     }
     Refusal refusal = Refusal.of(answer);
+    openEnded |= refusal.problem().isOutcomeUnknown();
     switch (refusal.advice()) {
       case ASK_ANOTHER -> leave(node, refusal.problem());
       case ASK_LATER -> {

@@ -171,12 +171,38 @@ public final class TidemarkClient implements AutoCloseable {
     return Waiting.await(async.reserve(request));
   }
 
-  /** Gives a transaction its numbers. */
+  /**
+   * Gives a transaction its numbers, unless it has expired and been opened again since {@link
+   * #reserve} returned it. In that case the code is {@code transaction_ended}.
+   */
+  public Transaction commit(Transaction opened) {
+    return commit(opened.id(), opened.attempt());
+  }
+
+  /** The same for a stored {@link Transaction#attempt()}; an empty one matches any attempt. */
+  public Transaction commit(String id, String attempt) {
+    return Waiting.await(async.commit(id, attempt));
+  }
+
+  /** Gives a transaction its numbers, whichever attempt is current. */
   public Transaction commit(String id) {
     return Waiting.await(async.commit(id));
   }
 
-  /** Ends a transaction: there will be no document. */
+  /**
+   * Ends a transaction without a document, unless it has expired and been opened again since {@link
+   * #reserve} returned it. In that case the code is {@code transaction_ended}.
+   */
+  public Transaction voidTransaction(Transaction opened, String reason) {
+    return voidTransaction(opened.id(), opened.attempt(), reason);
+  }
+
+  /** The same for a stored {@link Transaction#attempt()}; an empty one matches any attempt. */
+  public Transaction voidTransaction(String id, String attempt, String reason) {
+    return Waiting.await(async.voidTransaction(id, attempt, reason));
+  }
+
+  /** Ends a transaction without a document, whichever attempt is current. */
   public Transaction voidTransaction(String id, String reason) {
     return Waiting.await(async.voidTransaction(id, reason));
   }

@@ -12,6 +12,7 @@ public final class Transaction {
   static final String PATH = "/v1/transactions";
 
   private final String id;
+  private final String attempt;
   private final State state;
   private final String ref;
   private final String reason;
@@ -43,6 +44,7 @@ public final class Transaction {
 
   private Transaction(JsonObject told) throws MalformedAnswerException {
     this.id = told.requiredText("id");
+    this.attempt = told.text("attempt");
     this.state = state(told.requiredText("state"));
     this.ref = told.text("ref");
     this.reason = told.text("reason");
@@ -74,6 +76,14 @@ public final class Transaction {
 
   public String id() {
     return id;
+  }
+
+  /**
+   * Identifies this opening: it changes if the transaction expires and is opened again. Empty if
+   * the transaction was never opened, or the node is too old to report it.
+   */
+  public String attempt() {
+    return attempt;
   }
 
   public State state() {

@@ -38,6 +38,7 @@ public final class ApiClient {
   /** Makes a call at the first endpoint that can serve it. */
   public ApiResult call(ApiCall call) {
     List<String> reasons = new ArrayList<>();
+    CallOutcome outcome = new CallOutcome(call);
     ApiResult.Answered unavailable = null;
     for (Endpoint endpoint : endpoints) {
       HttpURLConnection connection;
@@ -55,23 +56,30 @@ public final class ApiClient {
           answered = SingleRequest.send(endpoint, call, "application/json");
         }
         boolean elsewhere =
-            answered.status() == HttpURLConnection.HTTP_UNAVAILABLE
+            (answered.status() == HttpURLConnection.HTTP_UNAVAILABLE
+                    || CallOutcome.isProxyFailure(answered))
                 && (call.repeatable() || Failure.nothingHappened(answered));
         if (!elsewhere) {
-          return answered;
+          return outcome.endedBy(answered);
         }
+        outcome.received(answered);
         unavailable = unavailable == null ? answered : unavailable;
       } catch (IOException e) {
         // Nobody can have understood a call in the wrong scheme.
-        if (!call.repeatable() && WrongScheme.corrected(endpoint, e) == null) {
-          return new ApiResult.Unknown(reason(endpoint, e));
+        if (WrongScheme.corrected(endpoint, e) == null) {
+          if (!call.repeatable()) {
+            return new ApiResult.Unknown(reason(endpoint, e));
+          }
+          outcome.lost(reason(endpoint, e));
         }
         reasons.add(reason(endpoint, e));
       } finally {
         connection.disconnect();
       }
     }
-    return unavailable == null ? new ApiResult.Unreachable(reasons) : unavailable;
+    return unavailable == null
+        ? outcome.endedBy(new ApiResult.Unreachable(reasons))
+        : outcome.endedBy(unavailable);
   }
 
   /** Once it returns, the call may have been sent. */

@@ -94,7 +94,7 @@ public record Failure(ExitCode exitCode, List<String> lines) {
   }
 
   /** Missing if the body is not JSON: something between us and the node answered. */
-  private static JsonNode json(ApiResult.Answered answered) {
+  static JsonNode json(ApiResult.Answered answered) {
     JsonMapper mapper = new JsonMapper();
     try {
       return mapper.readTree(answered.text());

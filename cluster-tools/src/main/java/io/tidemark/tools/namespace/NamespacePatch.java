@@ -3,6 +3,7 @@ package io.tidemark.tools.namespace;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;
+import io.tidemark.tools.client.CallOutcome;
 import io.tidemark.tools.client.Endpoint;
 import io.tidemark.tools.client.Failure;
 import java.io.IOException;
@@ -45,7 +46,7 @@ final class NamespacePatch {
         ApiResult.Answered answered = exchange(endpoint, call);
         if (answered.status() != HttpURLConnection.HTTP_UNAVAILABLE
             || !Failure.nothingHappened(answered)) {
-          return answered;
+          return new CallOutcome(call).endedBy(answered);
         }
         unavailable = unavailable == null ? answered : unavailable;
       } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException e) {

@@ -1,9 +1,9 @@
 package io.tidemark.tools.saga;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Fields;
+import io.tidemark.tools.transaction.AttemptOption;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
 final class SagaAddCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
+  @Mixin private AttemptOption attempt;
 
   @Parameters(index = "0", paramLabel = "TRANSACTION", description = "The transaction.")
   private String transaction = "";
@@ -37,7 +38,7 @@ final class SagaAddCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ObjectNode compensation = new JsonMapper().createObjectNode().put("url", url);
+    ObjectNode compensation = attempt.body().put("url", url);
     if (body != null) {
       compensation.put("body", body);
     }

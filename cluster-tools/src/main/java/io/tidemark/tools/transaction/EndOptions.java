@@ -1,6 +1,5 @@
 package io.tidemark.tools.transaction;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
@@ -23,8 +22,7 @@ final class EndOptions {
   private @Nullable String reason;
 
   /** Says so; returns the exit code. */
-  int end(CommandSpec spec, ClientOptions client, String as) {
-    ObjectNode body = new JsonMapper().createObjectNode();
+  int end(CommandSpec spec, ClientOptions client, String as, ObjectNode body) {
     if (reason != null) {
       body.put("reason", reason);
     }

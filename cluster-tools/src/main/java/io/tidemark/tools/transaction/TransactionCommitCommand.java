@@ -15,10 +15,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "commit",
     description = "Say that the document came to be, and print its numbers.",
-    footer = {"", "Example:", "  tidemark tx commit order-8812"})
+    footer = {"", "Example:", "  tidemark tx commit order-8812 --attempt 1797847200000"})
 final class TransactionCommitCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
+  @Mixin private AttemptOption attempt;
 
   @Parameters(paramLabel = "ID", description = "The transaction.")
   private String id = "";
@@ -33,7 +34,8 @@ final class TransactionCommitCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String body = afterRestore ? "{\"after_restore\":true}" : "{}";
+    String body =
+        (afterRestore ? attempt.body().put("after_restore", true) : attempt.body()).toString();
     return Fields.print(
         spec,
         client,

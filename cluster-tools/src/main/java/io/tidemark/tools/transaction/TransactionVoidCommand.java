@@ -15,10 +15,11 @@ import picocli.CommandLine.Spec;
 final class TransactionVoidCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
+  @Mixin private AttemptOption attempt;
   @Mixin private EndOptions end;
 
   @Override
   public Integer call() {
-    return end.end(spec, client, "void");
+    return end.end(spec, client, "void", attempt.body());
   }
 }

@@ -109,7 +109,10 @@ final class ClientLibraryIT {
     assertEquals(open.id(), client.reserve(request).id());
     assertEquals(List.of(), open.ids("invoices"));
 
-    Transaction committed = client.commit(open.id());
+    assertEquals(
+        "transaction_ended",
+        assertThrows(TidemarkException.class, () -> client.commit(open.id(), "1")).code());
+    Transaction committed = client.commit(open);
     assertEquals(2, committed.ids("invoices").size());
     assertEquals(committed.ids("invoices"), client.commit(open.id()).ids("invoices"));
     TidemarkException refused =

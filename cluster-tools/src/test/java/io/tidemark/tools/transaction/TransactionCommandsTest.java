@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.tools.CommandRun;
 import io.tidemark.tools.FakeNode;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The commands about transactions and gaps, against nodes that answer as told. */
@@ -58,6 +59,58 @@ final class TransactionCommandsTest {
       assertEquals("GET /v1/transactions/a", asked(node, 3));
       assertEquals(0, run("tx", "commit", "a", "--after-restore", "--endpoints", url).exit());
       assertEquals("POST /v1/transactions/a/commit {\"after_restore\":true}", asked(node, 4));
+    }
+  }
+
+  @Test
+  void commitVoidAndSagaAddSendTheAttempt() {
+    try (FakeNode node = FakeNode.answering(200, STANDS)) {
+      String url = node.url();
+      run("tx", "commit", "a", "--attempt=17", "--endpoints", url);
+      run("tx", "void", "a", "--attempt=17", "--endpoints", url);
+      run("saga", "add", "a", "https://a.example", "--attempt=17", "--endpoints", url);
+      assertEquals("POST /v1/transactions/a/commit {\"attempt\":\"17\"}", asked(node, 0));
+      assertEquals("POST /v1/transactions/a/void {\"attempt\":\"17\"}", asked(node, 1));
+      assertEquals(
+          "POST /v1/transactions/a/compensations"
+              + " {\"attempt\":\"17\",\"url\":\"https://a.example\"}",
+          asked(node, 2));
+    }
+  }
+
+  private static int commitAt(FakeNode first, FakeNode second) {
+    return run("tx", "commit", "a", "--endpoints", first.url() + "," + second.url()).exit();
+  }
+
+  @Test
+  void aCommitThatMayHaveTakenEffectIsUnknownUntilARetrySucceeds() {
+    try (FakeNode hangingUp = FakeNode.hangingUp();
+        FakeNode proxy = FakeNode.answering(504, "<html>Gateway Timeout</html>");
+        FakeNode unsure = FakeNode.answering(503, "{\"outcome\":\"unknown\"}");
+        FakeNode draining = FakeNode.answering(503, "{\"outcome\":\"refused\"}");
+        FakeNode refusing = FakeNode.answering(403, "{\"outcome\":\"refused\"}");
+        FakeNode well = FakeNode.answering(200, STANDS)) {
+      for (FakeNode doubtful : List.of(hangingUp, proxy, unsure)) {
+        assertEquals(7, commitAt(doubtful, doubtful));
+        assertEquals(7, commitAt(doubtful, refusing));
+        assertEquals(7, commitAt(doubtful, draining));
+        assertEquals(7, commitAt(draining, doubtful));
+        assertEquals(0, commitAt(doubtful, well));
+      }
+      assertEquals(4, commitAt(draining, refusing));
+      assertEquals(5, commitAt(draining, draining));
+      assertEquals(3, run("tx", "show", "a", "--endpoints", hangingUp.url()).exit());
+    }
+  }
+
+  @Test
+  void aProxyFailureLeavesAChangeThatIsSentOnceUnknown() {
+    try (FakeNode proxy = FakeNode.answering(502, "Bad Gateway");
+        FakeNode well = FakeNode.answering(200, STANDS)) {
+      String endpoints = proxy.url() + "," + well.url();
+      assertEquals(7, run("tx", "reserve", "invoices", "--endpoints", endpoints).exit());
+      assertEquals(7, run("namespace", "set", "a", "max=5", "--endpoints", endpoints).exit());
+      assertEquals(List.of(), well.calls());
     }
   }
 

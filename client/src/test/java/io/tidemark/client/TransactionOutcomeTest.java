@@ -1,0 +1,112 @@
+package io.tidemark.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.tidemark.client.FakeCluster.Answer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a caller learns about its commit, behind a load balancer with scripted responses. */
+final class TransactionOutcomeTest {
+
+  private final Queue<Answer> script = new ConcurrentLinkedQueue<>();
+  private final List<String> bodies = new CopyOnWriteArrayList<>();
+  private final HttpServer server;
+  private final TidemarkClient client;
+
+  TransactionOutcomeTest() throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/v1", this::respond);
+    server.start();
+    client = TidemarkClient.of("http://127.0.0.1:" + server.getAddress().getPort());
+  }
+
+  @AfterEach
+  void close() {
+    client.close();
+    server.stop(0);
+  }
+
+  private void respond(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      bodies.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+      Answer next = script.remove();
+      byte[] body = next.body().replace('\'', '"').getBytes(UTF_8);
+      exchange.sendResponseHeaders(next.status(), body.length);
+      exchange.getResponseBody().write(body);
+    }
+  }
+
+  private static Answer transaction(String attemptField) {
+    return new Answer(200, "{'id':'a',%s'state':'open','reserved':[]}".formatted(attemptField));
+  }
+
+  private Transaction reserve() {
+    return client.reserve(TransactionRequest.named("a").numbers("invoices", 1));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "503 | {'code':'no_quorum','outcome':'unknown'}   | true",
+        "500 | {'code':'internal_error','outcome':'unknown'} | true",
+        "502 | <html>Bad Gateway</html>                   | true",
+        "504 | {'code':'gateway_timeout'}                 | true",
+        "504 | {'code':504}                               | true",
+        "503 | upstream reset before headers              | true",
+        "524 | a timeout occurred                         | true",
+        "503 | {'code':'draining','outcome':'refused'}    | false",
+      })
+  void aRefusedRetryIsDefiniteOnlyIfTheFirstResponseWas(int status, String body, boolean unknown) {
+    script.add(new Answer(status, body));
+    script.add(new Answer(401, "{'code':'credentials_invalid','outcome':'refused'}"));
+
+    TidemarkException failure = assertThrows(TidemarkException.class, () -> client.commit("a"));
+
+    assertEquals(401, failure.status());
+    assertEquals(unknown, failure.isOutcomeUnknown());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {"'attempt':'17', | {\"attempt\":\"17\"}", "`` | {}"})
+  void theAttemptIsSentIfTheNodeReportedOne(String attemptField, String expected) {
+    for (int i = 0; i < 4; i++) {
+      script.add(transaction(attemptField));
+    }
+    Transaction opened = reserve();
+    client.commit(opened);
+    client.voidTransaction(opened, "");
+    client.commit(opened.id());
+
+    assertEquals(List.of(expected, expected, "{}"), bodies.subList(1, 4));
+  }
+
+  @Test
+  void aNodeThatIsNotUpgradedYetIsPassedOverWithoutDroppingTheAttempt() {
+    script.add(
+        new Answer(
+            422, "{'code':'request_invalid','detail':'attempt is not a field of this request'}"));
+    script.add(transaction("'attempt':'17',"));
+
+    assertEquals("17", client.commit("a", "17").attempt());
+    assertEquals(List.of("{\"attempt\":\"17\"}", "{\"attempt\":\"17\"}"), bodies);
+  }
+}
