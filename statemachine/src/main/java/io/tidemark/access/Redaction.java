@@ -23,6 +23,11 @@ public final class Redaction {
           // A JSON Web Token.
           Pattern.compile("()eyJ[\\w-]{8,2048}+\\.[\\w-]{8,}+[\\w.-]*+"),
           Pattern.compile("(Bearer )(?!" + KeyText.PREFIX + ")[\\w.~+/=-]{16,}"),
+          // A password with blanks, where a usage error or URISyntaxException quotes the URL.
+          Pattern.compile(
+              "((?:'|index [0-9]{1,5}:"
+                  + " )\\w{1,16}://[^\\s:/@\\[\"\\\\]{0,256}+:)(?![0-9]+[/,])[^'\"\\\\\\n"
+                  + "]{1,512}(?=@)"),
           // The password in a URL. Digits before a slash or comma are a port.
           Pattern.compile("(://[^\\s:/@\\[\"\\\\]{0,256}+:)(?![0-9]+[/,])[^\\s\"\\\\]{1,512}(?=@)"),
           Pattern.compile(

@@ -19,6 +19,8 @@ final class RedactionTest {
         "Authorization: Bearer 0123456789abcdef0123 | Authorization: Bearer (hidden)",
         "'postgresql://ann:p@ss/w,d@db/audit' | 'postgresql://ann:(hidden)@db/audit'",
         "http://a:8080,http://ann:1234@b:8080 | http://a:8080,http://ann:(hidden)@b:8080",
+        "'http://a:b c@d' (at index 9: http://a:b c@d) | 'http://a:(hidden)@d' (at index 9:"
+            + " http://a:(hidden)@d)",
         "db?sslpassword=abc&ssl=true | db?sslpassword=(hidden)&ssl=true",
         "GET /generate?api_key=abc 401 | GET /generate?api_key=(hidden) 401",
         "options: '--password', 'a b' | options: '--password', '(hidden)'",

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.access.Redaction;
 import io.tidemark.http.edge.AccessLog;
 import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.node.outbound.RequestFailure;
@@ -173,7 +174,7 @@ final class TraceExport implements AccessLog.Tracing {
         .put("endTimeUnixNano", Long.toString(end));
     ArrayNode attributes = json.putArray("attributes");
     text(attributes, "http.request.method", span.method());
-    text(attributes, "url.path", path);
+    text(attributes, "url.path", Redaction.apply(path));
     attributes
         .addObject()
         .put("key", "http.response.status_code")

@@ -107,6 +107,10 @@ public final class ShipCommand implements Callable<Integer> {
   }
 
   private Target target() throws IOException {
+    if (to.matches("(?s)(host|hostaddr|port|dbname|user|password|sslmode)=.* \\w+=.*")) {
+      throw new IllegalArgumentException(
+          "libpq's keywords are not read; write postgresql://USER@HOST/DATABASE?NAME=VALUE");
+    }
     int scheme = Math.max(0, to.indexOf("://"));
     return switch (to.substring(0, scheme)) {
       case "" -> new DirectoryTarget(Path.of(to), this::signature);

@@ -105,4 +105,12 @@ final class ShipCommandTest {
     assertEquals(1, secret.exit());
     assertTrue(secret.err().contains("--kafka-config"), secret::err);
   }
+
+  @Test
+  void libpqsKeywordsAreNoDirectory() {
+    CommandRun run = run("ship", "--once", "--to", "host=db password=hunter2");
+    assertEquals(1, run.exit());
+    assertTrue(run.err().contains("postgresql://USER@HOST"), run::err);
+    assertFalse(run.err().contains("hunter2"), run::err);
+  }
 }
