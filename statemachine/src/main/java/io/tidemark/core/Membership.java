@@ -13,8 +13,7 @@ import java.util.TreeSet;
  *
  * <ol>
  *   <li>Nobody is voter and listener at once.
- *   <li>A name keeps its address, also after it was removed: Ratis never learns another one for a
- *       name that a process has once talked to.
+ *   <li>The last address of a name stays on record after the member was removed.
  * </ol>
  *
  * @param index the log index of the configuration that changed it last; -1 before the first. Every

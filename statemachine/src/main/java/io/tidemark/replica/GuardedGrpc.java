@@ -46,12 +46,13 @@ public final class GuardedGrpc implements RpcType {
     return new GrpcFactory(parameters) {
       @Override
       public GrpcServices newRaftServerRpc(RaftServer server) {
-        return super.newRaftServerRpc(guard(server));
+        return PeerRoutes.wrap(server, super.newRaftServerRpc(guard(server)), parameters);
       }
 
       @Override
       public LogAppender newLogAppender(
           RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+        PeerRoutes.of(server).route(follower.getPeer());
         return new PacedAppender(server, leader, follower);
       }
     };

@@ -2,6 +2,7 @@ package io.tidemark.replica;
 
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
@@ -40,6 +41,11 @@ final class PacedAppender extends GrpcLogAppender {
 
   PacedAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
     super(server, leader, follower);
+  }
+
+  @Override
+  public GrpcServicesImpl getServerRpc() {
+    return PeerRoutes.of(getServer()).services();
   }
 
   @Override

@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
       MemberPromoteCommand.class,
       MemberRemoveCommand.class,
       MemberReplaceCommand.class,
-      MemberRejoinCommand.class
+      MemberRejoinCommand.class,
+      MemberMoveCommand.class
     })
 public final class MemberCommand {}

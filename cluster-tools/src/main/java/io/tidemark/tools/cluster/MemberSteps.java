@@ -65,9 +65,30 @@ final class MemberSteps {
   }
 
   Ended add(String name, String address, boolean listener, long expectedIndex) {
+    return made("POST", PATH, addition(name, address, listener), expectedIndex);
+  }
+
+  /**
+   * Checks that a member could be added at another address, before it is removed. A leader that
+   * supports moves refuses the addition only because the node is still a member, and says so.
+   */
+  Ended checkMove(String name, String address, boolean listener) {
+    ApiResult result =
+        client.call(
+            new ApiCall("POST", PATH, addition(name, address, listener), "application/json", true));
+    return result instanceof ApiResult.Answered answered
+            && (answered.succeeded()
+                || json(answered).path("detail").asText("").contains("tidemark member move"))
+        ? new Ended.Done(-1)
+        : new Ended.Failed(CommandOutput.print(spec, result));
+  }
+
+  private static String addition(String name, String address, boolean listener) {
     ObjectNode body = new JsonMapper().createObjectNode();
-    body.put("name", name).put("raft_address", address).put("role", role(listener));
-    return made("POST", PATH, body.toString(), expectedIndex);
+    return body.put("name", name)
+        .put("raft_address", address)
+        .put("role", role(listener))
+        .toString();
   }
 
   Ended promote(String name, long expectedIndex) {

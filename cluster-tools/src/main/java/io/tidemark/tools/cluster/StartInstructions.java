@@ -8,7 +8,8 @@ final class StartInstructions {
 
   private StartInstructions() {}
 
-  static String of(ClusterRoster roster, String name, String raftAddress) {
+  /** The value of {@code --peers} with the given address for one node. */
+  static String peers(ClusterRoster roster, String name, String raftAddress) {
     List<String> peers = new ArrayList<>();
     for (ClusterRoster.Entry member : roster.members()) {
       if (!member.name().equals(name)) {
@@ -16,7 +17,11 @@ final class StartInstructions {
       }
     }
     peers.add(name + "=" + raftAddress);
-    String all = String.join(",", peers);
+    return String.join(",", peers);
+  }
+
+  static String of(ClusterRoster roster, String name, String raftAddress) {
+    String all = peers(roster, name, raftAddress);
     return """
     Start %1$s on its machine, with an empty data directory:
 

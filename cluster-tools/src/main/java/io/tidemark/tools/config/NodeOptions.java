@@ -73,6 +73,14 @@ public final class NodeOptions {
   private @Nullable String skipEntry;
 
   @Option(
+      names = "--move",
+      paramLabel = "node|cluster",
+      description =
+          "Keep the data directory although --peers has a new address for this node ('node', with"
+              + " 'tidemark member move') or for all nodes ('cluster'). Remove it afterwards.")
+  private @Nullable String move;
+
+  @Option(
       names = "--cors-origins",
       paramLabel = "ORIGIN,...",
       description =
@@ -175,6 +183,7 @@ public final class NodeOptions {
     put(flags, "join", join);
     put(flags, "root_key_file", rootKeyFile);
     put(flags, "skip_entry", skipEntry);
+    put(flags, "move", move);
     put(flags, "outbound_ca_file", outboundCaFile);
     put(flags, "cors_origins", corsOrigins);
     put(flags, "tls.certificate", tlsCertificate);

@@ -38,6 +38,7 @@ record ConfigKey(String path) {
   static final ConfigKey BACKUP_ENCRYPT_TO = new ConfigKey(BACKUP + ".encrypt_to");
   static final ConfigKey ROOT_KEY_FILE = new ConfigKey("root_key_file");
   static final ConfigKey OUTBOUND_CA_FILE = new ConfigKey("outbound_ca_file");
+  static final ConfigKey MOVE = new ConfigKey("move");
   static final ConfigKey SKIP_ENTRY = new ConfigKey("skip_entry");
 
   /** Every setting, in the order of the documentation. */
@@ -77,6 +78,7 @@ record ConfigKey(String path) {
                 JOIN,
                 ROOT_KEY_FILE,
                 SKIP_ENTRY,
+                MOVE,
                 CORS_ORIGINS,
                 TLS_CERTIFICATE,
                 TLS_KEY,

@@ -67,6 +67,9 @@ public record ConfigReport(List<EffectiveSetting> settings, LoadedConfig loaded)
           .map(position -> "%d:%d".formatted(position.term(), position.index()))
           .orElse("");
     }
+    if (key.equals(ConfigKey.MOVE)) {
+      return config.move().toString();
+    }
     if (key.equals(ConfigKey.JOIN)) {
       return Objects.requireNonNullElse(config.join(), "");
     }

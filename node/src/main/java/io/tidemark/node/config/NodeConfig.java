@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param corsOrigins the web pages that may call this node from a browser, by their origins; {@code
  *     *} for all
  * @param skipEntry an entry of the log that fails on every member, and is to be skipped
+ * @param move whether addresses in {@code peers} are meant to differ from the recorded ones
  * @param rootKeyFile holds the key by which a new cluster begins; null to let everybody in. Read
  *     only when a cluster is formed
  * @param redis where clients of Redis are served; null to serve none
@@ -49,6 +50,7 @@ public record NodeConfig(
     PeerTls peerTls,
     SortedSet<String> corsOrigins,
     Optional<LogPosition> skipEntry,
+    Move move,
     @Nullable Path rootKeyFile,
     @Nullable HostPort redis,
     @Nullable Path outboundCaFile) {
@@ -93,6 +95,7 @@ public record NodeConfig(
         PeerTls.OFF,
         new TreeSet<>(),
         Optional.empty(),
+        Move.NONE,
         null,
         null,
         null);
@@ -122,6 +125,7 @@ public record NodeConfig(
         told,
         corsOrigins,
         skipEntry,
+        move,
         rootKeyFile,
         redis,
         outboundCaFile);
@@ -142,6 +146,28 @@ public record NodeConfig(
         peerTls,
         corsOrigins,
         Optional.of(position),
+        move,
+        rootKeyFile,
+        redis,
+        outboundCaFile);
+  }
+
+  /** This member, with permission to move. */
+  public NodeConfig withMove(Move allowed) {
+    return new NodeConfig(
+        name,
+        dataDir,
+        http,
+        raft,
+        peers,
+        join,
+        limits,
+        backup,
+        tls,
+        peerTls,
+        corsOrigins,
+        skipEntry,
+        allowed,
         rootKeyFile,
         redis,
         outboundCaFile);
@@ -162,6 +188,7 @@ public record NodeConfig(
         peerTls,
         corsOrigins,
         skipEntry,
+        move,
         file,
         redis,
         outboundCaFile);

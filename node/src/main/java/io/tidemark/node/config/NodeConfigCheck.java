@@ -60,6 +60,10 @@ final class NodeConfigCheck {
         settings.containsKey(ConfigKey.SKIP_ENTRY.path())
             ? parsed(ConfigKey.SKIP_ENTRY, NodeConfigCheck::position, "--skip-entry 7:123456")
             : null;
+    Move move =
+        settings.containsKey(ConfigKey.MOVE.path())
+            ? parsed(ConfigKey.MOVE, Move::parse, "--move node")
+            : Move.NONE;
     Path rootKeyFile =
         settings.containsKey(ConfigKey.ROOT_KEY_FILE.path())
             ? parsed(ConfigKey.ROOT_KEY_FILE, NodeConfigCheck::path, "--root-key-file root.key")
@@ -98,6 +102,7 @@ final class NodeConfigCheck {
         && http != null
         && raft != null
         && limits != null
+        && move != null
         && corsOrigins != null) {
       return new LoadedConfig.Valid(
           new NodeConfig(
@@ -113,6 +118,7 @@ final class NodeConfigCheck {
               peerTls,
               corsOrigins,
               Optional.ofNullable(skipEntry),
+              move,
               rootKeyFile,
               redis,
               outboundCaFile),

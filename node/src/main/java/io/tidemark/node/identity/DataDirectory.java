@@ -81,6 +81,11 @@ public final class DataDirectory implements AutoCloseable {
     return root.resolve(SIGHTINGS);
   }
 
+  /** The file with former addresses of members, and with a move in progress. */
+  public Path addresses() {
+    return root.resolve("addresses");
+  }
+
   /** Whose directory this is; empty if it is nobody's yet. Does not wait while it is written. */
   public Optional<Identity> identity() {
     return Optional.ofNullable(identity);

@@ -2,6 +2,7 @@ package io.tidemark.node.member;
 
 import io.tidemark.core.Membership;
 import io.tidemark.core.NodeName;
+import io.tidemark.core.ReplicatedState;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.MemberChange.Verdict;
@@ -9,6 +10,7 @@ import java.util.Collection;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** What a change comes to, given who belongs to the cluster and how everyone is. */
@@ -26,6 +28,7 @@ final class ChangePlan {
   static final long LAG_ENTRIES_MAX = 1_000;
 
   private final NodeName self;
+  private final IntSupplier featureLevel;
   private final Surroundings surroundings;
 
   /** Port: what is asked of others while planning. Every method may block, for a bounded time. */
@@ -72,7 +75,8 @@ final class ChangePlan {
   /** A node that is added. */
   record Joining(NodeName node, HostPort address) {}
 
-  ChangePlan(NodeName self, Surroundings surroundings) {
+  ChangePlan(NodeName self, IntSupplier featureLevel, Surroundings surroundings) {
+    this.featureLevel = featureLevel;
     this.self = self;
     this.surroundings = surroundings;
   }
@@ -134,19 +138,29 @@ final class ChangePlan {
   }
 
   /** Why a node can't be, or become, a member at an address; null if it can. */
-  private static @Nullable Refused unfitAt(NodeName node, HostPort address, Membership members) {
+  private @Nullable Refused unfitAt(NodeName node, HostPort address, Membership members) {
     String known = members.addresses().get(node);
-    if (known != null && !known.equals(address.toString())) {
-      return new Refused(
-          Verdict.UNFIT,
-          "node %s is, or was, at %s, and a name keeps its address; start it there, or give the node at %s another name"
-              .formatted(node, known, address));
-    }
     for (NodeName other : members.addresses().keySet()) {
       if (!other.equals(node)
           && members.contains(other)
           && address.toString().equals(members.addresses().get(other))) {
         return new Refused(Verdict.UNFIT, "node %s is at %s already".formatted(other, address));
+      }
+    }
+    if (known != null && !known.equals(address.toString())) {
+      // An older version would go on counting the votes of whatever runs at the former address.
+      if (featureLevel.getAsInt() < ReplicatedState.REGISTRY_LEVEL) {
+        return new Refused(
+            Verdict.UNFIT,
+            "node %s is, or was, at %s, and a name keeps its address until all voters are upgraded; finish the upgrade, start it there, or give the node at %s another name"
+                .formatted(node, known, address));
+      }
+      if (members.contains(node)) {
+        // 'tidemark member move' recognizes this refusal by its own name.
+        return new Refused(
+            Verdict.UNFIT,
+            "node %s is a member at %s; to change its address, run: tidemark member move %s %s"
+                .formatted(node, known, node, address));
       }
     }
     return members.listeners().size() >= LISTENERS_MAX

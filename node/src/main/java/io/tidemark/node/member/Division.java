@@ -4,6 +4,7 @@ import io.tidemark.core.LogPosition;
 import io.tidemark.core.NodeName;
 import io.tidemark.node.config.HostPort;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -51,13 +52,15 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
   private final RaftClientAsynchronousProtocol requests;
 
   private final RaftGroupId group;
+  private final AddressBook addresses;
   private final ClientId client = ClientId.randomId();
   private final AtomicLong nextCallId = new AtomicLong(1);
 
   /**
    * @param server started
    */
-  Division(RaftServer server, RaftGroupId group) throws IOException {
+  Division(RaftServer server, RaftGroupId group, AddressBook addresses) throws IOException {
+    this.addresses = addresses;
     this.server = server;
     this.group = group;
     this.division = server.getDivision(group);
@@ -238,6 +241,51 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
   /** Sets a configuration, if the one that it was planned for is still in force. */
   CompletableFuture<RaftClientReply> setConfiguration(ChangePlan.Change change) {
     RaftConfiguration now = division.getRaftConf();
+    return compareAndSet(
+        SetConfigurationRequest.Arguments.newBuilder()
+            .setServersInCurrentConf(before(change.before().voters()))
+            .setListenersInCurrentConf(before(change.before().listeners()))
+            .setServersInNewConf(after(now, change.voters(), change.joins(), RaftPeerRole.FOLLOWER))
+            .setListenersInNewConf(
+                after(now, change.listeners(), change.joins(), RaftPeerRole.LISTENER)));
+  }
+
+  /** Voters and listeners as the configuration has them, without regard to a pending move. */
+  List<RaftPeer> configuredPeers() {
+    RaftConfiguration now = division.getRaftConf();
+    List<RaftPeer> peers = new ArrayList<>(now.getAllPeers(RaftPeerRole.FOLLOWER));
+    peers.addAll(now.getAllPeers(RaftPeerRole.LISTENER));
+    return peers;
+  }
+
+  /** Sets the same members with their current addresses, all with the given priority. */
+  CompletableFuture<RaftClientReply> rewriteConfiguration(int priority) {
+    RaftConfiguration now = division.getRaftConf();
+    List<RaftPeer> voters = rewritten(now, RaftPeerRole.FOLLOWER, priority);
+    List<RaftPeer> listeners = rewritten(now, RaftPeerRole.LISTENER, priority);
+    return compareAndSet(
+        SetConfigurationRequest.Arguments.newBuilder()
+            .setServersInCurrentConf(voters)
+            .setListenersInCurrentConf(listeners)
+            .setServersInNewConf(voters)
+            .setListenersInNewConf(listeners));
+  }
+
+  /** Only the new half of a joint configuration, so that a removed member never comes back. */
+  private List<RaftPeer> rewritten(RaftConfiguration now, RaftPeerRole role, int priority) {
+    return now.getCurrentPeers(role).stream()
+        .map(
+            peer ->
+                RaftPeer.newBuilder(peer)
+                    .setAddress(addressOf(peer))
+                    .setPriority(priority)
+                    .setStartupRole(role)
+                    .build())
+        .toList();
+  }
+
+  private CompletableFuture<RaftClientReply> compareAndSet(
+      SetConfigurationRequest.Arguments.Builder arguments) {
     try {
       return server.setConfigurationAsync(
           new SetConfigurationRequest(
@@ -245,15 +293,7 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
               server.getId(),
               group,
               nextCallId.getAndIncrement(),
-              SetConfigurationRequest.Arguments.newBuilder()
-                  .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
-                  .setServersInCurrentConf(before(change.before().voters()))
-                  .setListenersInCurrentConf(before(change.before().listeners()))
-                  .setServersInNewConf(
-                      after(now, change.voters(), change.joins(), RaftPeerRole.FOLLOWER))
-                  .setListenersInNewConf(
-                      after(now, change.listeners(), change.joins(), RaftPeerRole.LISTENER))
-                  .build()));
+              arguments.setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET).build()));
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -313,9 +353,13 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
   private SortedMap<NodeName, HostPort> members(RaftPeerRole role) {
     SortedMap<NodeName, HostPort> members = new TreeMap<>();
     for (RaftPeer peer : division.getRaftConf().getAllPeers(role)) {
-      members.put(nameOf(peer.getId()), HostPort.parse(peer.getAddress()));
+      members.put(nameOf(peer.getId()), HostPort.parse(addressOf(peer)));
     }
     return members;
+  }
+
+  private String addressOf(RaftPeer peer) {
+    return addresses.current(peer.getId().toString(), peer.getAddress());
   }
 
   private static NodeName nameOf(RaftPeerId peer) {

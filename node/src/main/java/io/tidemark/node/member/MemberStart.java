@@ -1,9 +1,9 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.NodeName;
 import io.tidemark.core.RootKey;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.KeyFile;
+import io.tidemark.node.config.Move;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.ExchangeServer;
@@ -21,7 +21,6 @@ import io.tidemark.replica.disk.StoredLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -117,9 +116,13 @@ public final class MemberStart {
       DataDirectory directory, StartExchange exchange, ExchangeClient client)
       throws IOException, StartRefusedException, InterruptedException {
     Optional<Identity> past = directory.identity();
+    AddressBook addresses = AddressBook.open(directory.addresses());
+    ClusterMove clusterMove = new ClusterMove(config, directory, addresses, client, progress);
+    Move move = Move.NONE;
     if (past.isPresent()) {
       requireSameCluster(past.get());
-      requireSamePeers(past.get());
+      clusterMove.updateIdentity();
+      move = new AddressCheck(config, addresses, client).check(directory.identity().orElseThrow());
       if (past.get().phase() != Identity.Phase.PREPARED) {
         peerIdentity.setCluster(past.get().clusterId());
       }
@@ -129,7 +132,20 @@ public final class MemberStart {
     RootKey rootKey = founding ? rootKey() : null;
     exchange.found(rootKey);
     exchange.open(directory, book);
-    new TlsSteps(config, client).require(past.map(Identity::peers).orElseGet(config::peers));
+    if (move != Move.NONE) {
+      requireAlone(directory.identity().orElseThrow(), exchange, client);
+    }
+    new TlsSteps(config, client)
+        .require(
+            move == Move.CLUSTER
+                ? config.peers()
+                : directory.identity().map(Identity::peers).orElseGet(config::peers));
+    if (move == Move.NODE) {
+      awaitReadmission(directory, exchange);
+    } else if (move == Move.CLUSTER) {
+      clusterMove.agree(exchange);
+    }
+    clusterMove.awaitConfirmation();
     FirstStart first =
         new FirstStart(config, directory, client, progress, () -> randomUuid().toString());
     if (past.isEmpty() && config.join() != null) {
@@ -141,6 +157,12 @@ public final class MemberStart {
     peerIdentity.setCluster(identity.clusterId());
     RaftStorageFiles files =
         new RaftStorageFiles(directory.raft(), directory.replica(), identity.clusterId());
+    if (past.isPresent()
+        && identity.phase() == Identity.Phase.JOINING
+        && identity.processNonce().isEmpty()) {
+      // Raft has not run since the admission, so any log is from before a move.
+      files.startOver(RaftSettings.of(directory.raft()).toProperties());
+    }
     if (!files.exists()) {
       throw new StartRefusedException(
           Kind.FAILED,
@@ -174,7 +196,7 @@ public final class MemberStart {
           "the log's end is torn, or a purge was interrupted; cleaning up behind {}", log.last());
     }
     log.repair();
-    return new RaftMember.Setup(config, ports, directory, book, transport, peerIdentity);
+    return new RaftMember.Setup(config, ports, directory, book, addresses, transport, peerIdentity);
   }
 
   private void requireSameCluster(Identity identity) throws StartRefusedException {
@@ -189,22 +211,21 @@ public final class MemberStart {
     }
   }
 
-  /** The same name at another address: the directory is another cluster's, or the list is wrong. */
-  private void requireSamePeers(Identity identity) throws StartRefusedException {
-    for (Map.Entry<NodeName, HostPort> told : config.peers().entrySet()) {
-      HostPort recorded = identity.peers().get(told.getKey());
-      if (recorded != null && !recorded.equals(told.getValue())) {
-        throw new StartRefusedException(
-            Kind.CONFLICT,
-            "data directory %s belongs to cluster %s, where node %s is at %s; this node was told %s; give it the directory of its own cluster, or the peers of this one: %s"
-                .formatted(
-                    config.dataDir(),
-                    identity.clusterId(),
-                    told.getKey(),
-                    recorded,
-                    told.getValue(),
-                    StartExchange.texts(identity.peers())));
-      }
+  /**
+   * Waits until the leader has removed this node and admitted it at its new address. The directory
+   * stays as it is until then, so the node can still go back to its old address.
+   */
+  private void awaitReadmission(DataDirectory directory, StartExchange exchange)
+      throws IOException, InterruptedException {
+    String clusterId = directory.identity().orElseThrow().clusterId();
+    HostPort address = config.peers().get(config.name());
+    exchange.applyAgain(clusterId);
+    while (directory.identity().orElseThrow().phase() != Identity.Phase.JOINING) {
+      directory.claim();
+      progress.waiting(
+          "node %s waits to be moved in cluster %s; run: tidemark member move %s %s"
+              .formatted(config.name(), clusterId, config.name(), address));
+      TimeUnit.MILLISECONDS.sleep(ROUND_PAUSE_MILLIS);
     }
   }
 

@@ -27,11 +27,14 @@ import java.util.TreeMap;
 final class MembershipWatch {
 
   private final DataDirectory directory;
+  private final AddressBook book;
   private final FaultHandler faults;
   private final PeerTransport transport;
 
-  MembershipWatch(DataDirectory directory, FaultHandler faults, PeerTransport transport) {
+  MembershipWatch(
+      DataDirectory directory, AddressBook book, FaultHandler faults, PeerTransport transport) {
     this.directory = directory;
+    this.book = book;
     this.faults = faults;
     this.transport = transport;
   }
@@ -40,6 +43,8 @@ final class MembershipWatch {
   void see(ClusterRecord cluster) {
     addresses(cluster.members()).forEach(transport::expect);
     try {
+      Identity known = directory.identity().orElseThrow();
+      book.retire(known.peers(), after(known, cluster).peers());
       Identity identity = directory.update(before -> after(before, cluster));
       Membership members = cluster.members();
       if (identity.phase() == Identity.Phase.FORMED
@@ -78,12 +83,13 @@ final class MembershipWatch {
             null));
   }
 
-  private static Identity after(Identity before, ClusterRecord cluster) {
+  private Identity after(Identity before, ClusterRecord cluster) {
     Membership members = cluster.members();
     if (members.index() <= before.membersIndex() || !members.contains(before.node())) {
       return before;
     }
-    Identity moved = before.withMembers(addresses(members), members.listeners(), members.index());
+    Identity moved =
+        before.withMembers(book.current(addresses(members)), members.listeners(), members.index());
     return before.phase() == Identity.Phase.JOINING
         ? moved.formed().withIncarnation(cluster.nextIncarnation() - 1)
         : moved;

@@ -46,6 +46,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
 
   private static final long LOOK_MILLIS = 100;
   private static final long SIGHTINGS_MILLIS = 1_000;
+  private static final long MOVE_MILLIS = 500;
   private static final long CERTIFICATE_MILLIS = 86_400_000;
 
   /**
@@ -73,6 +74,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   private final MajorityWatch majority;
   private final ConnectionWatch connections;
   private final SightingWatch sightings;
+  private final AddressUpdate addressUpdate;
   private final PeerTransport transport;
   private final PeerIdentity peerIdentity;
   private final CertificateWatch certificate;
@@ -88,6 +90,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
       MemberPorts ports,
       DataDirectory directory,
       SightingBook book,
+      AddressBook addresses,
       PeerTransport transport,
       PeerIdentity peerIdentity) {
 
@@ -114,7 +117,9 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     this.server = server;
     this.stateMachine = stateMachine;
     this.client = new ExchangeClient(setup.transport(), setup.peerIdentity());
-    this.division = new Division(server, RaftServers.groupIdOf(setup.identity()));
+    this.division =
+        new Division(server, RaftServers.groupIdOf(setup.identity()), setup.addresses());
+    this.addressUpdate = new AddressUpdate(division, setup.addresses(), stateMachine::applied);
     this.answers = new LeaderAnswers(setup.ports().nanoTicker());
     Submitter submitter = new Submitter(division, answers);
     this.route = new LogRoute(division, submitter, client, answers);
@@ -142,6 +147,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
             () -> stateMachine.read(view -> view.cluster().members()),
             new ChangePlan(
                 division.self(),
+                () -> stateMachine.read(view -> view.cluster().featureLevel()),
                 new LeaderSurroundings(
                     division,
                     survey,
@@ -176,7 +182,8 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   static RaftMember start(Setup setup) throws IOException {
     AppliedWaits waits = new AppliedWaits();
     MembershipWatch membership =
-        new MembershipWatch(setup.directory(), setup.ports().faults(), setup.transport());
+        new MembershipWatch(
+            setup.directory(), setup.addresses(), setup.ports().faults(), setup.transport());
     ReplicaStateMachine stateMachine =
         new ReplicaStateMachine(
             setup.directory().replica(),
@@ -377,6 +384,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     Recurring.run(timer, "look for the majority", LOOK_MILLIS, majority::look);
     Recurring.run(timer, "look for silent peers", LOOK_MILLIS, connections::look);
     Recurring.run(timer, "look when the certificate ends", CERTIFICATE_MILLIS, certificate::look);
+    Recurring.run(timer, "finish a move", MOVE_MILLIS, addressUpdate::look);
     Recurring.run(timer, "note how far the members are", SIGHTINGS_MILLIS, sightings::look);
   }
 }

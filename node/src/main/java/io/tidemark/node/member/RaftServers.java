@@ -6,6 +6,7 @@ import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.exchange.ExchangeService;
 import io.tidemark.node.exchange.PeerExchange;
 import io.tidemark.node.identity.Identity;
+import io.tidemark.replica.PeerRoutes;
 import io.tidemark.replica.RaftSettings;
 import io.tidemark.replica.ReplicaStateMachine;
 import io.tidemark.replica.SnapshotBounds;
@@ -48,6 +49,7 @@ final class RaftServers {
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters, ExchangeService.customizer(exchange, setup.transport(), setup.peerIdentity()));
     setup.transport().call(parameters);
+    PeerRoutes.setAddresses(parameters, setup.addresses());
     return RaftServer.newBuilder()
         .setServerId(RaftPeerId.valueOf(identity.node().value()))
         .setGroup(

@@ -12,6 +12,7 @@ import io.tidemark.node.identity.Identity;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.identity.StartRefusedException.Kind;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -241,6 +242,14 @@ final class StandingCheck {
                   latest.addresses().keySet(),
                   latest.index(),
                   latest.source()));
+    }
+    HostPort current = latest.addresses().get(config.name());
+    if (identity.phase() == Identity.Phase.FORMED
+        && !Objects.equals(current, identity.peers().get(config.name()))) {
+      throw new StartRefusedException(
+          Kind.CONFLICT,
+          "node %s of cluster %s has moved to %s, as %s knows, and this directory is from before the move; start the node at its new address, with the directory that it has there"
+              .formatted(config.name(), identity.clusterId(), current, latest.source()));
     }
   }
 }

@@ -3,6 +3,7 @@ package io.tidemark.node.member;
 import io.tidemark.core.NodeName;
 import io.tidemark.core.RootKey;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.Move;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.exchange.Admit;
 import io.tidemark.node.exchange.Applied;
@@ -41,6 +42,7 @@ final class StartExchange implements PeerExchange {
   private volatile @Nullable String wanted;
   private volatile Probe.Skips skips = Probe.Skips.NONE;
   private volatile boolean askedBySelf;
+  private volatile Move move = Move.NONE;
   private volatile @Nullable RootKey founding;
 
   private record Opened(DataDirectory directory, SightingBook book) {}
@@ -63,6 +65,22 @@ final class StartExchange implements PeerExchange {
   /** The cluster that this node is to join, as far as that is known. */
   void want(@Nullable String clusterId) {
     wanted = clusterId;
+  }
+
+  /** From now on the node applies for admission at its new address, although it has a past. */
+  void applyAgain(String clusterId) {
+    wanted = clusterId;
+    move = Move.NODE;
+  }
+
+  /** From now on probes get the peers in the settings, as this node's plan for a cluster move. */
+  void proposeMove() {
+    move = Move.CLUSTER;
+  }
+
+  /** From now on probes get what the directory records again. */
+  void endMove() {
+    move = Move.NONE;
   }
 
   /** Whether a question of this node came back to it: what its peers know leads here. */
@@ -88,12 +106,24 @@ final class StartExchange implements PeerExchange {
           ? told(Probe.Phase.EMPTY, null)
           : told(Probe.Phase.APPLICANT, wanted);
     }
+    Move moving = move;
+    if (moving != Move.NONE && identity.phase() == Identity.Phase.FORMED) {
+      return told(
+          moving == Move.NODE ? Probe.Phase.APPLICANT : Probe.Phase.STARTING,
+          identity.clusterId(),
+          identity.membersIndex());
+    }
     return CompletableFuture.completedFuture(
         recorded(identity, now.book().of(new NodeName(request.node())), skips));
   }
 
   /** What a node answers that has nothing on disk. */
   private CompletableFuture<Probe.Answer> told(Probe.Phase phase, @Nullable String clusterId) {
+    return told(phase, clusterId, -1);
+  }
+
+  private CompletableFuture<Probe.Answer> told(
+      Probe.Phase phase, @Nullable String clusterId, long membersIndex) {
     return CompletableFuture.completedFuture(
         new Probe.Answer(
             config.name().value(),
@@ -101,7 +131,7 @@ final class StartExchange implements PeerExchange {
             clusterId,
             texts(config.peers()),
             new TreeSet<>(),
-            -1,
+            membersIndex,
             Probe.Sighting.NOTHING,
             skips,
             text(founding)));
@@ -182,7 +212,7 @@ final class StartExchange implements PeerExchange {
     }
     synchronized (this) {
       @Nullable Identity identity = now.directory().identity().orElse(null);
-      if (identity != null) {
+      if (identity != null && !isRemovedForMove(identity, request)) {
         return identity.phase() == Identity.Phase.JOINING
                 && identity.clusterId().equals(request.clusterId())
             ? CompletableFuture.completedFuture(new Admit.Answer(true, ""))
@@ -200,6 +230,13 @@ final class StartExchange implements PeerExchange {
     return CompletableFuture.completedFuture(new Admit.Answer(true, ""));
   }
 
+  /** Only a configuration that is newer than the directory's own shows that it was removed. */
+  private boolean isRemovedForMove(Identity identity, Admit.Request request) {
+    return move == Move.NODE
+        && identity.phase() == Identity.Phase.FORMED
+        && request.membersIndex() > identity.membersIndex();
+  }
+
   /** The storage first, as in forming: an identity without it is never mistaken for a new one. */
   private void admitted(DataDirectory directory, Admit.Request request) throws IOException {
     SortedMap<NodeName, HostPort> members = new TreeMap<>();
@@ -211,7 +248,10 @@ final class StartExchange implements PeerExchange {
     if (request.listener()) {
       listeners.add(config.name());
     }
-    new DirectoryDisk(directory).formatRaft(request.clusterId());
+    // A node that moves keeps its log until the new identity is durable; MemberStart discards it.
+    if (directory.identity().isEmpty()) {
+      new DirectoryDisk(directory).formatRaft(request.clusterId());
+    }
     directory.record(
         Identity.joining(
             request.clusterId(), config.name(), members, listeners, request.membersIndex()));

@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
- * Which node is to be found at an address. A name that was ever a member keeps its address, but an
- * address may go to another name, and then both are expected there. Safe for use by many threads.
+ * Which node is to be found at an address. An address may go to another name, and then both are
+ * expected there. Safe for use by many threads.
  */
 final class Whereabouts {
 

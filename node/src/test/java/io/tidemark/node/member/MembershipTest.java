@@ -283,9 +283,8 @@ class MembershipTest {
   }
 
   @Test
-  void aNameKeepsItsAddress() throws Exception {
+  void addingAMemberAtAnotherAddressPointsToTheMove() throws Exception {
     LocalNode leaving = follower();
-    assertEquals(Verdict.DONE, change(of(Action.REMOVE, leaving.name.value(), null)).verdict());
     Result result =
         change(
             new MemberChange(
@@ -295,7 +294,7 @@ class MembershipTest {
                 null,
                 MemberChange.ANY_INDEX));
     assertEquals(Verdict.UNFIT, result.verdict());
-    assertTrue(result.detail().contains("keeps its address"), result.detail());
+    assertTrue(result.detail().contains("tidemark member move"), result.detail());
   }
 
   @Test
