@@ -200,6 +200,15 @@ final class NamespacesTest {
     assertTrue(server.node.changes.isEmpty(), "the node was not even asked");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"\"Sequence\"", "7"})
+  void anInvalidKindIsNotBlamedOnTheFieldsThatDependOnIt(String kind) throws Exception {
+    String rule = "{\"kind\":%s,\"start\":1,\"template\":\"{seq}\",\"prefix\":\"a\"}";
+    Reply reply = server.put(ORDERS, rule.formatted(kind));
+    assertProblem(reply, 422, "rule_invalid");
+    assertFaults(reply, "kind");
+  }
+
   @Test
   void aRuleThatIsNotJsonIsMalformed() throws Exception {
     assertProblem(server.put(ORDERS, "{\"kind\":"), 400, "request_malformed");

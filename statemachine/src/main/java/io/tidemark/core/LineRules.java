@@ -158,13 +158,7 @@ final class LineRules {
     if (remaining < command.countMin()) {
       return Rejected.of(
           RejectionReason.SEQUENCE_EXHAUSTED,
-          "namespace %s has %d values left up to its max %d%s, %d were asked for"
-              .formatted(
-                  namespace.name(),
-                  remaining,
-                  rule.max(),
-                  promised == 0 ? "" : ", and %d more for open transactions".formatted(promised),
-                  command.countMin()));
+          rule.shortage(namespace.name(), remaining, promised, command.countMin()));
     }
     long count = Math.min(remaining, command.countWanted());
     RangeHistory.requireNothingFrom(transition.view(), key, first);

@@ -74,12 +74,18 @@ final class PeriodRules {
           "the template can't print period %s: its years have two digits, which stand for 2000 to 2099; make a new namespace"
               .formatted(label));
     }
+    if (proposed.startMillis() == proposed.endMillis()
+        && period.get().mayBeginAt(proposed.startMillis())) {
+      return bad(
+          "period %s does not exist in zone %s, whose clocks skip it at %s, as for daylight saving time; use the period before or after it"
+              .formatted(label, rule.zone(), at(proposed.startMillis())));
+    }
     if (proposed.startMillis() >= proposed.endMillis()
         || !period.get().mayBeginAt(proposed.startMillis())
         || !period.get().mayEndAt(proposed.endMillis())) {
       return bad(
-          "period %s lies at [%d, %d) in no time zone"
-              .formatted(label, proposed.startMillis(), proposed.endMillis()));
+          "period %s lasts from %s to %s in no time zone"
+              .formatted(label, at(proposed.startMillis()), at(proposed.endMillis())));
     }
     long time = transition.replicatedTimeMillis();
     TimeWindow window = stored == null ? proposed : stored.period();

@@ -243,6 +243,28 @@ public record SequenceRule(
             lateMillis);
   }
 
+  /** Explains that too few values are left, and whether the template or {@code max} limits them. */
+  public String shortage(NamespaceName namespace, long left, long promised, long wanted) {
+    Template compiled = compiled();
+    boolean byWidth = compiled != null && compiled.valueMax() <= max;
+    String limit =
+        compiled != null && byWidth
+            ? "%d, the most that fits the width in its template %s".formatted(compiled.valueMax(), template)
+            : "its max " + max;
+    return "namespace %s has %d values left up to %s%s, %d were asked for%s"
+        .formatted(
+            namespace,
+            left,
+            limit,
+            promised == 0 ? "" : ", and %d more for open transactions".formatted(promised),
+            wanted,
+            !byWidth
+                ? ""
+                : reset == Reset.NONE
+                    ? "; create a namespace with a wider template"
+                    : "; wait for the next period, or create a namespace with a wider template");
+  }
+
   /** What contradicts itself or is out of bounds; empty for a rule that can be stored. */
   public List<FieldFault> faults() {
     List<FieldFault> faults = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.tidemark.tools.access;
 
+import io.tidemark.http.json.JsonErrors;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -124,7 +125,7 @@ final class TokenTrustCommand implements Callable<Integer> {
       try {
         body.set("jwks", new JsonMapper().readTree(Files.readString(file)));
       } catch (JsonProcessingException e) {
-        return fail("%s is no JSON: %s".formatted(file, e.getOriginalMessage()));
+        return fail("%s is no JSON: %s".formatted(file, JsonErrors.describe(e)));
       } catch (IOException e) {
         return fail("%s can't be read: %s".formatted(file, e));
       }

@@ -1,5 +1,7 @@
 package io.tidemark.tools.event;
 
+import io.tidemark.http.json.JsonErrors;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.tools.client.ExitCode;
@@ -70,6 +72,8 @@ final class EventsVerifyCommand implements Callable<Integer> {
               "%s: the signature is by key %s, which is not in %s"
                   .formatted(file, signed.keyId(), keys));
         }
+      } catch (JsonProcessingException e) {
+        findings.add("%s is not valid JSON: %s".formatted(keys, JsonErrors.describe(e)));
       } catch (IOException e) {
         findings.add("%s can't be read: %s".formatted(file, e.getMessage()));
       }

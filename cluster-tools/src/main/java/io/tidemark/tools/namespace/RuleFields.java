@@ -1,5 +1,6 @@
 package io.tidemark.tools.namespace;
 
+import io.tidemark.http.json.JsonErrors;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -36,7 +37,7 @@ final class RuleFields {
         } catch (JsonProcessingException e) {
           throw new IllegalArgumentException(
               "the value of %s is not JSON: %s; for a text write %s=TEXT"
-                  .formatted(field, e.getOriginalMessage(), field),
+                  .formatted(field, JsonErrors.describe(e), field),
               e);
         }
       } else {

@@ -2,7 +2,6 @@ package io.tidemark.http.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -66,15 +65,11 @@ final class JsonParsing {
       if (parser.nextToken() != null) {
         throw new MalformedJsonException(
             "the body goes on after its JSON value (%s)"
-                .formatted(place(parser.currentLocation())));
+                .formatted(JsonErrors.place(parser.currentLocation())));
       }
       return value;
     } catch (JsonProcessingException e) {
-      JsonLocation location = e.getLocation();
-      throw new MalformedJsonException(
-          "the body is not valid JSON: %s%s"
-              .formatted(
-                  e.getOriginalMessage(), location == null ? "" : " (" + place(location) + ")"));
+      throw new MalformedJsonException("the body is not valid JSON: " + JsonErrors.describe(e));
     } catch (IOException e) {
       throw new UncheckedIOException("reading from memory can't fail", e);
     }
@@ -134,15 +129,11 @@ final class JsonParsing {
             text.charAt(i), i + 1 < text.length() ? text.charAt(i + 1) : 0)) {
           throw new MalformedJsonException(
               "a string holds half of a surrogate pair (%s)"
-                  .formatted(place(parser.currentLocation())));
+                  .formatted(JsonErrors.place(parser.currentLocation())));
         }
         i++;
       }
     }
     return text;
-  }
-
-  private static String place(JsonLocation location) {
-    return "line %d, column %d".formatted(location.getLineNr(), location.getColumnNr());
   }
 }

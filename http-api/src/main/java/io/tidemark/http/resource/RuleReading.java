@@ -36,6 +36,8 @@ final class RuleReading {
           "late",
           "zone");
 
+  private static final List<String> FORM_FIELDS = List.of("rendering", "prefix", "layout");
+
   /** Fields of an answer that a caller can't set. */
   private static final List<String> READ_ONLY_FIELDS =
       List.of(
@@ -74,10 +76,20 @@ final class RuleReading {
     String description = fields.text("description").orElse("");
     NamespaceRule rule =
         new NamespaceRule(kind, sequence, description, fields.texts("labels"), form);
-    List<FieldFault> faults = fields.faults();
-    check(name, faults);
+    check(name, withoutGuesses(fields.faults()));
     check(name, rule.faults());
     return rule;
+  }
+
+  /** If the kind is invalid, nothing can be said about the fields that depend on it. */
+  private static List<FieldFault> withoutGuesses(List<FieldFault> faults) {
+    if (faults.stream().noneMatch(fault -> fault.field().equals("kind"))) {
+      return faults;
+    }
+    return faults.stream()
+        .filter(fault -> !SEQUENCE_FIELDS.contains(fault.field()))
+        .filter(fault -> !FORM_FIELDS.contains(fault.field()))
+        .toList();
   }
 
   private static void check(NamespaceName name, List<FieldFault> faults) throws RefusedException {

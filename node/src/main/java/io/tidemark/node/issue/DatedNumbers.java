@@ -119,7 +119,8 @@ public final class DatedNumbers {
   private @Nullable Answer<List<String>> reserve(
       NamespaceRecord namespace, SequenceRule rule, PeriodSpan span, int count) {
     long now = context.periodClock().replicatedMillis();
-    if (rule.lateMillis() == 0 && span.window().endMillis() <= now) {
+    boolean skipped = span.window().startMillis() == span.window().endMillis();
+    if (!skipped && rule.lateMillis() == 0 && span.window().endMillis() <= now) {
       return Answer.denied(
           Problem.refused(
               Problem.Code.PERIOD_NOT_OPEN,

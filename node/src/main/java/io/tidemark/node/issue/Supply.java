@@ -76,7 +76,6 @@ sealed interface Supply {
   static Problem exhausted(NamespaceName namespace, SequenceRule rule, long left, int count) {
     return Problem.refused(
         Problem.Code.SEQUENCE_EXHAUSTED,
-        "namespace %s has %d values left up to its max %d, %d were asked for"
-            .formatted(namespace, left, rule.max(), count));
+        rule.shortage(namespace, left, 0, count));
   }
 }

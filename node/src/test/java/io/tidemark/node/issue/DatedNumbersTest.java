@@ -1,5 +1,6 @@
 package io.tidemark.node.issue;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -96,6 +97,31 @@ class DatedNumbersTest {
       assertEquals(Problem.Code.PERIOD_NOT_OPEN, closed.code());
       assertFalse(closed.retryable());
       assertTrue(closed.detail().contains("kept open until 2026-12-06"), closed.detail());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2026-03-29T02", "2027-03-28T02"})
+  void anHourThatDaylightSavingSkipsIsRefusedAsSuch(String hour) {
+    cluster.node(1).put("invoices", SequenceRule.DEFAULT.withTemplate("{date:yyyyMMddHH}/{seq}", Reset.HOURLY, "Europe/Berlin"));
+    String detail = refused(1, hour).detail();
+    assertTrue(detail.startsWith("period %s does not exist in zone Europe/Berlin".formatted(hour)), detail);
+    assertTrue(detail.contains(hour.replace("T02", "T01:00:00Z")), detail);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"RANGE", "MONOTONIC"})
+  void aFullPeriodBlamesTheWidthOfTheTemplate(SequenceMode mode) {
+    cluster.node(1).put("invoices", monthly(mode).withTemplate("{date:yyyy-MM}/{seq:1}", Reset.MONTHLY, "UTC"));
+    passUntil(DECEMBER - DAY);
+    for (int i = 0; i < 9; i++) {
+      TestingNode.id(usual(1));
+    }
+    String present = TestingNode.problem(usual(1)).detail();
+    passUntil(DECEMBER + DAY);
+    for (String detail : List.of(present, refused(2, "2026-11-30").detail())) {
+      assertTrue(detail.contains("up to 9, the most that fits the width in its template"), detail);
+      assertFalse(detail.contains("max"), detail);
     }
   }
 
