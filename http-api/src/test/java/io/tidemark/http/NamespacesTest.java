@@ -203,8 +203,9 @@ final class NamespacesTest {
   @ParameterizedTest
   @ValueSource(strings = {"\"Sequence\"", "7"})
   void anInvalidKindIsNotBlamedOnTheFieldsThatDependOnIt(String kind) throws Exception {
-    String rule = "{\"kind\":%s,\"start\":1,\"template\":\"{seq}\",\"prefix\":\"a\"}";
-    Reply reply = server.put(ORDERS, rule.formatted(kind));
+    String rule =
+        "{\"kind\":%s,\"start\":1,\"template\":\"{seq}\",\"prefix\":\"a\"}".formatted(kind);
+    Reply reply = server.put(ORDERS, rule);
     assertProblem(reply, 422, "rule_invalid");
     assertFaults(reply, "kind");
   }

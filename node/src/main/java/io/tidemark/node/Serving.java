@@ -51,10 +51,13 @@ import io.tidemark.node.operate.MembershipDesk;
 import io.tidemark.node.operate.OperationsDesk;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.peer.Roster;
+import io.tidemark.node.process.ClockCarryingLog;
 import io.tidemark.node.process.ClockReports;
 import io.tidemark.node.process.ClockWatch;
+import io.tidemark.node.process.ExtraClockReports;
 import io.tidemark.node.process.OwnIncarnation;
 import io.tidemark.node.process.Registration;
+import io.tidemark.node.process.VoterClocks;
 import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.Problem;
@@ -111,6 +114,8 @@ public final class Serving implements DutyDesk.Work {
   private final Registration registration;
   private final Founding founding;
   private final ClockReports clockReports;
+  private final PeriodClock periodClock;
+  private final ExtraClockReports extraReports;
   private final IssuingDesk issuing;
   private final Confirmation confirmation;
   private final AccessService access;
@@ -146,7 +151,19 @@ public final class Serving implements DutyDesk.Work {
     SecureRandom random = new SecureRandom();
     this.log = log;
     this.sight = new LeaderSight(log, limits, nanos);
-    this.proposer = new Proposer(log, config.name(), wall, limits, faults, random.nextLong() >>> 2);
+    VoterClocks clocks = new VoterClocks(name, peers::voterClocks, wall, nanos);
+    this.proposer =
+        new Proposer(
+            new ClockCarryingLog(log, clocks, nanos),
+            name,
+            wall,
+            limits,
+            faults,
+            random.nextLong() >>> 2);
+    this.periodClock =
+        new PeriodClock(new KnownState(state)::replicatedMillis, nanos, wall, limits);
+    this.extraReports =
+        new ExtraClockReports(name, proposer, state, () -> name.equals(log.leader()), nanos);
     this.registration =
         new Registration(proposer, scheduler, processNonce, ClusterSecret.of(drawn(random)));
     this.founding = new Founding(rootKey, proposer, state, scheduler);
@@ -185,7 +202,16 @@ public final class Serving implements DutyDesk.Work {
             wall);
     this.compensations =
         new CompensationService(
-            config.name(), log, commands, state, sight, scheduler, random, wall, nanos);
+            config.name(),
+            log,
+            commands,
+            state,
+            sight,
+            scheduler,
+            random,
+            wall,
+            periodClock::majorityMillis,
+            nanos);
     this.shares =
         new TenantShares(
             state,
@@ -199,10 +225,10 @@ public final class Serving implements DutyDesk.Work {
             new TransactionDesk(
                 commands, state, quorumRead, sight, shares, printing, random::nextLong),
             new GapDesk(state, quorumRead, sight, printing),
-            new LeaseDesk(commands, state, quorumRead, sight, shares, wall, nanos),
+            new LeaseDesk(commands, state, quorumRead, sight, shares, clocks, nanos),
             new EventDesk(commands, state, quorumRead, sight, access::signCheckpoint, nanos),
             new OperationsDesk(commands, log, peers, sight, nanos, limits.drainMillisMax()),
-            new MembershipDesk(roster, log, sight, nanos),
+            new MembershipDesk(extraReports.around(roster), log, sight, nanos),
             backups,
             access.desk(),
             access.tokens(),
@@ -346,7 +372,6 @@ public final class Serving implements DutyDesk.Work {
     ClusterRecord cluster = state.read(view -> view.cluster());
     RandomBits quick = () -> ThreadLocalRandom.current().nextLong();
     AppliedState known = new KnownState(state);
-    PeriodClock periodClock = new PeriodClock(known::replicatedMillis, nanos, wall, limits);
     IssuingContext context =
         new IssuingContext(
             number,
@@ -376,6 +401,11 @@ public final class Serving implements DutyDesk.Work {
     Recurring.run(scheduler, "reserve again", REPLENISH_MILLIS, opened::replenish);
     Recurring.run(scheduler, "end what waits for too long", REPLENISH_MILLIS, issuing::endWaits);
     clockReports.start(scheduler);
+    Recurring.run(
+        scheduler,
+        "keep replicated time current",
+        REPLENISH_MILLIS,
+        () -> extraReports.look(periodClock.majorityMillis()));
     access.start(scheduler, proposer);
     compensations.start(scheduler, registry);
     Recurring.run(scheduler, "drop what is over", SWEEP_MILLIS, opened::sweep);

@@ -24,7 +24,7 @@ final class AccessRestoration {
   }
 
   /** Ends all keys, and begins with the new one. */
-  static void applyTo(Tables tables, @Nullable RootKey root) {
+  static void applyTo(Tables tables, @Nullable RootKey root, long nowMillis) {
     AccessRecord access = tables.table(AccessRecord.TABLE).get(OneRow.KEY);
     if (access == null && root == null) {
       return;
@@ -39,15 +39,14 @@ final class AccessRestoration {
     List<KeyId> roots = new ArrayList<>();
     if (root != null) {
       roots.add(root.id());
-      store(tables, root);
+      store(tables, root, nowMillis);
     }
     tables
         .table(AccessRecord.TABLE)
         .put(OneRow.KEY, new AccessRecord(before.mode(), before.generation() + 1, roots));
   }
 
-  private static void store(Tables tables, RootKey root) {
-    long now = tables.cluster().replicatedTimeMillis();
+  private static void store(Tables tables, RootKey root, long now) {
     tables
         .table(KeyRecord.TABLE)
         .put(

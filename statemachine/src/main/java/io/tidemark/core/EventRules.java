@@ -44,12 +44,7 @@ final class EventRules {
       case Outcome.RangeReserved o when envelope.command() instanceof Command.ReserveRange c ->
           reserved(transition, "", envelope.tenant(), c.namespace(), o);
       case Outcome.IncarnationRegistered o ->
-          add(
-              transition,
-              actor,
-              "node.started",
-              envelope.proposer(),
-              new EventText().put("incarnation", o.number().value()));
+          started(transition, actor, envelope.proposer(), o.number());
       case AccessOutcome o -> access(transition, actor, envelope.command(), o);
       case OnceOutcome.Answered o when !o.again() ->
           answered(transition, actor, envelope.command(), o.answer().outcome());
@@ -105,6 +100,23 @@ final class EventRules {
 
   private static EventText node(Envelope envelope) {
     return new EventText().put("node", envelope.proposer().value());
+  }
+
+  /** Records the start of a process that registered before the cluster kept events. */
+  static void startedEarlier(Transition transition, NodeName node, IncarnationNumber number) {
+    Actor actor =
+        new Actor(TenantId.DEFAULT, "node:" + node, "", transition.replicatedTimeMillis());
+    started(transition, actor, node, number);
+  }
+
+  private static void started(
+      Transition transition, Actor actor, NodeName node, IncarnationNumber number) {
+    add(
+        transition,
+        actor,
+        "node.started",
+        node,
+        new EventText().put("incarnation", number.value()));
   }
 
   /** Tells that nobody ended a transaction in time. */
@@ -398,7 +410,7 @@ final class EventRules {
             ? envelope.principal()
             : envelope.requestId().isEmpty() ? "node:" + envelope.proposer() : "anonymous";
     return new Actor(
-        envelope.tenant(), principal, envelope.requestId(), transition.soonMillis(envelope));
+        envelope.tenant(), principal, envelope.requestId(), transition.recordedMillis(envelope));
   }
 
   private static Actor ofCluster(Transition transition, TenantId tenant) {

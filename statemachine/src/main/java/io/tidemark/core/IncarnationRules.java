@@ -2,6 +2,7 @@ package io.tidemark.core;
 
 import io.tidemark.core.Outcome.Rejected;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Who is a node's current process. */
@@ -50,7 +51,15 @@ final class IncarnationRules {
             command.knownLevel());
     transition.put(IncarnationRecord.TABLE, number, incarnation);
     transition.makeCurrent(node, number);
+    int levelBefore = transition.featureLevel();
     raiseFeatureLevel(transition);
+    if (levelBefore < ReplicatedState.REGISTRY_LEVEL
+        && transition.featureLevel() >= ReplicatedState.REGISTRY_LEVEL) {
+      transition.reportClock(node, envelope.clockMillis()); // The entry's clocks count now.
+      if (levelBefore < EventRecord.TABLE.featureLevel()) {
+        recordEarlierStarts(transition, node);
+      }
+    }
     transition.offerSecret(command.offer());
     return new Outcome.IncarnationRegistered(number, transition.cluster().epoch());
   }
@@ -73,6 +82,15 @@ final class IncarnationRules {
       throw new LaterLevelException(level);
     }
     transition.raiseFeatureLevel(level);
+  }
+
+  /** Events begin with the last founder's registration, so the other founders get theirs then. */
+  private static void recordEarlierStarts(Transition transition, NodeName last) {
+    transition.voters().stream()
+        .filter(voter -> !voter.equals(last))
+        .sorted(Comparator.comparing(transition::currentOf))
+        .forEach(
+            voter -> EventRules.startedEarlier(transition, voter, transition.currentOf(voter)));
   }
 
   static Rejected notAMember(Transition transition, Envelope envelope) {

@@ -88,6 +88,7 @@ public final class ReplicatedState {
   /** Applies one entry by other rules than its commands' own: by what tests make of those. */
   static List<Reply> apply(Tables tables, LogPosition position, Entry entry, Rules rules) {
     Transition transition = begin(tables, position);
+    transition.carryClocks(entry.clockMillis());
     List<Reply> replies = new ArrayList<>(entry.envelopes().size());
     for (Envelope proposed : entry.envelopes()) {
       Envelope envelope = proposed.by(PersonRecord.nameOf(transition, proposed.principal()));

@@ -134,7 +134,7 @@ public record Restoration(
     if (lockedOut != null) {
       throw new IllegalStateException(lockedOut);
     }
-    AccessRestoration.applyTo(tables, rootKey);
+    AccessRestoration.applyTo(tables, rootKey, recordedMillis(tables));
     TransactionRestoration.applyTo(tables);
     raiseLines(tables);
     EpochFloor floor = backup.floor().raised(valuesMax, floorMillis(backup));
@@ -196,15 +196,22 @@ public record Restoration(
     }
   }
 
-  private static void explain(Tables tables, LineKey line, long from, long to) {
+  /** The time of what the restore records: from level 6 on, the same as in its event. */
+  private long recordedMillis(Tables tables) {
+    ClusterRecord backup = tables.cluster();
+    return backup.featureLevel() >= ReplicatedState.REGISTRY_LEVEL
+        ? Math.max(restoredMillis, EventHead.of(tables).timeMillis())
+        : backup.replicatedTimeMillis();
+  }
+
+  private void explain(Tables tables, LineKey line, long from, long to) {
     ClusterRecord backup = tables.cluster();
     if (from < to && backup.featureLevel() >= GapRecord.TABLE.featureLevel()) {
       tables
           .table(GapRecord.TABLE)
           .put(
               new RangeKey(line, from),
-              new GapRecord(
-                  to, GapRecord.Cause.RESTORED, "", backup.replicatedTimeMillis(), "", ""));
+              new GapRecord(to, GapRecord.Cause.RESTORED, "", recordedMillis(tables), "", ""));
     }
   }
 
@@ -224,7 +231,7 @@ public record Restoration(
    *
    * @return how many lines were begun
    */
-  private static long freezeSequences(Tables tables, EpochFloor floor) {
+  private long freezeSequences(Tables tables, EpochFloor floor) {
     long begun = 0;
     for (NamespaceRecord namespace : unusedSequences(tables)) {
       tables.namespaces().put(namespace.key(), namespace.restored());

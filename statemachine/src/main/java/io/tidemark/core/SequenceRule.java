@@ -249,7 +249,8 @@ public record SequenceRule(
     boolean byWidth = compiled != null && compiled.valueMax() <= max;
     String limit =
         compiled != null && byWidth
-            ? "%d, the most that fits the width in its template %s".formatted(compiled.valueMax(), template)
+            ? "%d, the most that fits the width in its template %s"
+                .formatted(compiled.valueMax(), template)
             : "its max " + max;
     return "namespace %s has %d values left up to %s%s, %d were asked for%s"
         .formatted(

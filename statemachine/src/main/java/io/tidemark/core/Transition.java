@@ -2,6 +2,7 @@ package io.tidemark.core;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -19,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 final class Transition {
-
-  /** UUIDv7 and ULID carry 48 bits of milliseconds; a clock beyond them is no clock. */
-  private static final long CLOCK_MILLIS_MAX = (1L << 48) - 1;
 
   private static final long SOON_MILLIS_MAX = 60_000;
 
@@ -48,6 +46,12 @@ final class Transition {
 
   /** Whether replicated time has followed the clocks in this entry. */
   private boolean timed;
+
+  /** The clocks of other voters that the entry carries, until they have been used. */
+  private Map<NodeName, Long> carriedClocks = Map.of();
+
+  /** Whether the entry's clocks show that replicated time is current. */
+  private boolean timeConfirmed;
 
   Transition(ClusterRecord before, Tables tables) {
     this.tables = new EntryTables(tables);
@@ -120,11 +124,22 @@ final class Transition {
   /**
    * From when on something counts that lasts for a while: the later of replicated time and the
    * proposer's clock, which may be ahead of it by {@link #SOON_MILLIS_MAX}. So it never ends early
-   * because replicated time was behind.
+   * because replicated time was behind. If the entry's clocks confirm replicated time, the
+   * proposer's clock adds a second at most.
    */
   long soonMillis(Envelope envelope) {
-    return Math.clamp(
-        envelope.clockMillis(), replicatedTimeMillis, replicatedTimeMillis + SOON_MILLIS_MAX);
+    long ahead = timeConfirmed ? ClockReadings.TOLERANCE_MILLIS : SOON_MILLIS_MAX;
+    return Math.clamp(envelope.clockMillis(), replicatedTimeMillis, replicatedTimeMillis + ahead);
+  }
+
+  /**
+   * The time to record for a command in events and compensations. From {@link
+   * ReplicatedState#REGISTRY_LEVEL} on it is replicated time, as in all other records.
+   */
+  long recordedMillis(Envelope envelope) {
+    return featureLevel >= ReplicatedState.REGISTRY_LEVEL
+        ? replicatedTimeMillis
+        : soonMillis(envelope);
   }
 
   boolean isCurrent(Envelope envelope) {
@@ -204,19 +219,37 @@ final class Transition {
     return changed;
   }
 
-  /** Keeps a voter's clock and moves replicated time up to what a majority has reached. */
+  /** Takes the clocks of other voters that the entry carries. */
+  void carryClocks(Map<NodeName, Long> clocks) {
+    carriedClocks = clocks;
+  }
+
+  /**
+   * Keeps a voter's clock and moves replicated time up to what a majority has reached, by the
+   * stored clocks or by those of the entry.
+   */
   void reportClock(NodeName node, long millis) {
-    if (!voters().contains(node) || millis < 0 || millis > CLOCK_MILLIS_MAX) {
-      return;
+    long reached = 0;
+    if (voters().contains(node) && ClockReadings.isValid(millis)) {
+      Long known = clockMillis.put(node, millis);
+      // The commands of an entry carry the same clock.
+      if (!timed || known == null || known != millis) {
+        timed = true;
+        reached = ReplicatedState.majorityTimeMillis(voters(), clockMillis.values());
+      }
     }
-    Long known = clockMillis.put(node, millis);
-    if (timed && known != null && known == millis) {
-      return; // The commands of an entry carry the same clock.
+    if (!carriedClocks.isEmpty() && featureLevel >= ReplicatedState.REGISTRY_LEVEL) {
+      ClockReadings readings = new ClockReadings(voters(), node, millis, carriedClocks);
+      carriedClocks = Map.of();
+      reached = Math.max(reached, readings.majorityMillis());
+      timeConfirmed = readings.confirm(Math.max(reached, replicatedTimeMillis));
     }
-    timed = true;
+    advanceTime(reached);
+  }
+
+  private void advanceTime(long reachedMillis) {
     long last = replicatedTimeMillis;
-    replicatedTimeMillis =
-        Math.max(last, ReplicatedState.majorityTimeMillis(voters(), clockMillis.values()));
+    replicatedTimeMillis = Math.max(last, reachedMillis);
     long lost = replicatedTimeMillis - last - SERVED_STEP_MILLIS_MAX;
     if (last > 0 && lost > 0 && featureLevel >= AgeRecord.TABLE.featureLevel()) {
       // True whatever becomes of the command, so it is not to be taken back.

@@ -4,10 +4,11 @@ import io.tidemark.core.Entry;
 import io.tidemark.core.Envelope;
 import io.tidemark.core.NodeName;
 import io.tidemark.core.TenantId;
+import java.util.List;
 
 /**
- * The bytes of an entry of the log: {@code [version, [envelope, ...]]}. Everything that {@link
- * #encode} writes, {@link #decode} reads.
+ * The bytes of an entry of the log: {@code [version, [envelope, ...], ? clocks]}. Everything that
+ * {@link #encode} writes, {@link #decode} reads.
  */
 public final class EntryEncoding {
 
@@ -34,13 +35,7 @@ public final class EntryEncoding {
           "an entry of %d envelopes is over the limit of %d"
               .formatted(entry.envelopes().size(), ENVELOPES_MAX));
     }
-    byte[] bytes =
-        CborWriter.encode(
-            out ->
-                out.array(2)
-                    .number(VERSION)
-                    .list(entry.envelopes(), EntryEncoding::writeEnvelope)
-                    .end());
+    byte[] bytes = CborWriter.encode(out -> write(out, entry));
     if (bytes.length > ENTRY_BYTES_MAX) {
       throw new IllegalArgumentException(
           "an entry of %d bytes is over the limit of %d".formatted(bytes.length, ENTRY_BYTES_MAX));
@@ -63,9 +58,24 @@ public final class EntryEncoding {
     return CborReader.decode("an entry", bytes, EntryEncoding::read);
   }
 
+  private static void write(CborWriter out, Entry entry) {
+    boolean hasClocks = !entry.clockMillis().isEmpty();
+    out.array(hasClocks ? 3 : 2)
+        .number(VERSION)
+        .list(entry.envelopes(), EntryEncoding::writeEnvelope);
+    if (hasClocks) {
+      RecordEncoding.writeByNode(out, entry.clockMillis(), Long::longValue);
+    }
+    out.end();
+  }
+
   private static Entry read(CborReader in) {
     in.open().version(VERSION);
-    Entry entry = new Entry(in.list(EntryEncoding::readEnvelope));
+    List<Envelope> envelopes = in.list(EntryEncoding::readEnvelope);
+    Entry entry =
+        in.hasMore()
+            ? new Entry(envelopes, RecordEncoding.readByNode(in, CborReader::number))
+            : new Entry(envelopes);
     in.close();
     if (entry.envelopes().size() > ENVELOPES_MAX) {
       throw in.malformed("more than %d envelopes".formatted(ENVELOPES_MAX));

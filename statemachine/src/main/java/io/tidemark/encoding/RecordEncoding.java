@@ -152,16 +152,14 @@ public final class RecordEncoding {
   }
 
   /** Names and numbers in turn, sorted by name. */
-  private static <V> void writeByNode(
-      CborWriter out, Map<NodeName, V> byNode, Function<V, Long> numberOf) {
+  static <V> void writeByNode(CborWriter out, Map<NodeName, V> byNode, Function<V, Long> numberOf) {
     out.array(2 * byNode.size());
     new TreeMap<>(byNode)
         .forEach((node, value) -> out.text(node.value()).number(numberOf.apply(value)));
     out.end();
   }
 
-  private static <V> SortedMap<NodeName, V> readByNode(
-      CborReader in, Function<CborReader, V> value) {
+  static <V> SortedMap<NodeName, V> readByNode(CborReader in, Function<CborReader, V> value) {
     in.open();
     SortedMap<NodeName, V> byNode = new TreeMap<>();
     while (in.hasMore()) {

@@ -1,9 +1,9 @@
 package io.tidemark.tools.namespace;
 
-import io.tidemark.http.json.JsonErrors;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.json.JsonErrors;
 import java.util.List;
 
 /** The fields of a rule as they are typed: {@code field=text} and {@code field:=json}. */

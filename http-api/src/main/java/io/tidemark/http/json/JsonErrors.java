@@ -25,7 +25,8 @@ public final class JsonErrors {
           new Cause("numeric value", "a number is malformed; write it like 7, -7 or 0.5"),
           new Cause("escape", "a string has a control character or an invalid \\ escape"),
           new Cause("colon", "a colon is expected after the field name"),
-          new Cause("field name", "a field name in double quotes is expected, and no trailing comma"),
+          new Cause(
+              "field name", "a field name in double quotes is expected, and no trailing comma"),
           new Cause("comma", "a comma or a closing bracket is expected"),
           new Cause("value", "a value is expected; strings need double quotes"),
           new Cause("Unrecognized token", "a value is expected; strings need double quotes"));

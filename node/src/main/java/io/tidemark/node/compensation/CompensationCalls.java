@@ -80,6 +80,7 @@ public final class CompensationCalls {
   private final Post post;
   private final Executor threads;
   private final InstantSource wall;
+  private final LongSupplier clusterMillis;
   private final LongSupplier nanos;
 
   /** The hosts that are being called, by compensation. */
@@ -93,6 +94,7 @@ public final class CompensationCalls {
   /**
    * @param leads whether this node is the leader, as far as it knows
    * @param threads runs each call on a thread of its own
+   * @param clusterMillis the majority's time, by which calls are due
    * @param nanos monotonic clock
    */
   CompensationCalls(
@@ -102,6 +104,7 @@ public final class CompensationCalls {
       Post post,
       Executor threads,
       InstantSource wall,
+      LongSupplier clusterMillis,
       LongSupplier nanos) {
     this.state = state;
     this.commands = commands;
@@ -109,6 +112,7 @@ public final class CompensationCalls {
     this.post = post;
     this.threads = threads;
     this.wall = wall;
+    this.clusterMillis = clusterMillis;
     this.nanos = nanos;
   }
 
@@ -156,7 +160,7 @@ public final class CompensationCalls {
    */
   private Map<CompensationKey, CompensationRecord> due(View view) {
     long reached = view.cluster().replicatedTimeMillis();
-    long now = Math.clamp(wall.millis(), reached, reached + AHEAD_MILLIS_MAX);
+    long now = Math.clamp(clusterMillis.getAsLong(), reached, reached + AHEAD_MILLIS_MAX);
     Map<CompensationKey, CompensationRecord> due = new LinkedHashMap<>();
     Map<String, Integer> ofHost = new HashMap<>();
     Map<TenantId, Integer> ofTenant = new HashMap<>();

@@ -44,6 +44,7 @@ public final class CompensationService {
       ScheduledExecutorService scheduler,
       SecureRandom random,
       InstantSource wall,
+      LongSupplier clusterMillis,
       LongSupplier nanos) {
     QuorumRead quorumRead = new QuorumRead(log, sight);
     this.state = state;
@@ -64,6 +65,7 @@ public final class CompensationService {
             // Looking up a name keeps a thread busy, and must not be one that others share.
             call -> Thread.ofPlatform().daemon().name("tidemark-compensation").start(call),
             wall,
+            clusterMillis,
             nanos);
   }
 

@@ -171,7 +171,8 @@ final class YamlSettings {
     // The library says first what it was at, then where, and then what is wrong.
     return text.replaceFirst("(?s)^while .*\\R(?=\\S)", "")
         .replaceFirst("(?s)\\s+in '?(reader|string)'?, line .*", "")
-        .replaceFirst("^expected '?<.*", "this line does not fit here; check its indentation and quotes")
+        .replaceFirst(
+            "^expected '?<.*", "this line does not fit here; check its indentation and quotes")
         .replaceFirst(", but (got|found) '?<[^>]*>'?", "")
         .replaceFirst("\\s*\\([^()]*`.*", "")
         .replaceAll("\\s*\\R\\s*", " ");

@@ -264,6 +264,11 @@ public final class OnceNumbers {
     }
     while (true) {
       Proposal proposal = context.proposer().propose(command, request.context()).join();
+      if (request.date() == null
+          && Supply.isUntimely(proposal, context.periodClock())
+          && !attempt.caughtUp()) {
+        return null; // The entry itself showed that the period has ended: try the next one.
+      }
       if (proposal instanceof Proposal.Decided(_, Outcome outcome, _)) {
         return switch (outcome) {
           case OnceOutcome once -> Answer.of(once);

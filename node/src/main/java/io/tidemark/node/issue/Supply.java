@@ -75,7 +75,6 @@ sealed interface Supply {
   /** Why a sequence that comes to its end issues nothing. */
   static Problem exhausted(NamespaceName namespace, SequenceRule rule, long left, int count) {
     return Problem.refused(
-        Problem.Code.SEQUENCE_EXHAUSTED,
-        rule.shortage(namespace, left, 0, count));
+        Problem.Code.SEQUENCE_EXHAUSTED, rule.shortage(namespace, left, 0, count));
   }
 }

@@ -1,6 +1,8 @@
 package io.tidemark.node.lease;
 
 import io.tidemark.core.AgeRecord;
+import io.tidemark.core.ClockReadings;
+import io.tidemark.core.Command;
 import io.tidemark.core.LeaseCommand;
 import io.tidemark.core.LeaseOutcome;
 import io.tidemark.core.LeaseRecord;
@@ -9,6 +11,7 @@ import io.tidemark.core.NamespaceName;
 import io.tidemark.core.PoolNumberKey;
 import io.tidemark.core.PoolNumberRecord;
 import io.tidemark.core.PoolRecord;
+import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TimeWindow;
 import io.tidemark.core.View;
 import io.tidemark.node.log.CallerCommands;
@@ -16,25 +19,30 @@ import io.tidemark.node.log.LeaderSight;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TenantShares;
+import io.tidemark.node.process.VoterClocks;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Leases;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
-/** Leases through the replicated log. */
+/**
+ * Leases through the replicated log. A lease is shown as free only once replicated time has passed
+ * its end, so a request to take it then succeeds on any node.
+ */
 public final class LeaseDesk implements Leases {
 
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** How far the cluster's time may be behind the clocks. */
-  private static final long BEHIND_MILLIS_MAX = 60_000;
+  /** The time shown for a lease that only waits for the periodic clock reports. */
+  private static final long OVERDUE_MILLIS = 1_000;
 
   /** Until some leases of somebody who has too many are likely to have ended. */
   private static final int ENDED_SECONDS = 30;
@@ -43,7 +51,7 @@ public final class LeaseDesk implements Leases {
   private final StateReader state;
   private final QuorumRead quorumRead;
   private final LeaderSight sight;
-  private final InstantSource wall;
+  private final VoterClocks clocks;
   private final LongSupplier nanos;
   private final TenantShares shares;
 
@@ -58,13 +66,13 @@ public final class LeaseDesk implements Leases {
       QuorumRead quorumRead,
       LeaderSight sight,
       TenantShares shares,
-      InstantSource wall,
+      VoterClocks clocks,
       LongSupplier nanos) {
     this.commands = commands;
     this.state = state;
     this.quorumRead = quorumRead;
     this.sight = sight;
-    this.wall = wall;
+    this.clocks = clocks;
     this.nanos = nanos;
     this.shares = shares;
   }
@@ -79,6 +87,9 @@ public final class LeaseDesk implements Leases {
               "tenant %s has as many leases as are left for all tenants; give some back, or let them end"
                   .formatted(context.tenant()),
               ENDED_SECONDS));
+    }
+    if (state.read(view -> isAboutToPassOn(view, key, holder))) {
+      clocks.refresh().join();
     }
     return commands.untilDecided(
         context,
@@ -100,42 +111,93 @@ public final class LeaseDesk implements Leases {
 
   @Override
   public Answer<Optional<Held>> holder(RequestContext context, NamespaceName lease) {
-    Problem unread = quorumRead.confirm(sight.deadlineNanos());
-    return unread == null
-        ? Answer.of(state.read(view -> held(view, context, lease)))
-        : Answer.denied(unread);
+    NamespaceKey key = new NamespaceKey(context.tenant(), lease);
+    Problem failure = quorumRead.confirm(sight.deadlineNanos());
+    if (failure == null && state.read(view -> held(view, key) != null)) {
+      clocks.refresh().join();
+      failure = state.read(view -> isOverdue(view, key)) ? advanceTime() : null;
+    }
+    return failure == null
+        ? Answer.of(state.read(view -> shown(view, key)))
+        : Answer.denied(failure);
   }
 
   @Override
   public Answer<Optional<Held>> watch(
       RequestContext context, NamespaceName lease, long token, Duration wait) {
+    NamespaceKey key = new NamespaceKey(context.tenant(), lease);
     long end = nanos.getAsLong() + Math.min(wait.toNanos(), WAIT_MAX.toNanos());
-    while (state
-            .read(view -> held(view, context, lease))
-            .filter(h -> h.token() == token)
-            .isPresent()
-        && nanos.getAsLong() - end < 0
-        && !Thread.currentThread().isInterrupted()) {
-      LockSupport.parkNanos(LOOK_NANOS);
+    while (true) {
+      Answer<Optional<Held>> result = holder(context, lease);
+      long now = nanos.getAsLong();
+      if (!(result instanceof Answer.Granted<Optional<Held>>(Optional<Held> held))
+          || held.isEmpty()
+          || held.get().token() != token
+          || now - end >= 0
+          || Thread.currentThread().isInterrupted()) {
+        return result;
+      }
+      parkWhileHeld(key, token, now + Math.min(end - now, held.get().left().toNanos()));
     }
-    return holder(context, lease);
   }
 
-  private Optional<Held> held(View view, RequestContext context, NamespaceName lease) {
-    long served = AgeRecord.servedMillis(view);
-    long lost = view.cluster().replicatedTimeMillis() - served;
-    // In an idle cluster that time is behind the clocks, and nobody is to wait for it.
-    long now = Math.clamp(wall.millis() - lost, served, served + BEHIND_MILLIS_MAX);
-    return Optional.ofNullable(
-            view.table(LeaseRecord.TABLE).get(new NamespaceKey(context.tenant(), lease)))
-        .filter(stored -> stored.isHeld(now))
-        .map(
-            stored ->
-                new Held(
-                    stored.holder(),
-                    stored.token(),
-                    Duration.ofMillis(stored.endMillis() - now),
-                    true));
+  private void parkWhileHeld(NamespaceKey key, long token, long untilNanos) {
+    do {
+      LockSupport.parkNanos(Math.min(LOOK_NANOS, untilNanos - nanos.getAsLong()));
+    } while (nanos.getAsLong() - untilNanos < 0
+        && !Thread.currentThread().isInterrupted()
+        && state.read(view -> shown(view, key)).filter(h -> h.token() == token).isPresent());
+  }
+
+  /** Puts the clocks into the log and waits until this node has applied them; null on success. */
+  private @Nullable Problem advanceTime() {
+    Answer<Boolean> reported =
+        commands.untilDecided(RequestContext.ofNode(), new Command.ReportClock(), (_, _) -> true);
+    return reported instanceof Answer.Denied<Boolean>(Problem problem)
+        ? Problem.unavailable(problem.code(), problem.detail())
+        : quorumRead.confirm(sight.deadlineNanos());
+  }
+
+  /** The lease, unless replicated time has passed its end. */
+  private static @Nullable LeaseRecord held(View view, NamespaceKey key) {
+    LeaseRecord stored = view.table(LeaseRecord.TABLE).get(key);
+    return stored != null && stored.isHeld(AgeRecord.servedMillis(view)) ? stored : null;
+  }
+
+  /** How long a lease lasts by the voters' clocks, which replicated time follows with a delay. */
+  private long remainingMillis(View view, LeaseRecord lease) {
+    long behind = Math.max(0, clocks.majorityMillis() - view.cluster().replicatedTimeMillis());
+    return lease.endMillis() - AgeRecord.servedMillis(view) - behind;
+  }
+
+  /** Whether a report of the clocks would end the lease. */
+  private boolean isOverdue(View view, NamespaceKey key) {
+    LeaseRecord lease = held(view, key);
+    return lease != null
+        && view.cluster().featureLevel() >= ReplicatedState.REGISTRY_LEVEL
+        && remainingMillis(view, lease) <= 0;
+  }
+
+  /** Whether the age of the clock readings could decide that a lease is still another's. */
+  private boolean isAboutToPassOn(View view, NamespaceKey key, String holder) {
+    LeaseRecord lease = held(view, key);
+    return lease != null
+        && !lease.holder().equals(holder)
+        && remainingMillis(view, lease) <= ClockReadings.TOLERANCE_MILLIS;
+  }
+
+  private Optional<Held> shown(View view, NamespaceKey key) {
+    LeaseRecord lease = held(view, key);
+    if (lease == null) {
+      return Optional.empty();
+    }
+    long remaining = remainingMillis(view, lease);
+    if (remaining <= 0) {
+      // It ends with the next entry or, below level 6, with the next reports of a majority.
+      boolean current = view.cluster().featureLevel() >= ReplicatedState.REGISTRY_LEVEL;
+      remaining = current ? 1 : OVERDUE_MILLIS;
+    }
+    return Optional.of(new Held(lease.holder(), lease.token(), Duration.ofMillis(remaining), true));
   }
 
   @Override
@@ -149,17 +211,54 @@ public final class LeaseDesk implements Leases {
               "tenant %s has had as many worker pools, or numbers of them, as are left for all tenants; use a pool for more generators"
                   .formatted(context.tenant())));
     }
-    return commands.untilDecided(
-        context,
-        new LeaseCommand.ClaimNumber(pool, holder, bits, life.toMillis()),
-        (outcome, position) ->
-            outcome instanceof LeaseOutcome.NumberClaimed(int number, TimeWindow window, long token)
-                ? new WorkerNumber(
-                    number,
-                    Instant.ofEpochMilli(window.startMillis()),
-                    Instant.ofEpochMilli(window.endMillis()),
-                    token)
-                : null);
+    if (state.read(view -> needsEndedWindow(view, key, holder, bits))) {
+      clocks.refresh().join();
+    }
+    Answer<WorkerNumber> result =
+        commands.untilDecided(
+            context,
+            new LeaseCommand.ClaimNumber(pool, holder, bits, life.toMillis()),
+            (outcome, position) ->
+                outcome
+                        instanceof
+                        LeaseOutcome.NumberClaimed(int number, TimeWindow window, long token)
+                    ? new WorkerNumber(
+                        number,
+                        Instant.ofEpochMilli(window.startMillis()),
+                        Instant.ofEpochMilli(window.endMillis()),
+                        token)
+                    : null);
+    if (result instanceof Answer.Denied<WorkerNumber>(Problem problem)
+        && problem.code() == Problem.Code.WORKERS_EXHAUSTED) {
+      int seconds = state.read(view -> secondsUntilFree(view, key));
+      return Answer.denied(
+          new Problem(
+              problem.code(), problem.detail(), problem.effect(), true, seconds, problem.faults()));
+    }
+    return result;
+  }
+
+  /** When the first window of a full pool ends, unless its holder renews it. */
+  private int secondsUntilFree(View view, NamespaceKey pool) {
+    LongSummaryStatistics ends = new LongSummaryStatistics();
+    view.table(PoolNumberRecord.TABLE)
+        .scanGroup(
+            new PoolNumberKey(pool, 0),
+            number -> number.pool().equals(pool),
+            (_, record) -> {
+              ends.accept(record.window().endMillis());
+              return true;
+            });
+    long now = Math.max(view.cluster().replicatedTimeMillis(), clocks.majorityMillis());
+    long millis = ends.getCount() == 0 ? 0 : ends.getMin() - now;
+    return Math.clamp(Math.ceilDiv(millis, 1_000), 1, Integer.MAX_VALUE);
+  }
+
+  /** Whether the claim can succeed only if another holder's window is over. */
+  private static boolean needsEndedWindow(View view, NamespaceKey pool, String holder, int bits) {
+    PoolRecord known = view.table(PoolRecord.TABLE).get(pool);
+    return known != null
+        && (known.bits() != bits || (isFull(view, pool) && !hasNumber(view, pool, holder)));
   }
 
   private boolean isOneTooMany(NamespaceKey pool, String holder) {

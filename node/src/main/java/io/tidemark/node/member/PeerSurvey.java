@@ -20,6 +20,7 @@ import io.tidemark.node.peer.PendingMember;
 import io.tidemark.node.peer.SnapshotTake;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -84,6 +85,18 @@ final class PeerSurvey implements Peers {
                       .exceptionally(thrown -> silent(name, role, address)));
             });
     return all(statuses);
+  }
+
+  @Override
+  public Map<NodeName, CompletableFuture<Long>> voterClocks(long timeoutMillis) {
+    Map<NodeName, CompletableFuture<Long>> clocks = new TreeMap<>();
+    inquireOthers(timeoutMillis)
+        .forEach(
+            (name, response) -> clocks.put(name, response.thenApply(Inquiry.Answer::clockMillis)));
+    if (division.voters().containsKey(division.self())) {
+      clocks.put(division.self(), CompletableFuture.completedFuture(0L));
+    }
+    return clocks;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.tidemark.node.peer;
 import io.tidemark.core.LogPosition;
 import io.tidemark.core.NodeName;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -19,6 +20,14 @@ public interface Peers {
    *     MemberStatus.State#DOWN}
    */
   CompletableFuture<List<MemberStatus>> statuses(long timeoutMillis);
+
+  /**
+   * Requests the wall clock of every other voter. If this node votes it is listed too, with 0, so
+   * that the keys are the voters.
+   *
+   * @return Unix times in milliseconds; each fails if its voter does not respond within the timeout
+   */
+  Map<NodeName, CompletableFuture<Long>> voterClocks(long timeoutMillis);
 
   /**
    * Waits until members have applied a log index, so that they have dropped what it ended.

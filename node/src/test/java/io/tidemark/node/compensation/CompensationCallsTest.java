@@ -85,6 +85,7 @@ final class CompensationCallsTest {
           this::receive,
           call -> threads.execute(call),
           node.clock,
+          node.clock::millis,
           node.ticker);
 
   CompensationCallsTest() {

@@ -417,7 +417,8 @@ final class NodeConfigLoaderTest {
     List<String> unclosed = refused(file("http: {a: 1\n"), FLAGS, Map.of());
     assertSaid(unclosed, "expected ',' or '}'");
     assertFalse(unclosed.toString().contains("while parsing"), unclosed::toString);
-    for (String broken : List.of("http: {a: 1\n", "http: a\n- b\n", "http: \"a\n", "\thttp: a\n", "http: 'a' b\n")) {
+    for (String broken :
+        List.of("http: {a: 1\n", "http: a\n- b\n", "http: \"a\n", "\thttp: a\n", "http: 'a' b\n")) {
       String said = refused(file(broken), FLAGS, Map.of()).toString();
       assertFalse(said.matches("(?s).*(<[a-z ]+>|reader|\\^|`).*"), said);
     }

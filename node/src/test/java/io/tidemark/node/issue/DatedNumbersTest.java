@@ -1,6 +1,5 @@
 package io.tidemark.node.issue;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -24,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes number documents of a month that is over, and of the present one. */
 class DatedNumbersTest {
@@ -103,16 +103,26 @@ class DatedNumbersTest {
   @ParameterizedTest
   @ValueSource(strings = {"2026-03-29T02", "2027-03-28T02"})
   void anHourThatDaylightSavingSkipsIsRefusedAsSuch(String hour) {
-    cluster.node(1).put("invoices", SequenceRule.DEFAULT.withTemplate("{date:yyyyMMddHH}/{seq}", Reset.HOURLY, "Europe/Berlin"));
+    cluster
+        .node(1)
+        .put(
+            "invoices",
+            SequenceRule.DEFAULT.withTemplate(
+                "{date:yyyyMMddHH}/{seq}", Reset.HOURLY, "Europe/Berlin"));
     String detail = refused(1, hour).detail();
-    assertTrue(detail.startsWith("period %s does not exist in zone Europe/Berlin".formatted(hour)), detail);
+    assertTrue(
+        detail.startsWith("period %s does not exist in zone Europe/Berlin".formatted(hour)),
+        detail);
     assertTrue(detail.contains(hour.replace("T02", "T01:00:00Z")), detail);
   }
 
   @ParameterizedTest
   @EnumSource(names = {"RANGE", "MONOTONIC"})
   void aFullPeriodBlamesTheWidthOfTheTemplate(SequenceMode mode) {
-    cluster.node(1).put("invoices", monthly(mode).withTemplate("{date:yyyy-MM}/{seq:1}", Reset.MONTHLY, "UTC"));
+    cluster
+        .node(1)
+        .put(
+            "invoices", monthly(mode).withTemplate("{date:yyyy-MM}/{seq:1}", Reset.MONTHLY, "UTC"));
     passUntil(DECEMBER - DAY);
     for (int i = 0; i < 9; i++) {
       TestingNode.id(usual(1));

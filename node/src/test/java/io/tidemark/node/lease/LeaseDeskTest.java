@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceName;
+import io.tidemark.core.NodeName;
 import io.tidemark.core.PoolRecord;
 import io.tidemark.core.TenantId;
 import io.tidemark.core.TenantLimits;
@@ -20,11 +21,12 @@ import io.tidemark.node.log.CallerCommands;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingTicker;
+import io.tidemark.node.process.VoterClocks;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -49,7 +51,7 @@ final class LeaseDeskTest {
           new QuorumRead(node.log, node.sight),
           node.sight,
           node.context.shares(),
-          InstantSource.system(),
+          new VoterClocks(new NodeName("n1"), _ -> Map.of(), node.clock, node.ticker),
           new TestingTicker());
 
   /** A tenant has half of the pools that there can be. */

@@ -3,6 +3,7 @@ package io.tidemark.node.peer;
 import io.tidemark.core.LogPosition;
 import io.tidemark.core.NodeName;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +39,11 @@ public final class FakePeers implements Peers {
   public volatile List<MemberStatus> statuses = List.of();
 
   private final Queue<List<MemberStatus>> first = new ConcurrentLinkedQueue<>();
+
+  @Override
+  public Map<NodeName, CompletableFuture<Long>> voterClocks(long timeoutMillis) {
+    return Map.of();
+  }
 
   public void upToDate(NodeName... members) {
     upToDate = List.of(members);

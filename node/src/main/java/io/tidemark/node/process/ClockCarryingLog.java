@@ -1,0 +1,66 @@
+package io.tidemark.node.process;
+
+import io.tidemark.core.Entry;
+import io.tidemark.core.NodeName;
+import io.tidemark.node.log.ReplicatedLog;
+import io.tidemark.node.log.Submission;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the voters' clocks to every entry, so that replicated time is current when the entry is
+ * applied. Only the first entries after a pause wait for the clocks to be read.
+ */
+public final class ClockCarryingLog implements ReplicatedLog {
+
+  private final ReplicatedLog log;
+  private final VoterClocks clocks;
+  private final LongSupplier nanos;
+
+  /** Wraps the log that receives the entries. */
+  public ClockCarryingLog(ReplicatedLog log, VoterClocks clocks, LongSupplier nanos) {
+    this.log = log;
+    this.clocks = clocks;
+    this.nanos = nanos;
+  }
+
+  @Override
+  public CompletableFuture<Submission> submit(Entry entry, long timeoutMillis) {
+    if (log.leader() == null) {
+      return withClocks(entry, timeoutMillis); // It will be refused, so don't delay it.
+    }
+    CompletableFuture<Void> recent = clocks.recent();
+    if (recent.isDone()) {
+      return withClocks(entry, timeoutMillis);
+    }
+    long begun = nanos.getAsLong();
+    // On a thread of its own, because the log may block the submitter.
+    return recent.thenComposeAsync(
+        _ -> {
+          long waitedMillis = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - begun);
+          return withClocks(entry, Math.max(timeoutMillis - waitedMillis, timeoutMillis / 2));
+        },
+        Thread::startVirtualThread);
+  }
+
+  private CompletableFuture<Submission> withClocks(Entry entry, long timeoutMillis) {
+    return log.submit(new Entry(entry.envelopes(), clocks.readings()), timeoutMillis);
+  }
+
+  @Override
+  public CompletableFuture<ReadPoint> readPoint(long timeoutMillis) {
+    return log.readPoint(timeoutMillis);
+  }
+
+  @Override
+  public @Nullable NodeName leader() {
+    return log.leader();
+  }
+
+  @Override
+  public long leaderlessSinceNanos() {
+    return log.leaderlessSinceNanos();
+  }
+}

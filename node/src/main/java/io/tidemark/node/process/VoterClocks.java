@@ -1,0 +1,151 @@
+package io.tidemark.node.process;
+
+import io.tidemark.core.ClockReadings;
+import io.tidemark.core.NodeName;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the other voters' clocks on demand, so that a log entry can carry them.
+ *
+ * <p>A reading is never extrapolated. It is a time that the voter's clock has really reached, so no
+ * clock of this node can move replicated time by itself. An idle node reads nothing, and a busy one
+ * reads in the background. Safe for use by many threads; never blocks.
+ */
+public final class VoterClocks {
+
+  /** Older readings are renewed in the background. */
+  private static final long RENEW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** Older readings are renewed before they are used. */
+  private static final long STALE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+  /** How long a caller waits for slow voters. */
+  private static final long WAIT_MILLIS_MAX = 500;
+
+  private static final long VALID_MILLIS = ClockReadings.TOLERANCE_MILLIS;
+
+  private record Reading(long millis, long requestedNanos) {}
+
+  private final NodeName self;
+  private final LongFunction<Map<NodeName, CompletableFuture<Long>>> request;
+  private final InstantSource wall;
+  private final LongSupplier nanos;
+  private final Map<NodeName, Reading> latest = new ConcurrentHashMap<>();
+  private volatile Set<NodeName> voters = Set.of();
+  private long roundNanos;
+
+  /** The last round that callers had to wait for; null before the first. */
+  private @Nullable CompletableFuture<Void> awaited;
+
+  /**
+   * Creates a reader that has no readings yet.
+   *
+   * @param request requests the clock of every voter, given a timeout in milliseconds
+   */
+  public VoterClocks(
+      NodeName self,
+      LongFunction<Map<NodeName, CompletableFuture<Long>>> request,
+      InstantSource wall,
+      LongSupplier nanos) {
+    this.self = self;
+    this.request = request;
+    this.wall = wall;
+    this.nanos = nanos;
+  }
+
+  /** Completes once the readings are recent, or the voters have had their time to respond. */
+  public CompletableFuture<Void> recent() {
+    CompletableFuture<Void> round;
+    CompletableFuture<Void> ready;
+    synchronized (this) {
+      long now = nanos.getAsLong();
+      if (awaited != null && now - roundNanos < RENEW_NANOS) {
+        return awaited;
+      }
+      round = new CompletableFuture<>();
+      ready = begin(round, now);
+    }
+    read(round);
+    return ready;
+  }
+
+  /** Like {@link #recent}, but waits for readings that were taken after this call. */
+  public CompletableFuture<Void> refresh() {
+    CompletableFuture<Void> round = new CompletableFuture<>();
+    synchronized (this) {
+      var _ = begin(round, nanos.getAsLong());
+    }
+    read(round);
+    return round;
+  }
+
+  /** With the lock: notes a new round, and returns the one that callers have to wait for. */
+  private CompletableFuture<Void> begin(CompletableFuture<Void> round, long now) {
+    if (awaited == null || now - roundNanos >= STALE_NANOS) {
+      awaited = round;
+    }
+    roundNanos = now;
+    return awaited;
+  }
+
+  /** What the other voters' clocks showed within the last second. */
+  public Map<NodeName, Long> readings() {
+    return readingsSince(nanos.getAsLong() - TimeUnit.MILLISECONDS.toNanos(VALID_MILLIS));
+  }
+
+  /** The time that a majority has reached by the current readings; 0 if there are too few. */
+  public long majorityMillis() {
+    return new ClockReadings(voters, self, wall.millis(), readings()).majorityMillis();
+  }
+
+  private Map<NodeName, Long> readingsSince(long sinceNanos) {
+    Map<NodeName, Long> readings = new HashMap<>();
+    latest.forEach(
+        (node, reading) -> {
+          if (!node.equals(self) && reading.requestedNanos() - sinceNanos >= 0) {
+            readings.put(node, reading.millis());
+          }
+        });
+    return readings;
+  }
+
+  /** Completes the round as soon as a majority agrees, so that a dead voter delays nothing. */
+  private void read(CompletableFuture<Void> round) {
+    var _ = round.completeOnTimeout(null, WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);
+    long requested = nanos.getAsLong();
+    Map<NodeName, CompletableFuture<Long>> responses = request.apply(VALID_MILLIS);
+    voters = Set.copyOf(responses.keySet());
+    CompletableFuture<?>[] stored =
+        responses.entrySet().stream()
+            .map(
+                response ->
+                    response
+                        .getValue()
+                        .thenAccept(
+                            millis ->
+                                store(response.getKey(), new Reading(millis, requested), round)))
+            .toArray(CompletableFuture[]::new);
+    var _ = CompletableFuture.allOf(stored).whenComplete((_, _) -> round.complete(null));
+  }
+
+  private void store(NodeName node, Reading reading, CompletableFuture<Void> round) {
+    latest.merge(
+        node,
+        reading,
+        (old, next) -> next.requestedNanos() - old.requestedNanos() < 0 ? old : next);
+    ClockReadings read =
+        new ClockReadings(voters, self, wall.millis(), readingsSince(reading.requestedNanos()));
+    if (read.confirm(read.majorityMillis())) {
+      round.complete(null);
+    }
+  }
+}

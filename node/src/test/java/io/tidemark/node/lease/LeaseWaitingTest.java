@@ -1,0 +1,114 @@
+package io.tidemark.node.lease;
+
+import static io.tidemark.node.issue.TestingNode.problem;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.core.LeaseCommand;
+import io.tidemark.core.LeaseOutcome;
+import io.tidemark.core.NamespaceName;
+import io.tidemark.core.TenantId;
+import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.log.CallerCommands;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.process.IdleCluster;
+import io.tidemark.node.service.Answer;
+import io.tidemark.node.service.Leases.Held;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.RequestContext;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** On an idle cluster, waiting as long as a response says is enough, and is needed. */
+final class LeaseWaitingTest {
+
+  private static final RequestContext CONTEXT = new RequestContext(TenantId.DEFAULT, "shop", "r-1");
+  private static final NamespaceName JOB = new NamespaceName("job");
+  private static final Duration TTL = Duration.ofSeconds(3);
+
+  private final IdleCluster cluster = new IdleCluster();
+  private final TestingNode node = cluster.n1;
+  private final LeaseDesk leases =
+      new LeaseDesk(
+          new CallerCommands(cluster.proposer, node.sight),
+          cluster,
+          new QuorumRead(node.log, node.sight),
+          node.sight,
+          node.context.shares(),
+          cluster.clocks,
+          cluster.ticker);
+
+  private static <T> T granted(Answer<T> result) {
+    return switch (result) {
+      case Answer.Granted<T>(T value) -> value;
+      case Answer.Denied<T>(Problem problem) -> throw new AssertionError(problem.detail());
+    };
+  }
+
+  private Optional<Held> shown() {
+    return granted(leases.holder(CONTEXT, JOB));
+  }
+
+  @Test
+  void aLeaseThatIsShownAsFreeCanBeTakenOnAnyNode() {
+    granted(leases.acquire(CONTEXT, JOB, "a", TTL));
+    cluster.passMillis(TTL.toMillis());
+
+    assertEquals(Optional.empty(), shown());
+
+    // Even by an entry that carries no other clocks.
+    assertTrue(
+        cluster.nodes.get(1).outcomeOf(new LeaseCommand.Acquire(JOB, "b", 1_000))
+            instanceof LeaseOutcome.Leased);
+  }
+
+  @Test
+  void waitingForTheRemainingTimeIsEnough() {
+    granted(leases.acquire(CONTEXT, JOB, "a", TTL));
+    long index = cluster.index();
+    cluster.passMillis(2_950);
+    assertEquals(Duration.ofMillis(50), shown().orElseThrow().left());
+    assertEquals(index, cluster.index(), "reading a held lease writes nothing");
+
+    cluster.passMillis(49);
+    assertEquals(Problem.Code.LEASE_HELD, problem(leases.acquire(CONTEXT, JOB, "b", TTL)).code());
+    cluster.passMillis(1);
+    assertEquals("b", granted(leases.acquire(CONTEXT, JOB, "b", TTL)).holder());
+  }
+
+  @Test
+  void aNodeWhoseClockIsAheadStillShowsTheHolder() {
+    granted(leases.acquire(CONTEXT, JOB, "a", TTL));
+    node.clock.stepMillis(3_600_000);
+    assertEquals(TTL, shown().orElseThrow().left());
+  }
+
+  @Test
+  void aWatchEndsWhenTheLeaseCanBeTaken() {
+    long token = granted(leases.acquire(CONTEXT, JOB, "a", TTL)).token();
+    var watch = TestingNode.later(() -> leases.watch(CONTEXT, JOB, token, Duration.ofSeconds(30)));
+    // The watch may begin at any moment of this.
+    await()
+        .until(
+            () -> {
+              cluster.passMillis(100);
+              return watch.isDone();
+            });
+    assertEquals(Optional.empty(), granted(TestingNode.get(watch)));
+    granted(leases.acquire(CONTEXT, JOB, "b", TTL));
+  }
+
+  @Test
+  void aFullPoolHasANumberAfterRetryAfter() {
+    granted(leases.claimNumber(CONTEXT, JOB, "a", 1, TTL));
+    granted(leases.claimNumber(CONTEXT, JOB, "b", 1, TTL.multipliedBy(2)));
+
+    Problem full = problem(leases.claimNumber(CONTEXT, JOB, "c", 1, TTL));
+
+    assertEquals(3, full.retryAfterSeconds());
+    cluster.passMillis(3_000);
+    granted(leases.claimNumber(CONTEXT, JOB, "c", 1, TTL));
+  }
+}
