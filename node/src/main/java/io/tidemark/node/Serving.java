@@ -49,6 +49,7 @@ import io.tidemark.node.namespace.NamespaceDesk;
 import io.tidemark.node.operate.DutyDesk;
 import io.tidemark.node.operate.MembershipDesk;
 import io.tidemark.node.operate.OperationsDesk;
+import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.peer.Roster;
 import io.tidemark.node.process.ClockCarryingLog;
@@ -208,6 +209,7 @@ public final class Serving implements DutyDesk.Work {
             state,
             sight,
             scheduler,
+            new OutboundTrust(config.outboundCaFile()),
             random,
             wall,
             periodClock::majorityMillis,

@@ -9,6 +9,7 @@ import io.tidemark.core.CompensationState;
 import io.tidemark.core.CompensationTurn;
 import io.tidemark.core.DestinationRecord;
 import io.tidemark.core.OneRow;
+import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TenantId;
 import io.tidemark.core.View;
 import io.tidemark.core.WebhookSecret;
@@ -45,11 +46,12 @@ public final class CompensationCalls {
   @FunctionalInterface
   interface Post {
     /**
-     * Returns the status of the answer.
+     * Returns the response.
      *
      * @throws IOException if there was none; it says why
      */
-    int send(CallAddress to, Map<String, String> headers, String body) throws IOException;
+    HttpPost.Response send(CallAddress to, Map<String, String> headers, String body)
+        throws IOException;
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(CompensationCalls.class);
@@ -239,14 +241,21 @@ public final class CompensationCalls {
 
   private void report(CompensationKey key, int attempt, CompensationRecord known) {
     int status = 0;
+    long retryAfterMillis = 0;
     String detail = "";
     try {
-      status = send(key, known);
+      HttpPost.Response response = send(key, known);
+      status = response.status();
+      if (state.read(view -> view.cluster().featureLevel()) >= ReplicatedState.REGISTRY_LEVEL) {
+        retryAfterMillis =
+            RetryAfter.millis(response.retryAfter(), response.date(), wall.instant());
+      }
     } catch (IOException e) {
       detail = shortened(e.getMessage() == null ? e.toString() : e.getMessage());
     }
     CompensationCommand end =
-        new CompensationCommand.EndCall(key.saga(), key.step(), attempt, status, detail);
+        new CompensationCommand.EndCall(
+            key.saga(), key.step(), attempt, status, detail, retryAfterMillis);
     for (int reports = 0; reports < REPORTS_MAX; reports++) {
       Answer<CompensationOutcome.Stands> answer =
           commands.untilDecided(
@@ -264,7 +273,7 @@ public final class CompensationCalls {
     }
   }
 
-  private int send(CompensationKey key, CompensationRecord known) throws IOException {
+  private HttpPost.Response send(CompensationKey key, CompensationRecord known) throws IOException {
     CallAddress to =
         CallAddress.parse(known.call().url())
             .orElseThrow(() -> new IOException("the address can't be read"));

@@ -10,6 +10,7 @@ import io.tidemark.node.log.LeaderSight;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.StateReader;
+import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.service.Compensations;
 import io.tidemark.node.service.Destinations;
@@ -18,7 +19,6 @@ import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongSupplier;
-import javax.net.ssl.SSLSocketFactory;
 
 /** All that a serving node has to do with compensations, wired together. */
 public final class CompensationService {
@@ -42,6 +42,7 @@ public final class CompensationService {
       StateReader state,
       LeaderSight sight,
       ScheduledExecutorService scheduler,
+      OutboundTrust trust,
       SecureRandom random,
       InstantSource wall,
       LongSupplier clusterMillis,
@@ -53,7 +54,7 @@ public final class CompensationService {
     HttpPost post =
         new HttpPost(
             new AddressGuard(InetAddress::getAllByName),
-            () -> (SSLSocketFactory) SSLSocketFactory.getDefault(),
+            () -> trust.context().getSocketFactory(),
             scheduler,
             nanos);
     this.calls =

@@ -1,6 +1,7 @@
 package io.tidemark.node.compensation;
 
 import io.tidemark.core.CallAddress;
+import io.tidemark.node.outbound.RequestFailure;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +28,8 @@ import javax.net.ssl.SSLSocketFactory;
 /**
  * One call, on a connection of its own. The clients that Java has look a name up by themselves,
  * after anybody could have checked where it leads; this one connects to the very address that was
- * checked. It follows no redirect, and reads nothing of the answer but its status.
+ * checked. It follows no redirect, and uses only the status and {@code Retry-After} of the
+ * response.
  */
 final class HttpPost {
 
@@ -44,6 +47,19 @@ final class HttpPost {
   private static final int LINE_LENGTH_MAX = 8 << 10;
   private static final int LINES_MAX = 1_000;
   private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([1-5][0-9]{2})(?: .*)?");
+
+  /**
+   * What matters of a response.
+   *
+   * @param retryAfter the header of that name; empty if there is none, or the call succeeded
+   * @param date likewise
+   */
+  record Response(int status, String retryAfter, String date) {
+
+    Response(int status) {
+      this(status, "", "");
+    }
+  }
 
   private final AddressGuard guard;
   private final Supplier<SSLSocketFactory> tls;
@@ -70,10 +86,9 @@ final class HttpPost {
    * Makes the call, and blocks. A look-up can't be cut short, so it may take longer than {@link
    * #TIME_MAX}; but then nobody is called any more.
    *
-   * @return the status of the answer
-   * @throws IOException if there was none; it says why
+   * @throws IOException if there was no response; it says why
    */
-  int send(CallAddress to, Map<String, String> headers, String body) throws IOException {
+  Response send(CallAddress to, Map<String, String> headers, String body) throws IOException {
     long deadline = nanos.getAsLong() + TIME_MAX.toNanos();
     try (Socket socket = connected(to, deadline)) {
       ScheduledFuture<?> end =
@@ -83,10 +98,11 @@ final class HttpPost {
         talking.getOutputStream().flush();
         InputStream in = new BufferedInputStream(talking.getInputStream());
         int status = status(in);
+        Response response = status < 300 ? new Response(status) : withHeaders(status, in);
         readRest(talking, in);
-        return status;
+        return response;
       } catch (IOException e) {
-        throw end.isDone() ? new IOException(LATE, e) : e;
+        throw new IOException(end.isDone() ? LATE : RequestFailure.describe(e), e);
       } finally {
         end.cancel(false);
       }
@@ -165,6 +181,25 @@ final class HttpPost {
       }
     }
     throw new IOException("the answer does not end");
+  }
+
+  private static Response withHeaders(int status, InputStream in) {
+    Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    try {
+      for (int lines = 0; lines < LINES_MAX; lines++) {
+        String[] header = line(in).split(":", 2);
+        if (header[0].isEmpty()) {
+          break;
+        }
+        if (header.length == 2) {
+          headers.putIfAbsent(header[0], header[1].strip());
+        }
+      }
+    } catch (IOException _) {
+      // The status is valid even if the headers are cut off.
+    }
+    return new Response(
+        status, headers.getOrDefault("Retry-After", ""), headers.getOrDefault("Date", ""));
   }
 
   private static String line(InputStream in) throws IOException {

@@ -106,10 +106,11 @@ final class CompensationCallsTest {
   }
 
   /** Answers as told, or with 200; 0 is no answer. Slow ones answer once they are let. */
-  private int receive(CallAddress to, Map<String, String> headers, String body) throws IOException {
+  private HttpPost.Response receive(CallAddress to, Map<String, String> headers, String body)
+      throws IOException {
     if (to.host().startsWith("slow")) {
       TestingNode.await(slowAnswer);
-      return 200;
+      return new HttpPost.Response(200);
     }
     synchronized (answers) {
       called.add(to.path().substring("/undo/".length()) + " " + headers.get("Idempotency-Key"));
@@ -117,7 +118,7 @@ final class CompensationCallsTest {
       if (answer == 0) {
         throw new IOException("connection refused");
       }
-      return answer;
+      return new HttpPost.Response(answer, answer == 429 ? "120" : "", "");
     }
   }
 
@@ -195,6 +196,31 @@ final class CompensationCallsTest {
     Standing done = list(Phase.DONE).compensations().getFirst();
     assertEquals(4, done.attempts());
     assertEquals(200, done.status());
+  }
+
+  @Test
+  void aReceiverThatAsksForTimeIsNotCalledBefore() {
+    answers.add(429);
+    undo("a", "payment");
+    await()
+        .until(
+            () -> {
+              calls.look();
+              return called.size() == 1 && calls.underway().isEmpty();
+            });
+    long pause =
+        state.read(
+            view -> {
+              long[] found = new long[1];
+              view.table(CompensationRecord.TABLE)
+                  .scanAll(
+                      (key, record) -> {
+                        found[0] = record.dueMillis() - record.changedMillis();
+                        return false;
+                      });
+              return found[0];
+            });
+    assertTrue(pause >= 120_000 && pause < 150_000, "pause " + pause);
   }
 
   @Test

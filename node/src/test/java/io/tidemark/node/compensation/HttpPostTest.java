@@ -8,7 +8,11 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.tidemark.core.CallAddress;
+import io.tidemark.core.CompensationRecord;
 import io.tidemark.node.log.TestingTicker;
+import io.tidemark.node.outbound.OutboundTrust;
+import io.tidemark.node.outbound.PrivateServer;
+import io.tidemark.node.tls.TestingAuthority;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -72,6 +76,7 @@ final class HttpPostTest {
                       new String(
                           exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
           exchange.getResponseHeaders().add("Location", "/elsewhere");
+          exchange.getResponseHeaders().add("retry-after", "120");
           exchange.sendResponseHeaders(status, -1);
           exchange.close();
         });
@@ -91,9 +96,9 @@ final class HttpPostTest {
     HttpPost post = post((SSLSocketFactory) SSLSocketFactory.getDefault());
     try {
       Map<String, String> headers = Map.of("webhook-id", "cp_1");
-      assertEquals(204, post.send(address(server, "http"), headers, "für"));
+      assertEquals(204, post.send(address(server, "http"), headers, "für").status());
       status = 307;
-      assertEquals(307, post.send(address(server, "http"), headers, "{}"));
+      assertEquals(307, post.send(address(server, "http"), headers, "{}").status());
       assertEquals(
           List.of("POST /undo?order=1 cp_1 für", "POST /undo?order=1 cp_1 {}"),
           List.copyOf(received));
@@ -141,7 +146,7 @@ final class HttpPostTest {
           }
         });
     try {
-      assertEquals(204, post.send(address(server, "http"), Map.of(), "{}"));
+      assertEquals(204, post.send(address(server, "http"), Map.of(), "{}").status());
       assertEquals(List.of(), List.copyOf(asked));
     } finally {
       ProxySelector.setDefault(usual);
@@ -159,7 +164,7 @@ final class HttpPostTest {
       HttpPost post = post(tls.getSocketFactory());
       try {
         if (name.equals("localhost")) {
-          assertEquals(204, post.send(address(server, "https"), Map.of(), "{}"));
+          assertEquals(204, post.send(address(server, "https"), Map.of(), "{}").status());
         } else {
           IOException refused =
               assertThrows(
@@ -171,6 +176,37 @@ final class HttpPostTest {
       }
     }
     assertEquals(1, received.size());
+  }
+
+  @Test
+  void aFailureComesWithItsRetryAfter() throws Exception {
+    HttpServer server = started(HttpServer.create());
+    try {
+      status = 429;
+      HttpPost.Response response =
+          post((SSLSocketFactory) SSLSocketFactory.getDefault())
+              .send(address(server, "http"), Map.of(), "{}");
+      assertEquals(429, response.status());
+      assertEquals("120", response.retryAfter());
+      assertTrue(response.date().endsWith("GMT"), response.date());
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
+  void aPrivateCaNeedsTheSettingAndTheFailureSaysSo(@TempDir Path directory) throws Exception {
+    TestingAuthority authority = new TestingAuthority(directory);
+    try (PrivateServer server = new PrivateServer(authority.https("127.0.0.1"), 200, "")) {
+      CallAddress to = CallAddress.parse(server.url()).orElseThrow();
+      HttpPost usual = post(new OutboundTrust(null).context().getSocketFactory());
+      String detail =
+          assertThrows(IOException.class, () -> usual.send(to, Map.of(), "{}")).getMessage();
+      assertTrue(detail.contains("outbound_ca_file"), detail);
+      assertTrue(detail.length() <= CompensationRecord.DETAIL_LENGTH_MAX, detail);
+      HttpPost trusting = post(new OutboundTrust(authority.file()).context().getSocketFactory());
+      assertEquals(200, trusting.send(to, Map.of(), "{}").status());
+    }
   }
 
   /** Shows a certificate for a name, and trusts it. */
