@@ -60,6 +60,10 @@ enum Invariant {
   TRANSACTION_ENDS_ONCE,
   /** A transaction expires no earlier than its time, by what a majority's clocks have reached. */
   TRANSACTION_EXPIRES_IN_TIME,
+  /**
+   * Each opening of a transaction has a new attempt, and a command for an earlier one is refused.
+   */
+  STALE_ATTEMPT_REFUSED,
   /** Every value below the mark of a gapless line is a document's, or on record as a gap. */
   EVERY_VALUE_ACCOUNTED_FOR,
   /** A lease is one holder's at a time, and its tokens only rise. */

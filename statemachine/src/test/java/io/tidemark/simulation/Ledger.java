@@ -46,6 +46,7 @@ final class Ledger {
   private final TimeLedger times;
   private final AccessLedger access;
   private final DocumentLedger documents;
+  private final AttemptLedger attempts = new AttemptLedger();
   private final LeaseLedger leases = new LeaseLedger();
   private final EventLedger events = new EventLedger();
   private final CompensationLedger compensations;
@@ -223,11 +224,14 @@ final class Ledger {
       case OnceOutcome once -> documents.decided(envelope, once);
       case LeaseOutcome lease -> leases.decided(envelope, reply, lease);
       case TransactionOutcome.Stands stands -> {
+        attempts.decided(envelope.command(), stands);
         documents.decided(envelope, reply, stands);
         compensations.decided(envelope, stands);
       }
-      case CompensationOutcome.Stands stands ->
-          compensations.decided(envelope, reply, stands, after);
+      case CompensationOutcome.Stands stands -> {
+        attempts.decided(envelope.command(), stands);
+        compensations.decided(envelope, reply, stands, after);
+      }
       case CompensationOutcome ignored -> {}
       case Outcome.RangeReserved reserved -> {
         times.checkCurrent(envelope, reserved);

@@ -2,23 +2,31 @@ package io.tidemark.simulation;
 
 import io.tidemark.core.Command;
 import io.tidemark.core.EventCommand;
+import io.tidemark.core.IssueScope;
 import io.tidemark.core.LeaseCommand;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.NamespaceRule;
 import io.tidemark.core.OnceCommand;
+import io.tidemark.core.Outcome;
 import io.tidemark.core.PeriodLabel;
 import io.tidemark.core.Precondition;
 import io.tidemark.core.RequestHash;
 import io.tidemark.core.SequenceMode;
 import io.tidemark.core.SequenceRule;
 import io.tidemark.core.TimeWindow;
+import io.tidemark.core.TransactionAttempts;
 import io.tidemark.core.TransactionCommand;
 import io.tidemark.core.TransactionCommand.Place;
 import io.tidemark.core.TransactionCommand.Wanted;
+import io.tidemark.core.TransactionOutcome;
+import io.tidemark.core.TransactionRecord;
+import io.tidemark.core.TransactionState;
 import io.tidemark.period.Reset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Clients whose numbers belong to documents, or who want something for themselves for a while, with
@@ -37,6 +45,9 @@ final class Paperwork {
 
   private final Chance chance;
   private final Undoing undoing;
+
+  /** By transaction id, the attempts that the clients were given, the oldest first. */
+  private final Map<String, List<Long>> attempts = new HashMap<>();
 
   Paperwork(Chance chance, Undoing undoing) {
     this.chance = chance;
@@ -84,8 +95,15 @@ final class Paperwork {
               undoing.compensations());
       case 10, 11, 12, 13 ->
           new TransactionCommand.Commit(
-              transaction, chance.percent(60) ? List.of(PLACE) : List.of(PLACE, PLACE));
-      case 14, 15 -> new TransactionCommand.Annul(transaction, "of no use");
+              transaction,
+              chance.percent(60) ? List.of(PLACE) : List.of(PLACE, PLACE),
+              attempt(transaction, count));
+      case 14, 15 ->
+          new TransactionCommand.Annul(
+              transaction,
+              "of no use",
+              attempt(transaction, count),
+              count == 1 ? IssueScope.UNSTATED : IssueScope.ALL);
       case 16, 20 -> new TransactionCommand.Cancel(transaction, "sent back");
       case 17 ->
           new Command.ReserveRange(RECEIPTS, receipts.generation(), PeriodLabel.NONE, 1, count);
@@ -94,6 +112,22 @@ final class Paperwork {
               "throw", new Command.ReserveRange(DICE, 1, PeriodLabel.NONE, 1, 1));
       default -> put(RECEIPTS, rule(chance.between(1, VALUES)));
     };
+  }
+
+  /** No attempt (1), the latest known one (2), or that of a worker that stalled (3). */
+  private long attempt(String transaction, int choice) {
+    List<Long> known = attempts.getOrDefault(transaction, List.of());
+    return choice == 1 || known.isEmpty()
+        ? TransactionAttempts.NONE
+        : known.get(Math.max(0, known.size() - choice + 1));
+  }
+
+  private void remember(Outcome outcome) {
+    if (outcome instanceof TransactionOutcome.Stands(TransactionRecord row, boolean again)
+        && !again
+        && row.state() == TransactionState.OPEN) {
+      attempts.computeIfAbsent(row.id(), absent -> new ArrayList<>()).add(row.attempt());
+    }
   }
 
   private Command lease() {
@@ -127,7 +161,7 @@ final class Paperwork {
     return new Command.PutNamespace(name, NamespaceRule.of(rule), Precondition.none());
   }
 
-  private static void propose(IssuingProcess process, Command command) {
-    process.proposer().propose(command, Answer.IGNORED);
+  private void propose(IssuingProcess process, Command command) {
+    process.proposer().propose(command, Answer.of(this::remember));
   }
 }

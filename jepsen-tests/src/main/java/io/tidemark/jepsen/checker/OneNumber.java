@@ -8,9 +8,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A document has one number, however often and of whomever it is asked for; no two have the same;
- * and a transaction that was voided has none. What the cluster itself says that it has issued lies
- * between what was received by then and what can have been asked for.
+ * A document has one number, however often and of whomever it is asked for; no two have the same; a
+ * transaction that was voided has none; and a commit that names its attempt returns the numbers of
+ * that attempt. What the cluster itself says that it has issued lies between what was received by
+ * then and what can have been asked for.
  */
 public final class OneNumber implements Checker {
   private final Map<String, String> numbers = new HashMap<>();
@@ -52,6 +53,12 @@ public final class OneNumber implements Checker {
       return;
     }
     JsonNode ids = operation.value().path("ids");
+    JsonNode printed = operation.value().path("printed");
+    if (!printed.isMissingNode() && !printed.equals(ids)) {
+      findings.violation(
+          "operation %d: a worker printed %s on %s, and its commit returned %s"
+              .formatted(operation.index(), printed, document, ids));
+    }
     String before = numbers.putIfAbsent(document, ids.toString());
     if (before != null) {
       again++;

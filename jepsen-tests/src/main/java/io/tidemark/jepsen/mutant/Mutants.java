@@ -77,6 +77,17 @@ final class Mutants {
                     "return added.put(key, answer);",
                     "return added.get(key);"))),
         new Mutant(
+            "attempt-ignored",
+            "documents",
+            List.of(),
+            "one-number",
+            true,
+            List.of(
+                new Edit(
+                    "http-api/src/main/java/io/tidemark/http/resource/TransactionBody.java",
+                    "return Long.parseLong(text.get());",
+                    "return TransactionAttempts.NONE;"))),
+        new Mutant(
             "number-told-before-the-commit",
             "documents",
             List.of(),

@@ -28,6 +28,10 @@ final class Documents implements Workload {
   /** So many of the latest documents are asked for again. */
   private static final int RECENT = 40;
 
+  /** How often a step is that of a worker that stalls. */
+  private static final int STALLED_EVERY = 20;
+
+  private final StalledWorkers stalled = new StalledWorkers(LINE);
   private int documents;
 
   @Override
@@ -44,6 +48,10 @@ final class Documents implements Workload {
   public void step(Session session) {
     if (session.random().nextInt(PLAIN_EVERY) == 0) {
       Calls.generateFormat(session, "uuid7", 1); // Shows whether anybody answers.
+      return;
+    }
+    if (session.random().nextInt(STALLED_EVERY) == 0) {
+      stalled.step(session);
       return;
     }
     int document = document(session.random());

@@ -449,6 +449,23 @@ final class CheckersTest {
     expect(Validity.UNKNOWN, new OneNumber(), history());
   }
 
+  @Test
+  void aCommitThatReturnsAnotherNumberThanWasPrintedIsFound() {
+    String committed = "{'document':'a','printed':['%s'],'ids':['1']}";
+    expect(
+        Validity.VALID,
+        new OneNumber(),
+        numbered("1", "2", 2)
+            .invoke(0, "n1", "number", "{'document':'a','count':1}")
+            .ok(0, "n1", "number", committed.formatted("1")));
+    expect(
+        Validity.INVALID,
+        new OneNumber(),
+        numbered("1", "2", 2)
+            .invoke(0, "n1", "number", "{'document':'a','count':1}")
+            .ok(0, "n1", "number", committed.formatted("7")));
+  }
+
   // ---- fenced ----
 
   /** One holder, then another, who both write, the first one once more. */

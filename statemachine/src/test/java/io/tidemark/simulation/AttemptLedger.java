@@ -1,0 +1,52 @@
+package io.tidemark.simulation;
+
+import io.tidemark.core.Command;
+import io.tidemark.core.CompensationCommand;
+import io.tidemark.core.Outcome;
+import io.tidemark.core.TransactionAttempts;
+import io.tidemark.core.TransactionCommand;
+import io.tidemark.core.TransactionOutcome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Checks {@link Invariant#STALE_ATTEMPT_REFUSED}. */
+final class AttemptLedger {
+
+  /** By transaction id, in the order of their openings. */
+  private final Map<String, List<Long>> attempts = new HashMap<>();
+
+  /** Checks a command that was granted. */
+  void decided(Command command, Outcome outcome) {
+    switch (command) {
+      case TransactionCommand.Reserve reserve -> {
+        if (outcome instanceof TransactionOutcome.Stands stands && !stands.again()) {
+          opened(reserve.id(), stands.transaction().attempt());
+        }
+      }
+      case TransactionCommand other -> granted(command, other.id(), other.attempt());
+      case CompensationCommand.Register register ->
+          granted(command, register.transaction(), register.attempt());
+      default -> {}
+    }
+  }
+
+  private void opened(String id, long attempt) {
+    List<Long> earlier = attempts.computeIfAbsent(id, absent -> new ArrayList<>());
+    if (earlier.contains(attempt)) {
+      throw new InvariantViolation(
+          Invariant.STALE_ATTEMPT_REFUSED, "%s is opened as %d again".formatted(id, attempt));
+    }
+    earlier.add(attempt);
+  }
+
+  private void granted(Command command, String id, long attempt) {
+    List<Long> known = attempts.getOrDefault(id, List.of());
+    if (attempt != TransactionAttempts.NONE && (known.isEmpty() || known.getLast() != attempt)) {
+      throw new InvariantViolation(
+          Invariant.STALE_ATTEMPT_REFUSED,
+          "%s was granted, but the attempts are %s".formatted(command, known));
+    }
+  }
+}

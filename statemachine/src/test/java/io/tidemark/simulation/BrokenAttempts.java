@@ -1,0 +1,44 @@
+package io.tidemark.simulation;
+
+import io.tidemark.core.Envelope;
+import io.tidemark.core.TransactionAttempts;
+import io.tidemark.core.TransactionCommand;
+import io.tidemark.core.TransactionKey;
+import io.tidemark.core.TransactionRecord;
+import io.tidemark.core.TransactionState;
+
+/** A core that doesn't distinguish the attempts of a transaction. */
+final class BrokenAttempts {
+
+  private BrokenAttempts() {}
+
+  /** Treats whichever attempt a command names as the current one. */
+  static final Decider ACCEPTS_ANY_ATTEMPT =
+      (tables, position, entry) -> {
+        for (Envelope envelope : entry.envelopes()) {
+          if (envelope.command() instanceof TransactionCommand command
+              && command.attempt() != TransactionAttempts.NONE) {
+            TransactionKey key = new TransactionKey(envelope.tenant(), command.id());
+            TransactionRecord row = tables.table(TransactionRecord.TABLE).get(key);
+            if (row != null && row.state() == TransactionState.OPEN) {
+              tables.table(TransactionRecord.TABLE).put(key, openedAt(row, command.attempt()));
+            }
+          }
+        }
+        return Decider.REAL.apply(tables, position, entry);
+      };
+
+  private static TransactionRecord openedAt(TransactionRecord row, long millis) {
+    return new TransactionRecord(
+        row.id(),
+        row.state(),
+        row.items(),
+        row.ref(),
+        millis,
+        row.endMillis(),
+        row.endedMillis(),
+        row.reason(),
+        row.by(),
+        row.saga());
+  }
+}
