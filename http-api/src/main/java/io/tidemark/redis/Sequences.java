@@ -197,13 +197,20 @@ final class Sequences {
    * A key that was deleted, or is in a restored cluster, may continue higher than requested. That
    * is an error, except for a dated key: in a restored cluster it would fail every day. A new key
    * that another client has already incremented is no error either.
+   *
+   * <p>A client may take the value of a successful {@code SET key 1} as its own number. So a dated
+   * key that continues higher is reported as created only for the value 0.
    */
   private static Answer<SetResult> begun(Change change, Listed made, KeyRequest.Create create) {
     long mark = made.highWaterMark().orElse(0);
     boolean usedSince = !change.namespace().reserved() && made.namespace().reserved();
+    boolean higher = mark > create.last();
     if (PlainRule.stoodAt(made, create.last())
-        || (mark > create.last() && (usedSince || create.expiring()))) {
+        || (higher && (usedSince || (create.expiring() && create.last() == 0)))) {
       return Answer.of(new SetResult(true, made));
+    }
+    if (higher && create.expiring() && create.ifAbsent()) {
+      return Answer.of(new SetResult(false, made));
     }
     return Answer.denied(
         Problem.refused(

@@ -67,6 +67,15 @@ final class KeyCommandsTest {
   }
 
   @Test
+  void setDoesNotConfirmAValueThatADeletedDatedKeyHasUsed() {
+    redis.expect("SET a 1 EX 86400 NX => +OK\nINCR a => :2");
+    node.delete("a");
+    redis.expect("SET a 1 EX 86400 NX => nil\nINCR a => :3");
+    node.delete("a");
+    redis.expect("SETEX a 86400 1 => -ERR .*goes on at 4.*\nINCR a => :4");
+  }
+
+  @Test
   void invalidExpiryArgumentsAreRefusedAsRedisRefusesThem() {
     redis.expect(
         """
