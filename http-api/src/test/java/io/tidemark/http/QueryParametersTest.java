@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A query parameter that means something on a related route is honoured or refused. */
 final class QueryParametersTest {
@@ -58,6 +59,9 @@ final class QueryParametersTest {
     Set<String> honoured = new HashSet<>(parameters(own));
     if (path.endsWith("/generate")) {
       honoured.addAll(fields(own));
+      honoured.add("limit"); // Ignored, as released.
+    }
+    if (route.matches("GET /v1/(tenants|token-issuers|destinations)")) {
       honoured.add("limit"); // Ignored, as released.
     }
     Set<String> foreign = new TreeSet<>();
@@ -117,6 +121,22 @@ final class QueryParametersTest {
             + " /generate)",
         refused.json().path("detail").asText());
     assertFalse(server.get("/v1/transactions").body().contains("dated"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "namespaces",
+        "keys",
+        "tenants",
+        "token-issuers",
+        "transactions",
+        "compensations",
+        "destinations"
+      })
+  void everyListAcceptsTheLimitThatTheCliSends(String list) throws Exception {
+    Reply reply = server.get("/v1/" + list + "?limit=1000");
+    assertEquals(200, reply.status(), reply.body());
   }
 
   @Test

@@ -30,6 +30,10 @@ public final class QueryParameters implements QueryCheck {
   private static final List<String> OF_READS =
       List.of("limit", "page_token", "after", "since", "namespace", "state", "wait");
 
+  /** Lists that are returned whole. The CLI sends {@code limit} with every list request. */
+  private static final Set<String> UNPAGED =
+      Set.of("GET /v1/tenants", "GET /v1/token-issuers", "GET /v1/destinations");
+
   @Override
   public void check(String route, Set<String> parameters) throws RefusedException {
     Map<String, String> refused = Table.REFUSED.getOrDefault(route, Map.of());
@@ -91,6 +95,9 @@ public final class QueryParameters implements QueryCheck {
       if (call.route().equals(GENERATE)) {
         call.bodyFields().forEach(refused::remove);
         refused.remove("limit"); // Released clients may send it; they get fewer IDs than that.
+      }
+      if (UNPAGED.contains(call.route())) {
+        refused.remove("limit");
       }
       // The permission check honours it. A route for any key has none, and acts as that key.
       if (call.isForAnyKey()) {
