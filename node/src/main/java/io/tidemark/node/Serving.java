@@ -29,6 +29,7 @@ import io.tidemark.node.issue.FailedReservations;
 import io.tidemark.node.issue.Issuers;
 import io.tidemark.node.issue.IssuingContext;
 import io.tidemark.node.issue.IssuingDesk;
+import io.tidemark.node.issue.IssuingRules;
 import io.tidemark.node.issue.PeriodClock;
 import io.tidemark.node.issue.RandomBits;
 import io.tidemark.node.issue.SecureRandomBits;
@@ -416,11 +417,6 @@ public final class Serving implements DutyDesk.Work {
   }
 
   private @Nullable NamespaceRecord liveNamespace(NamespaceKey key) {
-    Optional<NamespaceRecord> live =
-        state.read(
-            view ->
-                Optional.ofNullable(view.namespaces().get(key))
-                    .filter(stored -> !stored.deleted()));
-    return live.orElse(null);
+    return state.read(view -> IssuingRules.find(view, key)).orElse(null);
   }
 }

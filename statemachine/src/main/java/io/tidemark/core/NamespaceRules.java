@@ -125,7 +125,11 @@ final class NamespaceRules {
   }
 
   static Outcome delete(Transition transition, Envelope envelope, Command.DeleteNamespace command) {
-    if (command.namespace().equals(NamespaceName.DEFAULT)) {
+    // A tenant can only be deleted once it has no namespaces, so its own default must be deletable.
+    boolean ofTenant =
+        !envelope.tenant().equals(TenantId.DEFAULT)
+            && transition.featureLevel() >= ReplicatedState.REGISTRY_LEVEL;
+    if (command.namespace().equals(NamespaceName.DEFAULT) && !ofTenant) {
       return Rejected.of(RejectionReason.DEFAULT_NAMESPACE, "namespace default can't be deleted");
     }
     NamespaceRecord stored =

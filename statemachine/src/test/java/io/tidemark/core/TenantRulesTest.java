@@ -218,4 +218,19 @@ final class TenantRulesTest {
         RejectionReason.TENANT_IN_USE,
         byRoot(TenantId.DEFAULT, new AccessCommand.PutTenant(ACME, TenantLimits.NONE)));
   }
+
+  @Test
+  void aTenantThatStoredItsOwnDefaultNamespaceCanBeDeletedFromLevel6On() {
+    limit(0, 0);
+    put(ACME, "default");
+    Command deletion = new Command.DeleteNamespace(NamespaceName.DEFAULT, Precondition.none());
+    cluster.changeFeatureLevel(ReplicatedState.ACCESS_LEVEL);
+    assertRejected(RejectionReason.DEFAULT_NAMESPACE, byRoot(ACME, deletion));
+    cluster.changeFeatureLevel(ReplicatedState.REGISTRY_LEVEL);
+    assertRejected(RejectionReason.DEFAULT_NAMESPACE, byRoot(TenantId.DEFAULT, deletion));
+    assertInstanceOf(Outcome.NamespaceDeleted.class, byRoot(ACME, deletion));
+    assertEquals(
+        new AccessOutcome.TenantDeleted(ACME),
+        byRoot(TenantId.DEFAULT, new AccessCommand.DeleteTenant(ACME)));
+  }
 }

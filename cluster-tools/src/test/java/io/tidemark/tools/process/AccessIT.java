@@ -1,9 +1,11 @@
 package io.tidemark.tools.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.access.KeyText;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -114,5 +116,41 @@ final class AccessIT {
             "access status")) {
       run(root, command.split(" ", -1));
     }
+    checkTenantsAndClusterWideRoles(root);
+  }
+
+  private String createKey(String root, String tenant, String role) throws Exception {
+    HttpResponse<String> made = requestKey(root, tenant, role);
+    assertEquals(201, made.statusCode(), made::body);
+    return new JsonMapper().readTree(made.body()).path("key").asText();
+  }
+
+  private HttpResponse<String> requestKey(String root, String tenant, String role)
+      throws Exception {
+    String body = "{\"tenant\":\"%s\",\"grants\":[{\"role\":\"%s\"}]}".formatted(tenant, role);
+    return send(cluster.node(0), "POST", "/v1/keys", root, body);
+  }
+
+  private void checkTenantsAndClusterWideRoles(String root) throws Exception {
+    RealNode node = cluster.node(0);
+    assertEquals(201, send(node, "PUT", "/v1/tenants/beta", root, "{}").statusCode());
+    assertEquals(403, requestKey(root, "beta", "operator").statusCode());
+    String issuer = createKey(root, "beta", "issuer");
+    for (RealNode other : cluster.nodes()) {
+      assertEquals(200, issue(other, issuer), other::name);
+    }
+
+    String auditor = createKey(root, "default", "cluster-auditor");
+    HttpResponse<String> events = send(node, "GET", "/v1/events?limit=5000", auditor, "");
+    assertEquals("cluster", events.headers().firstValue("Tidemark-Scope").orElseThrow());
+    assertTrue(events.body().contains("\"tenant\":\"beta\""), events::body);
+    String backup = createKey(root, "default", "backup");
+    run(backup, "snapshot", "save", cluster.directory().resolve("saved.snapshot").toString());
+    assertEquals(403, issue(node, auditor));
+    assertEquals(403, issue(node, backup));
+
+    String id = KeyText.parse(issuer).orElseThrow().id().value();
+    send(node, "DELETE", "/v1/keys/" + id + "?tenant=beta", root, "");
+    assertEquals(200, send(node, "DELETE", "/v1/tenants/beta", root, "").statusCode());
   }
 }

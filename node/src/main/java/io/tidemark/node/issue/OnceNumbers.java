@@ -109,7 +109,8 @@ public final class OnceNumbers {
               Problem.Code.WRONG_KIND,
               "only the numbers of a sequence belong to a document; use an Idempotency-Key"));
     }
-    return ofMade(request, namespace, attempt, usual);
+    boolean stored = namespace != null && !IssuingRules.isImplicit(namespace);
+    return ofMade(request, stored ? namespace : null, attempt, usual);
   }
 
   private @Nullable Answer<OnceIds> ofSequence(
@@ -143,7 +144,8 @@ public final class OnceNumbers {
   private static boolean isPrintable(OnceOutcome outcome, NamespaceRecord namespace) {
     boolean again =
         switch (outcome) {
-          case OnceOutcome.Answered answered -> answered.again();
+          case OnceOutcome.Answered(AnswerRecord answer, boolean replayed, _) ->
+              replayed && !(answer.outcome() instanceof OnceOutcome.IdsKept);
           case OnceOutcome.RefBound bound -> bound.again();
           case OnceOutcome.IdsKept _ -> false;
         };
@@ -344,6 +346,10 @@ public final class OnceNumbers {
               printed(namespace, rule, reserved.label(), reserved.range(), answer.epoch()),
               again,
               until(kept));
+      // Issued by a tenant's implicit default, which this sequence has replaced since.
+      case OnceOutcome.Answered(AnswerRecord answer, boolean again, long kept)
+          when answer.outcome() instanceof OnceOutcome.IdsKept(List<String> ids) ->
+          new OnceIds(ids, again, until(kept));
       case OnceOutcome.RefBound(long number, RefRecord ref, boolean again) ->
           new OnceIds(ofRef(context.printing(), namespace, rule, ref), again, Optional.empty());
       default -> throw new IllegalStateException("a sequence was answered by " + outcome);

@@ -1,0 +1,59 @@
+package io.tidemark.node.issue;
+
+import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.Kind;
+import io.tidemark.core.NamespaceKey;
+import io.tidemark.core.NamespaceName;
+import io.tidemark.core.NamespaceRecord;
+import io.tidemark.core.NamespaceRule;
+import io.tidemark.core.TenantRecord;
+import io.tidemark.core.View;
+import java.util.Optional;
+
+/**
+ * Finds the rule that a namespace issues by.
+ *
+ * <p>A tenant that has stored no namespace {@code default} has an implicit one that issues UUIDv7.
+ * It has no row, so it works for every tenant at every feature level, uses none of the tenant's
+ * quota, and does not keep the tenant from being deleted.
+ */
+public final class IssuingRules {
+
+  /** Below the generation of every stored rule, so that storing one replaces it. */
+  private static final long IMPLICIT_GENERATION = 0;
+
+  private IssuingRules() {}
+
+  /** The live namespace, stored or implicit; empty if there is none. */
+  public static Optional<NamespaceRecord> find(View view, NamespaceKey key) {
+    NamespaceRecord stored = view.namespaces().get(key);
+    if (stored != null && !stored.deleted()) {
+      return Optional.of(stored);
+    }
+    // The callers of a deleted sequence expect numbers, and must not silently get UUIDs.
+    boolean implicit =
+        key.name().equals(NamespaceName.DEFAULT)
+            && (stored == null || !stored.reserved())
+            && TenantRecord.of(view, key.tenant()) != null;
+    return implicit ? Optional.of(implicitDefault(key)) : Optional.empty();
+  }
+
+  /** Whether the namespace has no row, so that no command can name it. */
+  static boolean isImplicit(NamespaceRecord namespace) {
+    return namespace.generation() == IMPLICIT_GENERATION;
+  }
+
+  private static NamespaceRecord implicitDefault(NamespaceKey key) {
+    return new NamespaceRecord(
+        key.tenant(),
+        key.name(),
+        0,
+        IMPLICIT_GENERATION,
+        NamespaceRule.of(Kind.UUID7),
+        false,
+        false,
+        0,
+        IncarnationNumber.NONE,
+        0);
+  }
+}

@@ -1,0 +1,137 @@
+package io.tidemark.node.issue;
+
+import static io.tidemark.node.issue.TestingNode.get;
+import static io.tidemark.node.issue.TestingNode.later;
+import static io.tidemark.node.issue.TestingNode.problem;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.tidemark.access.KeyId;
+import io.tidemark.access.Principal;
+import io.tidemark.access.SecretHash;
+import io.tidemark.core.AccessCommand;
+import io.tidemark.core.AccessOutcome;
+import io.tidemark.core.Command;
+import io.tidemark.core.NamespaceKey;
+import io.tidemark.core.NamespaceName;
+import io.tidemark.core.NamespaceRule;
+import io.tidemark.core.Outcome;
+import io.tidemark.core.Precondition;
+import io.tidemark.core.SequenceRule;
+import io.tidemark.core.TenantId;
+import io.tidemark.core.TenantLimits;
+import io.tidemark.node.log.Proposal;
+import io.tidemark.node.log.TestingClock;
+import io.tidemark.node.service.Answer;
+import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Repetition;
+import io.tidemark.node.service.RequestContext;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The implicit namespace {@code default} of a tenant. */
+final class IssuingRulesTest {
+
+  private static final TenantId ACME = new TenantId("acme");
+  private static final KeyId ROOT = new KeyId("root000000000000");
+  private static final NamespaceKey DEFAULT = new NamespaceKey(ACME, NamespaceName.DEFAULT);
+  private static final IssueRequest PLAIN = request(NamespaceName.DEFAULT);
+
+  private final TestingNode node = new TestingNode();
+  private final Issuers issuers =
+      new Issuers(
+          node.context,
+          key -> node.log.store().read(view -> IssuingRules.find(view, key)).orElse(null),
+          TestingClock.START_MILLIS);
+  private final IssuingDesk desk = new IssuingDesk(node.limits, node.sight, node.log);
+
+  @BeforeEach
+  void createTenant() {
+    propose(
+        TenantId.DEFAULT,
+        Principal.ofDisk("n1"),
+        new AccessCommand.ResetRootKey(ROOT, SecretHash.of("secret")));
+    byRoot(new AccessCommand.PutTenant(ACME, TenantLimits.NONE));
+    desk.open(issuers);
+  }
+
+  private Outcome propose(TenantId tenant, Principal principal, Command command) {
+    RequestContext context = new RequestContext(tenant, principal.text(), "r");
+    return ((Proposal.Decided) get(node.proposer.propose(command, context))).outcome();
+  }
+
+  private Outcome byRoot(Command command) {
+    return propose(ACME, Principal.of(ROOT), command);
+  }
+
+  private static IssueRequest request(NamespaceName name) {
+    return new IssueRequest(
+        new RequestContext(ACME, "shop", "r"), new IssueRequest.Source.OfNamespace(name), 1);
+  }
+
+  private static <T> T granted(Supplier<Answer<T>> call) {
+    Answer<T> answer = get(later(call));
+    if (answer instanceof Answer.Granted<T>(T value)) {
+      return value;
+    }
+    throw new AssertionError("not granted: " + answer);
+  }
+
+  private String issue() {
+    return granted(() -> desk.issue(PLAIN)).getFirst();
+  }
+
+  private void assertNotFound(IssueRequest request) {
+    assertEquals(
+        Problem.Code.NAMESPACE_NOT_FOUND, problem(get(later(() -> desk.issue(request)))).code());
+  }
+
+  private void storeSequence() {
+    byRoot(
+        new Command.PutNamespace(
+            NamespaceName.DEFAULT, NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none()));
+    issuers.ruleChanged(DEFAULT, 1);
+  }
+
+  private void deleteSequence() {
+    byRoot(new Command.DeleteNamespace(NamespaceName.DEFAULT, Precondition.none()));
+    issuers.ruleChanged(DEFAULT, 2);
+  }
+
+  @Test
+  void aPlainRequestGetsAUuid7AndTheTenantCanStillBeDeleted() {
+    assertEquals(7, UUID.fromString(issue()).version());
+    assertNotFound(request(new NamespaceName("orders")));
+    assertInstanceOf(
+        AccessOutcome.TenantDeleted.class, byRoot(new AccessCommand.DeleteTenant(ACME)));
+  }
+
+  @Test
+  void aStoredRuleReplacesItAndARetryStillGetsItsFirstId() {
+    IssueRequest keyed = PLAIN.repeatedBy(new Repetition.ByKey("a"));
+    List<String> first = granted(() -> desk.issueOnce(keyed)).ids();
+    assertEquals(first, granted(() -> desk.issueOnce(keyed)).ids());
+    storeSequence();
+    assertEquals(first, granted(() -> desk.issueOnce(keyed)).ids());
+    assertEquals("1", issue());
+  }
+
+  @Test
+  void itReturnsWhenAnUnusedRuleIsDeleted() {
+    storeSequence();
+    deleteSequence();
+    assertEquals(7, UUID.fromString(issue()).version());
+  }
+
+  @Test
+  void theCallersOfADeletedSequenceGetNoUuids() {
+    storeSequence();
+    assertEquals("1", issue());
+    deleteSequence();
+    assertNotFound(PLAIN);
+  }
+}
