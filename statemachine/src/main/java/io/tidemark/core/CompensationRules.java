@@ -199,13 +199,13 @@ final class CompensationRules {
       Transition transition, Envelope envelope, CompensationCommand.BeginCall command) {
     CompensationKey key = new CompensationKey(envelope.tenant(), command.saga(), command.step());
     CompensationRecord known = transition.view().table(CompensationRecord.TABLE).get(key);
-    long now = transition.soonMillis(envelope);
+    long now = transition.recordedMillis(envelope);
     if (known == null) {
       return unknown(key);
     }
     if (known.state() != CompensationState.PENDING
         || known.attempts() + 1 != command.attempt()
-        || known.dueMillis() > now) {
+        || known.dueMillis() > transition.soonMillis(envelope)) {
       return Rejected.of(
           RejectionReason.STALE_GENERATION,
           "call %d of compensation %s is not to be made now".formatted(command.attempt(), key));
@@ -239,7 +239,7 @@ final class CompensationRules {
     if (known.state().isOver() || command.attempt() > known.attempts() || !(done || latest)) {
       return new CompensationOutcome.Stands(key, known, true);
     }
-    long now = transition.soonMillis(envelope);
+    long now = transition.recordedMillis(envelope);
     if (done) {
       CompensationRecord next =
           known.ended(CompensationState.DONE, command.status(), "", now, known.by());
@@ -258,7 +258,8 @@ final class CompensationRules {
             : known.failed(
                 command.status(),
                 command.detail(),
-                now + known.pauseMillis(key, command.retryAfterMillis(), transition.featureLevel()),
+                transition.soonMillis(envelope)
+                    + known.pauseMillis(key, command.retryAfterMillis(), transition.featureLevel()),
                 now));
   }
 
@@ -269,7 +270,7 @@ final class CompensationRules {
     if (known == null) {
       return unknown(key);
     }
-    long now = transition.soonMillis(envelope);
+    long now = transition.recordedMillis(envelope);
     return switch (known.state()) {
       case DONE -> new CompensationOutcome.Stands(key, known, true);
       case DEAD -> stands(transition, key, known, known.forgiven(now, now, envelope.principal()));
@@ -302,7 +303,7 @@ final class CompensationRules {
         || (known.state() == CompensationState.WAITING && undecided)) {
       return conflict(key, known);
     }
-    long now = transition.soonMillis(envelope);
+    long now = transition.recordedMillis(envelope);
     Outcome outcome =
         stands(
             transition,

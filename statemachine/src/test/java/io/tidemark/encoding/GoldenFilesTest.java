@@ -421,6 +421,12 @@ final class GoldenFilesTest {
     for (Command command : LeaseSamples.commands()) {
       goldens.add(entry("entry-lease-" + nameOf(command), command));
     }
+    Entry timed =
+        new Entry(
+            List.of(Samples.envelope(1, new Command.ReportClock())),
+            Map.of(new NodeName("n3"), 1_800_000_000_003L, new NodeName("n2"), 1_800_000_000_002L));
+    goldens.add(
+        cbor("entry-with-clocks", timed, EntryEncoding.encode(timed), EntryEncoding::decode));
     goldens.add(replies("reply-lease", LeaseSamples.outcomes()));
     goldens.add(
         replies(
