@@ -33,26 +33,23 @@ final class AddresseeCheck implements ServerInterceptor {
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    if (!Call.SERVICE.equals(call.getMethodDescriptor().getServiceName())) {
-      return new RaftRequests<>(call, next.startCall(call, headers));
-    }
-    boolean isProbe = Call.PROBE.descriptor().equals(call.getMethodDescriptor());
-    PeerId addressee = headers.get(PeerId.ADDRESSEE);
-    if (addressee == null && !isProbe) {
-      addressee = memberAt(call.getAuthority());
-    }
-    if (addressee != null && !accept(call, addressee, isProbe)) {
-      return new ServerCall.Listener<>() {};
-    }
-    return next.startCall(
+    ServerCall<Q, A> signed =
         new SimpleForwardingServerCall<>(call) {
           @Override
           public void sendHeaders(Metadata responseHeaders) {
-            responseHeaders.put(PeerId.RESPONDER, identity.self());
+            identity.sign(responseHeaders);
             super.sendHeaders(responseHeaders);
           }
-        },
-        headers);
+        };
+    if (!Call.SERVICE.equals(call.getMethodDescriptor().getServiceName())) {
+      return new RaftRequests<>(call, next.startCall(signed, headers));
+    }
+    PeerId named = headers.get(PeerId.ADDRESSEE);
+    PeerId addressee = named == null ? memberAt(call.getAuthority()) : named;
+    boolean isProbe = Call.PROBE.descriptor().equals(call.getMethodDescriptor());
+    return addressee == null || accept(call, addressee, isProbe)
+        ? next.startCall(signed, headers)
+        : new ServerCall.Listener<>() {};
   }
 
   /**

@@ -176,7 +176,9 @@ public final class ExchangeClient implements AutoCloseable {
 
     private WrongPeerException mismatch(PeerId responder, boolean rejected) {
       identity.reportMismatch(addressee, responder);
-      channel.enterIdle(); // The next request resolves the name and connects again.
+      if (identity.mayReconnect(address)) {
+        channel.enterIdle(); // The next request resolves the name and connects again.
+      }
       return new WrongPeerException(addressee, responder, rejected);
     }
 
@@ -195,7 +197,7 @@ public final class ExchangeClient implements AutoCloseable {
 
       @Override
       public void onHeaders(Metadata headers) {
-        responder = headers.get(PeerId.RESPONDER);
+        responder = identity.responderOf(headers);
       }
 
       @Override

@@ -10,14 +10,20 @@ import org.jspecify.annotations.Nullable;
  * A node's name and cluster, as peer requests and responses carry them.
  *
  * @param clusterId null while the node does not belong to a cluster yet
+ * @param removed whether this is a process that still runs although it was removed, and whose name
+ *     now belongs to a new member
  */
-public record PeerId(String node, @Nullable String clusterId) {
+public record PeerId(String node, @Nullable String clusterId, boolean removed) {
 
   /** The gRPC header in which an exchange request names its addressee. */
   static final Metadata.Key<PeerId> ADDRESSEE = header("tidemark-addressee");
 
-  /** The gRPC header in which an exchange response names its responder. */
+  /** The gRPC header in which a response names its responder. */
   static final Metadata.Key<PeerId> RESPONDER = header("tidemark-responder");
+
+  PeerId(String node, @Nullable String clusterId) {
+    this(node, clusterId, false);
+  }
 
   /** From the fields of a Raft message. */
   static PeerId of(ByteString node, RaftGroupIdProto group) {
@@ -27,12 +33,15 @@ public record PeerId(String node, @Nullable String clusterId) {
   /** Whether both are the same node. An unknown cluster matches any. */
   boolean matches(PeerId other) {
     return node.equals(other.node)
+        && removed == other.removed
         && (clusterId == null || other.clusterId == null || clusterId.equals(other.clusterId));
   }
 
   @Override
   public String toString() {
-    return clusterId == null ? "node " + node : "node %s of cluster %s".formatted(node, clusterId);
+    return (removed ? "a removed process of node " : "node ")
+        + node
+        + (clusterId == null ? "" : " of cluster " + clusterId);
   }
 
   /** The value is {@code NODE} or {@code NODE@CLUSTER}. */

@@ -1,8 +1,12 @@
 package io.tidemark.node.exchange;
 
 import io.tidemark.core.NodeName;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +23,11 @@ import org.slf4j.LoggerFactory;
  *       which an older version sends because it does not check.
  * </ul>
  *
+ * <p>A name can be used again, and its removed process may still run behind a partition. So the
+ * Raft configuration records the log index at which each member was admitted, and a response
+ * carries the index of the configuration that its process started with. A lower one is from the
+ * removed process.
+ *
  * <p>Thread-safe.
  */
 public final class PeerIdentity {
@@ -27,9 +36,29 @@ public final class PeerIdentity {
 
   private static final int LOGGED_MISMATCHES_MAX = 256;
 
+  private static final long RECONNECT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private static final Metadata.Key<String> STARTED_AT =
+      Metadata.Key.of("tidemark-started-at-index", Metadata.ASCII_STRING_MARSHALLER);
+
   private final Runnable mismatchCounter;
+  private final Map<Object, Long> reconnectedNanos = new ConcurrentHashMap<>();
   private final Set<String> logged = ConcurrentHashMap.newKeySet();
   private volatile PeerId self;
+  private volatile @Nullable Raft raft;
+
+  /** Port: this node's Raft server. No method blocks. */
+  public interface Raft {
+
+    /** The log index of the configuration that this process started with. */
+    long startedAtIndex();
+
+    /** The log index of the configuration that a member was admitted under; -1 if unknown. */
+    long admittedAtIndex(String node);
+
+    /** Drops Raft's connection to a member; the next request resolves its name again. */
+    void reconnect(String node);
+  }
 
   /**
    * @param mismatchCounter runs for each mismatch; must not block
@@ -42,6 +71,48 @@ public final class PeerIdentity {
   /** Sets this node's cluster, once that is final. Until then only names are compared. */
   public void setCluster(String clusterId) {
     self = new PeerId(self.node(), clusterId);
+  }
+
+  /** Must be called before the Raft server starts. */
+  public void setRaft(Raft server) {
+    raft = server;
+  }
+
+  /** Names this node in the headers of a response. */
+  void sign(Metadata headers) {
+    headers.put(PeerId.RESPONDER, self);
+    Raft server = raft;
+    if (server != null) {
+      headers.put(STARTED_AT, Long.toString(server.startedAtIndex()));
+    }
+  }
+
+  /** Who sent a response with these headers; null for an older version, which does not say. */
+  @Nullable PeerId responderOf(Metadata headers) {
+    PeerId named = headers.get(PeerId.RESPONDER);
+    String startedAt = headers.get(STARTED_AT);
+    Raft server = raft;
+    return named != null
+            && startedAt != null
+            && server != null
+            && Long.parseLong(startedAt) < server.admittedAtIndex(named.node())
+        ? new PeerId(named.node(), named.clusterId(), true)
+        : named;
+  }
+
+  /** Whether a connection to the wrong node may be replaced now: at most once a second. */
+  boolean mayReconnect(Object connection) {
+    long now = System.nanoTime();
+    reconnectedNanos.values().removeIf(last -> now - last >= RECONNECT_INTERVAL_NANOS);
+    return reconnectedNanos.putIfAbsent(connection, now) == null;
+  }
+
+  /** A healthy connection to the wrong node would otherwise outlive a corrected DNS record. */
+  void reconnectRaft(String node) {
+    Raft server = raft;
+    if (server != null && mayReconnect(node)) {
+      server.reconnect(node);
+    }
   }
 
   PeerId self() {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RaftResponderCheck implements ClientInterceptor {
 
-  /** Where the members that run in this JVM report mismatches. The check works without. */
+  /** The members that run in this JVM: one, except in tests. */
   private static final Map<PeerId, PeerIdentity> MEMBERS = new ConcurrentHashMap<>();
 
   static {
@@ -88,15 +88,24 @@ public final class RaftResponderCheck implements ClientInterceptor {
     public void start(Listener<A> listener, Metadata headers) {
       super.start(
           new SimpleForwardingClientCallListener<>(listener) {
+            private Metadata responseHeaders = new Metadata();
+
+            @Override
+            public void onHeaders(Metadata received) {
+              responseHeaders = received;
+              super.onHeaders(received);
+            }
+
             @Override
             public void onMessage(A message) {
               RaftRpcReplyProto response = RaftMessages.responseHeader(message);
-              WrongPeerException mismatch =
-                  response == null
-                      ? null
-                      : check(PeerId.of(response.getReplyId(), response.getRaftGroupId()), false);
-              if (mismatch != null) {
-                throw mismatch; // gRPC drops all further responses and fails the call.
+              if (response != null) {
+                PeerId responder = responderOf(response, responseHeaders);
+                if (!addressee().matches(responder)) {
+                  report(responder);
+                  // gRPC drops all further responses and fails the call.
+                  throw new WrongPeerException(addressee(), responder, false);
+                }
               }
               super.onMessage(message);
             }
@@ -105,7 +114,7 @@ public final class RaftResponderCheck implements ClientInterceptor {
             public void onClose(Status status, Metadata trailers) {
               PeerId rejectedBy = trailers.get(PeerId.RESPONDER);
               if (rejectedBy != null) {
-                var _ = check(rejectedBy, true);
+                report(rejectedBy);
               }
               super.onClose(status, trailers);
             }
@@ -113,17 +122,26 @@ public final class RaftResponderCheck implements ClientInterceptor {
           headers);
     }
 
-    private @Nullable WrongPeerException check(PeerId responder, boolean rejected) {
-      RaftRpcRequestProto sent = request;
-      PeerId addressee = PeerId.of(sent.getReplyId(), sent.getRaftGroupId());
-      if (addressee.matches(responder)) {
-        return null;
-      }
-      PeerIdentity sender = MEMBERS.get(PeerId.of(sent.getRequestorId(), sent.getRaftGroupId()));
+    private PeerId addressee() {
+      return PeerId.of(request.getReplyId(), request.getRaftGroupId());
+    }
+
+    private @Nullable PeerIdentity sender() {
+      return MEMBERS.get(PeerId.of(request.getRequestorId(), request.getRaftGroupId()));
+    }
+
+    private PeerId responderOf(RaftRpcReplyProto response, Metadata headers) {
+      PeerIdentity sender = sender();
+      PeerId named = sender == null ? null : sender.responderOf(headers);
+      return named != null ? named : PeerId.of(response.getReplyId(), response.getRaftGroupId());
+    }
+
+    private void report(PeerId responder) {
+      PeerIdentity sender = sender();
       if (sender != null) {
-        sender.reportMismatch(addressee, responder);
+        sender.reportMismatch(addressee(), responder);
+        sender.reconnectRaft(addressee().node());
       }
-      return new WrongPeerException(addressee, responder, rejected);
     }
   }
 }

@@ -41,10 +41,12 @@ final class ChangePlan {
      * Makes sure that a node waits to join this cluster, and lets it run Raft.
      *
      * @param listener whether it is only to listen
-     * @return null if it may be added now
      */
-    @Nullable Refused admit(NodeName node, HostPort address, boolean listener, Membership members);
+    Admission admit(NodeName node, HostPort address, boolean listener, Membership members);
   }
+
+  /** Whether a node may be added now. */
+  sealed interface Admission {}
 
   /** What to do. */
   sealed interface Plan {}
@@ -53,7 +55,7 @@ final class ChangePlan {
   record Done() implements Plan {}
 
   /** It can't be done. */
-  record Refused(Verdict verdict, String detail) implements Plan {}
+  record Refused(Verdict verdict, String detail) implements Plan, Admission {}
 
   /** The leader itself leaves: first another one must lead. */
   record LeaveFirst() implements Plan {}
@@ -72,8 +74,12 @@ final class ChangePlan {
       @Nullable HostPort leaves)
       implements Plan {}
 
-  /** A node that is added. */
-  record Joining(NodeName node, HostPort address) {}
+  /**
+   * A node that is added.
+   *
+   * @param admittedAtIndex the log index of the configuration without it that it was admitted under
+   */
+  record Joining(NodeName node, HostPort address, long admittedAtIndex) implements Admission {}
 
   ChangePlan(NodeName self, IntSupplier featureLevel, Surroundings surroundings) {
     this.featureLevel = featureLevel;
@@ -125,16 +131,16 @@ final class ChangePlan {
     if (!listener && members.voters().size() >= VOTERS_MAX) {
       return tooManyVoters();
     }
-    Refused refused = surroundings.admit(node, address, listener, members);
-    if (refused != null) {
-      return refused;
-    }
-    return new Change(
-        members,
-        listener ? members.voters() : with(members.voters(), node),
-        listener ? with(members.listeners(), node) : members.listeners(),
-        new Joining(node, address),
-        null);
+    return switch (surroundings.admit(node, address, listener, members)) {
+      case Refused refused -> refused;
+      case Joining joining ->
+          new Change(
+              members,
+              listener ? members.voters() : with(members.voters(), node),
+              listener ? with(members.listeners(), node) : members.listeners(),
+              joining,
+              null);
+    };
   }
 
   /** Why a node can't be, or become, a member at an address; null if it can. */
@@ -228,12 +234,18 @@ final class ChangePlan {
           : leaving(old, members, voters, without(members.listeners(), by), null);
     }
     Refused unfit = unfitAt(by, address, members);
-    if (unfit == null && !old.equals(self)) {
-      unfit = surroundings.admit(by, address, false, members);
+    if (unfit != null) {
+      return unfit;
     }
-    return unfit != null
-        ? unfit
-        : leaving(old, members, voters, members.listeners(), new Joining(by, address));
+    // A leader that is replaced only hands over; its successor admits the newcomer.
+    Admission admission =
+        old.equals(self)
+            ? new Joining(by, address, members.index())
+            : surroundings.admit(by, address, false, members);
+    return switch (admission) {
+      case Refused refused -> refused;
+      case Joining joining -> leaving(old, members, voters, members.listeners(), joining);
+    };
   }
 
   private Plan leaving(

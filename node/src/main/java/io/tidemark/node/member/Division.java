@@ -160,20 +160,9 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
     return asked;
   }
 
-  /**
-   * Closing the old connection takes up to five seconds ({@code GrpcUtil}); nobody waits for it.
-   */
   @Override
   public void reconnect(NodeName peer) {
-    RaftPeerId id = RaftPeerId.valueOf(peer.value());
-    var _ =
-        Thread.ofVirtual()
-            .name("tidemark-reconnect-" + peer)
-            .start(
-                () ->
-                    server
-                        .getServerRpc()
-                        .handleException(id, new IOException(peer + " is silent"), true));
+    RaftPeers.reconnect(server, peer.value());
   }
 
   /** The members that vote. */
@@ -313,7 +302,8 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
         .map(
             name -> {
               if (joins != null && joins.node().equals(name)) {
-                return RaftServers.peer(name, joins.address(), role);
+                return RaftPeers.admittedAt(
+                    RaftServers.peer(name, joins.address(), role), joins.admittedAtIndex());
               }
               RaftPeer member =
                   now.getPeer(

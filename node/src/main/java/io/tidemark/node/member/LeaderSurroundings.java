@@ -15,7 +15,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
-import org.jspecify.annotations.Nullable;
 
 /** How the members and a newcomer are, by asking them. */
 final class LeaderSurroundings implements ChangePlan.Surroundings {
@@ -50,7 +49,7 @@ final class LeaderSurroundings implements ChangePlan.Surroundings {
   }
 
   @Override
-  public ChangePlan.@Nullable Refused admit(
+  public ChangePlan.Admission admit(
       NodeName node, HostPort address, boolean listener, Membership members) {
     Probe.Answer answer;
     try {
@@ -81,7 +80,7 @@ final class LeaderSurroundings implements ChangePlan.Surroundings {
         }
         yield ours ? ask(node, address, listener, members) : elsewhere(node, answer);
       }
-      case JOINING -> ours ? unlessItSkipsElse(node, answer) : elsewhere(node, answer);
+      case JOINING -> ours ? unlessItSkipsElse(node, address, answer) : elsewhere(node, answer);
       case EMPTY ->
           unfit(
               "node %s waits to form a new cluster; start it with --join %s"
@@ -97,16 +96,17 @@ final class LeaderSurroundings implements ChangePlan.Surroundings {
   }
 
   /** One that has run since before an entry was skipped may have applied it. */
-  private ChangePlan.@Nullable Refused unlessItSkipsElse(NodeName node, Probe.Answer answer) {
+  private ChangePlan.Admission unlessItSkipsElse(
+      NodeName node, HostPort address, Probe.Answer answer) {
     Probe.Skips skips = answer.skips();
     return skips != null && skips.agreed().equals(agreed)
-        ? null
+        ? new ChangePlan.Joining(node, address, answer.membersIndex())
         : unfit(
             "node %s does not skip what of the log the members skip; empty its directory and start it again"
                 .formatted(node));
   }
 
-  private ChangePlan.@Nullable Refused ask(
+  private ChangePlan.Admission ask(
       NodeName node, HostPort address, boolean listener, Membership members) {
     SortedMap<NodeName, HostPort> addresses = MembershipWatch.addresses(members);
     try {
@@ -125,7 +125,9 @@ final class LeaderSurroundings implements ChangePlan.Surroundings {
                       listener),
                   ASK_MILLIS_MAX)
               .join();
-      return answer.admitted() ? null : unfit(answer.detail());
+      return answer.admitted()
+          ? new ChangePlan.Joining(node, address, members.index())
+          : unfit(answer.detail());
     } catch (CompletionException e) {
       return notYet("node %s did not answer: %s".formatted(node, e.getMessage()));
     }

@@ -202,6 +202,11 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
             SkipAgreement.told(SkippedEntries.open(setup.directory().replica()), null));
     RaftResponderCheck.register(setup.peerIdentity());
     RaftServer server = RaftServers.build(setup, stateMachine, exchange);
+    setup
+        .peerIdentity()
+        .setRaft(
+            new RaftPeers(
+                server, RaftServers.groupIdOf(setup.identity()), setup.identity().membersIndex()));
     boolean started = false;
     try {
       start(server);

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -69,12 +70,15 @@ class PeerIdentityTest {
   private final ExchangeClient client = new ExchangeClient(PeerTransport.clear(), sender);
   private final PeerTransport receiverTransport = PeerTransport.clear();
   private final List<ManagedChannel> channels = new ArrayList<>();
+  private final List<String> reconnected = new CopyOnWriteArrayList<>();
+  private volatile long admittedAtIndex = 10;
   private Server server;
   private HostPort address = new HostPort("127.0.0.1", 1);
 
   @BeforeEach
   void register() {
     sender.setCluster(OURS);
+    sender.setRaft(new FakeRaft(0));
     RaftResponderCheck.register(sender);
   }
 
@@ -119,6 +123,16 @@ class PeerIdentityTest {
     assertEquals(THEIRS, probe(N2).clusterId());
     CompletionException e = assertThrows(CompletionException.class, () -> probe(N5));
     assertInstanceOf(WrongPeerException.class, e.getCause());
+  }
+
+  @Test
+  void aProcessThatStartedBeforeItsNameWasAdmittedAgainIsIgnored() throws IOException {
+    serve(Version.CURRENT, "n2", OURS);
+    admittedAtIndex = 11;
+    CompletionException e = assertThrows(CompletionException.class, () -> applied(N2));
+    assertTrue(e.getMessage().contains("reached a removed process of node n2"), e.getMessage());
+    assertThrows(CompletionException.class, () -> append(N2).join());
+    assertEquals(2, senderMismatches.get());
   }
 
   @Test
@@ -176,6 +190,7 @@ class PeerIdentityTest {
     assertEquals(version == Version.CURRENT, wrong.wasRejected());
     assertThrows(CompletionException.class, () -> append(addressee).join());
     assertEquals(2, senderMismatches.get());
+    assertEquals(List.of(addressee.value()), reconnected);
     assertEquals(version == Version.CURRENT ? 2 : 0, receiverMismatches.get());
     assertEquals(version == Version.CURRENT ? 0 : 2, executed.get());
   }
@@ -252,10 +267,35 @@ class PeerIdentityTest {
       PeerIdentity identity =
           new PeerIdentity(new NodeName(name), receiverMismatches::incrementAndGet);
       identity.setCluster(clusterId);
+      identity.setRaft(new FakeRaft(10));
       ExchangeService.addTo(builder, exchange, receiverTransport, identity);
     }
     server = builder.addService(new Follower(name, clusterId)).build().start();
     address = new HostPort("127.0.0.1", server.getPort());
+  }
+
+  private final class FakeRaft implements PeerIdentity.Raft {
+
+    private final long startedAtIndex;
+
+    FakeRaft(long startedAtIndex) {
+      this.startedAtIndex = startedAtIndex;
+    }
+
+    @Override
+    public long startedAtIndex() {
+      return startedAtIndex;
+    }
+
+    @Override
+    public long admittedAtIndex(String node) {
+      return admittedAtIndex;
+    }
+
+    @Override
+    public void reconnect(String node) {
+      reconnected.add(node);
+    }
   }
 
   private final class NamedExchange extends ExchangeTest.EchoExchange {

@@ -7,16 +7,25 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.tidemark.core.Command;
 import io.tidemark.core.LogPosition;
 import io.tidemark.core.NodeName;
+import io.tidemark.node.config.HostPort;
+import io.tidemark.node.exchange.Applied;
+import io.tidemark.node.exchange.ExchangeServer;
+import io.tidemark.node.exchange.PeerExchange;
+import io.tidemark.node.exchange.PeerIdentity;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.tls.PeerTransport;
 import io.tidemark.replica.RaftEvents;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
@@ -95,6 +104,67 @@ class MisroutedPeerTest {
     cluster.node(2).close();
     assertNoQuorum(cluster, first);
     other.awaitRegistered(other.node(3));
+  }
+
+  @Test
+  void theRemovedProcessOfANameThatRejoinedDoesNotCount() throws Exception {
+    LocalCluster cluster = start("a", 3);
+    LocalNode first = cluster.node(1);
+    makeLeader(cluster, first);
+    String clusterId = first.member().clusterId();
+    LocalNode lost = cluster.node(3);
+    lost.close();
+    change(first, MemberChange.Action.REMOVE, lost.name, null);
+    LocalNode again = new LocalNode(lost.name, root.resolve("again"), cluster.peers, clusterId);
+    open.add(again);
+    var _ = again.start();
+    change(first, MemberChange.Action.ADD, again.name, again.config.raft());
+    cluster.awaitRegistered(again);
+    await(() -> confirmedBy(first).equals(names("n1", "n2", "n3")));
+    again.close();
+
+    PeerIdentity removed = new PeerIdentity(lost.name, () -> {});
+    removed.setCluster(clusterId);
+    removed.setRaft(new StartedAtFormation());
+    open.add(
+        ExchangeServer.start(
+            lost.config.raft(), confirmingEverything(), PeerTransport.clear(), removed));
+    await(() -> confirmedBy(first).equals(names("n1", "n2")) && mismatches.get() > 0);
+  }
+
+  private record StartedAtFormation() implements PeerIdentity.Raft {
+    @Override
+    public long startedAtIndex() {
+      return -1;
+    }
+
+    @Override
+    public long admittedAtIndex(String node) {
+      return -1;
+    }
+
+    @Override
+    public void reconnect(String node) {}
+  }
+
+  private static PeerExchange confirmingEverything() {
+    return (PeerExchange)
+        Proxy.newProxyInstance(
+            PeerExchange.class.getClassLoader(),
+            new Class<?>[] {PeerExchange.class},
+            (_, method, _) ->
+                method.getName().equals("applied")
+                    ? CompletableFuture.completedFuture(new Applied.Answer(true, 0))
+                    : new CompletableFuture<>());
+  }
+
+  private static void change(
+      LocalNode via, MemberChange.Action action, NodeName node, HostPort address) {
+    MemberChange change = new MemberChange(action, node, address, null, MemberChange.ANY_INDEX);
+    await(
+        () ->
+            via.member().roster().change(change, 30_000).join().verdict()
+                == MemberChange.Verdict.DONE);
   }
 
   private void assertNoQuorum(LocalCluster cluster, LocalNode leader) {
