@@ -67,9 +67,15 @@ final class LeaderSurroundings implements ChangePlan.Surroundings {
         return unfit(
             "the node at %s is %s, not %s".formatted(address, wrong.actual().node(), node));
       }
+      boolean moves =
+          !members.addresses().getOrDefault(node, address.toString()).equals(address.toString());
       return notYet(
-          "nothing answers at %s; start node %s there with --join %s"
-              .formatted(address, node, division.clusterId()));
+          "nothing answers at %s; start node %s there with --join %s%s"
+              .formatted(
+                  address,
+                  node,
+                  division.clusterId(),
+                  moves ? ", or with --move node if it has its data directory" : ""));
     }
     boolean ours = division.clusterId().equals(answer.clusterId());
     return switch (answer.phase()) {

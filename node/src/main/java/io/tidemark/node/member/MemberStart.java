@@ -131,17 +131,21 @@ public final class MemberStart {
     boolean founding = past.isEmpty() && config.join() == null;
     RootKey rootKey = founding ? rootKey() : null;
     exchange.found(rootKey);
-    exchange.open(directory, book);
     if (move != Move.NONE) {
       requireAlone(directory.identity().orElseThrow(), exchange, client);
     }
+    if (move == Move.NODE) {
+      // Before the directory is visible: the leader refuses a node that reports a membership.
+      exchange.applyAgain(directory.identity().orElseThrow().clusterId());
+    }
+    exchange.open(directory, book);
     new TlsSteps(config, client)
         .require(
             move == Move.CLUSTER
                 ? config.peers()
                 : directory.identity().map(Identity::peers).orElseGet(config::peers));
     if (move == Move.NODE) {
-      awaitReadmission(directory, exchange);
+      awaitReadmission(directory);
     } else if (move == Move.CLUSTER) {
       clusterMove.agree(exchange);
     }
@@ -215,11 +219,9 @@ public final class MemberStart {
    * Waits until the leader has removed this node and admitted it at its new address. The directory
    * stays as it is until then, so the node can still go back to its old address.
    */
-  private void awaitReadmission(DataDirectory directory, StartExchange exchange)
-      throws IOException, InterruptedException {
+  private void awaitReadmission(DataDirectory directory) throws IOException, InterruptedException {
     String clusterId = directory.identity().orElseThrow().clusterId();
     HostPort address = config.peers().get(config.name());
-    exchange.applyAgain(clusterId);
     while (directory.identity().orElseThrow().phase() != Identity.Phase.JOINING) {
       directory.claim();
       progress.waiting(

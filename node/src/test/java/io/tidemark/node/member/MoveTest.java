@@ -3,6 +3,7 @@ package io.tidemark.node.member;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,6 +19,8 @@ import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.MemberChange.Action;
 import io.tidemark.node.peer.MemberChange.Verdict;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -89,9 +92,13 @@ class MoveTest {
     SortedMap<NodeName, HostPort> moved = withNewAddresses(N3);
     cluster.node(3).close();
     LocalNode mover = node(N3, moved, Move.NODE);
-    startUntil(mover, "waits to be moved");
     change(Action.REMOVE, null);
-    change(Action.ADD, moved.get(N3));
+    // A silent old address delays the start, so the leader's requests arrive in the middle of it.
+    int oldPort = cluster.peers.get(N3).port();
+    try (var _ = new ServerSocket(oldPort, 50, InetAddress.getLoopbackAddress())) {
+      var _ = mover.start();
+      change(Action.ADD, moved.get(N3));
+    }
     cluster.awaitRegistered(mover);
 
     // The moved node misses an entry, so only the remaining follower can win.
@@ -266,9 +273,12 @@ class MoveTest {
   private void change(Action action, @Nullable HostPort address) {
     MemberChange change = new MemberChange(action, N3, address, null, MemberChange.ANY_INDEX);
     await(
-        () ->
-            cluster.leader().member().roster().change(change, 5_000).get().verdict()
-                == Verdict.DONE);
+        () -> {
+          MemberChange.Result result =
+              cluster.leader().member().roster().change(change, 5_000).get();
+          assertNotEquals(Verdict.UNFIT, result.verdict(), result::detail);
+          return result.verdict() == Verdict.DONE;
+        });
   }
 
   /** Waits until every running node has applied the addresses and has no move pending. */
