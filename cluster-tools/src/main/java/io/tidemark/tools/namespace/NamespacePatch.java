@@ -6,16 +6,11 @@ import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.CallOutcome;
 import io.tidemark.tools.client.Endpoint;
 import io.tidemark.tools.client.Failure;
+import io.tidemark.tools.client.SingleRequest;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
-import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLHandshakeException;
@@ -26,8 +21,6 @@ import javax.net.ssl.SSLHandshakeException;
  * says that nothing happened.
  */
 final class NamespacePatch {
-
-  private static final Duration CONNECT_MAX = Duration.ofSeconds(2);
 
   private final List<Endpoint> endpoints;
 
@@ -43,7 +36,8 @@ final class NamespacePatch {
     ApiResult.Answered unavailable = null;
     for (Endpoint endpoint : endpoints) {
       try {
-        ApiResult.Answered answered = exchange(endpoint, call);
+        ApiResult.Answered answered =
+            SingleRequest.send(endpoint, call, "application/merge-patch+json");
         if (answered.status() != HttpURLConnection.HTTP_UNAVAILABLE
             || !Failure.nothingHappened(answered)) {
           return new CallOutcome(call).endedBy(answered);
@@ -56,35 +50,5 @@ final class NamespacePatch {
       }
     }
     return unavailable == null ? new ApiResult.Unreachable(reasons) : unavailable;
-  }
-
-  private static ApiResult.Answered exchange(Endpoint endpoint, ApiCall call) throws IOException {
-    HttpClient.Builder client =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(CONNECT_MAX)
-            .followRedirects(HttpClient.Redirect.NEVER);
-    if (endpoint.trust() != null) {
-      client.sslContext(endpoint.trust());
-    }
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(endpoint.base().resolve(call.path()))
-            .timeout(Duration.ofMillis(call.answerMillisMax()))
-            .method(
-                call.method(),
-                call.body() == null
-                    ? BodyPublishers.noBody()
-                    : BodyPublishers.ofString(call.body()))
-            .header("Accept", call.accept())
-            .header("Content-Type", "application/merge-patch+json");
-    call.headers().forEach(request::header);
-    endpoint.credentials().forEach(request::header);
-    try (HttpClient open = client.build()) {
-      HttpResponse<String> answer = open.send(request.build(), BodyHandlers.ofString());
-      return new ApiResult.Answered(endpoint, answer.statusCode(), answer.body());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted while waiting for the answer", e);
-    }
   }
 }
