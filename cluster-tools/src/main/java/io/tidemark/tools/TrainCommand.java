@@ -9,6 +9,7 @@ import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.demo.DemoDirectory;
 import io.tidemark.tools.server.HealthProbe;
 import io.tidemark.tools.server.Member;
+import io.tidemark.tools.server.Umask;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -60,7 +61,7 @@ final class TrainCommand implements Callable<Integer> {
   }
 
   /** All that the command does before its member starts, which is refused. */
-  private static void readServerCommand() {
+  static void readServerCommand() {
     Member.Start refusing =
         config -> {
           throw new StartRefusedException(
@@ -69,7 +70,13 @@ final class TrainCommand implements Callable<Integer> {
     String[] server = {
       "server", "--name", "n1", "--data-dir", "n1", "--http", "127.0.0.1:8080", "--peers", PEERS
     };
-    Tidemark.commandLine(refusing, Map.of(), server).execute(server);
+    // A server keeps its umask, but the cache is written at exit and other users must read it.
+    int umask = Umask.restrict();
+    try {
+      Tidemark.commandLine(refusing, Map.of(), server).execute(server);
+    } finally {
+      Umask.set(umask);
+    }
   }
 
   private static ExitCode trainAll(List<Endpoint> endpoints) {

@@ -12,22 +12,33 @@ import java.lang.invoke.MethodHandle;
 public final class Umask {
 
   private static final int GROUP_AND_OTHERS = 0b000_111_111;
+  private static final int ALL = 0b111_111_111;
 
   private Umask() {}
 
-  /** Makes everything that this process creates from now on private to its user. */
+  /**
+   * Makes everything that this process creates from now on private to its user.
+   *
+   * @return the previous umask
+   */
+  public static int restrict() {
+    return set(GROUP_AND_OTHERS);
+  }
+
+  /** Sets the umask and returns the previous one, or {@code mask} if it can't be set. */
   @SuppressWarnings("restricted") // The C library's own declaration of umask.
-  public static void restrict() {
+  public static int set(int mask) {
     try {
       Linker linker = Linker.nativeLinker();
       MethodHandle umask =
           linker.downcallHandle(
               linker.defaultLookup().findOrThrow("umask"),
-              FunctionDescriptor.ofVoid(ValueLayout.JAVA_INT));
-      umask.invokeExact(GROUP_AND_OTHERS);
+              FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
+      return (int) umask.invokeExact(mask) & ALL; // The C type has 16 bits on macOS.
     } catch (Throwable e) {
       // The private directories around these files still protect them.
       System.err.println("tidemark server: can't set the umask, so set it to 077 yourself: " + e);
+      return mask;
     }
   }
 }
