@@ -48,7 +48,7 @@ public final class ClusterRoles {
         ? null
         : Rejected.of(
             RejectionReason.NOT_ALLOWED,
-            ("tenant %s gets no new key, secret, token or token issuer with a cluster-wide role"
+            ("tenant %s gets no new key, secret or token issuer with a cluster-wide role"
                  + " (%s), which reaches other tenants; grant that role in tenant default instead")
                 .formatted(tenant, String.join(", ", roles)));
   }

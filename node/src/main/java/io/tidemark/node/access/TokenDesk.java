@@ -96,10 +96,6 @@ final class TokenDesk implements Tokens {
           Problem.refused(
               Problem.Code.CREDENTIALS_INVALID, "key %s has just ended".formatted(key.id())));
     }
-    Problem refusal = GrantCheck.refusal(holder.tenant(), holder.grants(), tokens.featureLevel());
-    if (refusal != null) {
-      return Answer.denied(refusal);
-    }
     long wanted = now + Math.min(life.toMillis(), LIFE_MAX.toMillis());
     // Tokens tell seconds; one that ended a part of a second later would outlive the key.
     long end = Math.min(wanted, holder.endOf(key.hash())) / 1_000 * 1_000;

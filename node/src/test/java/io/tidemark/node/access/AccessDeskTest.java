@@ -278,8 +278,7 @@ final class AccessDeskTest {
             gate,
             random,
             node.clock);
-    Problem refused =
-        problem(tokens.create(new Credential(old.reveal(), HERE), Duration.ofMinutes(1)));
-    assertTrue(refused.detail().contains("cluster-wide role (operator)"), refused.detail());
+    // A token has the access of its key and ends with it, so programs that use one keep working.
+    granted(tokens.create(new Credential(old.reveal(), HERE), Duration.ofMinutes(1)));
   }
 }
