@@ -48,8 +48,8 @@ public final class ClusterRoles {
         ? null
         : Rejected.of(
             RejectionReason.NOT_ALLOWED,
-            ("tenant %s gets no new key, secret or token issuer with a cluster-wide role"
-                 + " (%s), which reaches other tenants; grant that role in tenant default instead")
+            ("tenant %s gets no new key, secret or token issuer with a cluster-wide role (%s),"
+                 + " which reaches other tenants; grant that role in tenant default instead")
                 .formatted(tenant, String.join(", ", roles)));
   }
 

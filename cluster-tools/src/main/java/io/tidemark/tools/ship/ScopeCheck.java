@@ -76,6 +76,26 @@ final class ScopeCheck {
     return false;
   }
 
+  /**
+   * An older node reports no scope, but the numbers of a page show that it left events out.
+   *
+   * @param from the id after which the page was read
+   * @param count how many events the page has
+   */
+  void requireUnfiltered(Target target, String from, EventFeed feed, int count)
+      throws RefusedException {
+    long skipped = EventFeed.numberOf(feed.last()) - EventFeed.numberOf(from) - count;
+    if (skipped > 0
+        && !from.isEmpty()
+        && feed.scope().isEmpty()
+        && target.scope().equals(FeedScope.CLUSTER)
+        && !accepted.startsWith(FeedScope.TENANT)) {
+      throw new RefusedException(
+          "%s, but this key can't read %d of the next events. Use a key with scope cluster, or ship to a new target"
+              .formatted(history(FeedScope.CLUSTER), skipped));
+    }
+  }
+
   /** Files and topics only grow at their end, so what they lack can't be added in order. */
   private void requireComplete(Target target, String cursor, long next)
       throws IOException, RefusedException {

@@ -147,13 +147,16 @@ public final class ShipCommand implements Callable<Integer> {
     EventFeed feed = new EventFeed(client, kept);
     // The first request doesn't wait for events, so that the scope is checked at once.
     for (boolean wait = false; ; wait = !once) {
+      String from = feed.last();
       EventFeed.Page.Lines page = feed.nextLines(wait);
       List<ShippedEvent> events = events(page.lines());
       if (wait && !feed.scope().isEmpty() && !feed.scope().equals(target.scope())) {
         return false; // The key has changed, and empty pages took the feed past the target's
         // cursor.
       }
-      if (!page.gap().isEmpty()) {
+      if (page.gap().isEmpty()) {
+        scopes.requireUnfiltered(target, from, feed, events.size());
+      } else {
         say("not all events are there: " + page.gap());
       }
       long next =

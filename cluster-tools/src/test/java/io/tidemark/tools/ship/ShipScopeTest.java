@@ -108,6 +108,13 @@ final class ShipScopeTest {
   }
 
   @Test
+  void aNarrowerScopeIsRefusedOnAnOlderNodeToo() throws IOException {
+    ship("cluster", List.of(sample.lines(0, 1)));
+    assertEnds(1, "can't read 1 of the next events", ship("", List.of(sample.lines(2, 4))));
+    assertEquals(sample.lines(0, 1), shipped());
+  }
+
+  @Test
   void anExportStatesItsScopeAndWhatItLacks() throws JOSEException {
     CommandRun whole = export("cluster", all);
     assertTrue(whole.out().contains("scope cluster"), whole::toString);
