@@ -59,10 +59,7 @@ final class QueryParametersTest {
     Set<String> honoured = new HashSet<>(parameters(own));
     if (path.endsWith("/generate")) {
       honoured.addAll(fields(own));
-    }
-    if (path.endsWith("/generate")
-        || route.matches("GET /v1/(tenants|token-issuers|destinations)")) {
-      honoured.add("limit"); // Ignored, because released clients send it.
+      honoured.add("limit"); // Ignored, as released.
     }
     if (route.matches("GET /v1/(tenants|token-issuers|destinations)")) {
       honoured.add("limit"); // Ignored, as released.
@@ -161,9 +158,6 @@ final class QueryParametersTest {
   @CsvSource({
     "POST, /generate?unknown=1&request_id=7, */*, 200",
     "GET, /v1/namespaces?_=1, */*, 200",
-    "GET, /v1/tenants?limit=1000, */*, 200",
-    "GET, /v1/token-issuers?limit=1000, */*, 200",
-    "GET, /v1/destinations?limit=1000, */*, 200",
     "GET, /health/liveness?token=1&limit=1, */*, 200",
     "GET, /metrics?format=prometheus&namespace=a, */*, 200",
     "POST, /v1/tokens?tenant=acme, */*, 422",

@@ -34,10 +34,6 @@ public final class QueryParameters implements QueryCheck {
   private static final Set<String> UNPAGED =
       Set.of("GET /v1/tenants", "GET /v1/token-issuers", "GET /v1/destinations");
 
-  /** Released clients send {@code limit} to these: the CLI adds it to every list, paged or not. */
-  private static final Set<String> IGNORE_LIMIT =
-      Set.of(GENERATE, "GET /v1/tenants", "GET /v1/token-issuers", "GET /v1/destinations");
-
   @Override
   public void check(String route, Set<String> parameters) throws RefusedException {
     Map<String, String> refused = Table.REFUSED.getOrDefault(route, Map.of());
@@ -98,9 +94,7 @@ public final class QueryParameters implements QueryCheck {
       call.queryParameters().forEach(refused::remove);
       if (call.route().equals(GENERATE)) {
         call.bodyFields().forEach(refused::remove);
-      }
-      if (IGNORE_LIMIT.contains(call.route())) {
-        refused.remove("limit");
+        refused.remove("limit"); // Released clients may send it; they get fewer IDs than that.
       }
       if (UNPAGED.contains(call.route())) {
         refused.remove("limit");
