@@ -40,7 +40,15 @@ final class AddressBook implements PeerRoutes.Addresses {
    * @param membersIndex of the latest configuration that any member knew before the move
    * @param confirmed whether every member is known to have committed to it
    */
-  record Pending(SortedMap<String, String> addresses, long membersIndex, boolean confirmed) {}
+  record Pending(SortedMap<String, String> addresses, long membersIndex, boolean confirmed) {
+
+    SortedMap<NodeName, HostPort> members() {
+      SortedMap<NodeName, HostPort> members = new TreeMap<>();
+      addresses.forEach(
+          (name, address) -> members.put(new NodeName(name), HostPort.parse(address)));
+      return members;
+    }
+  }
 
   private record Stored(
       int version, SortedMap<String, List<String>> former, @Nullable Pending move) {}
@@ -114,6 +122,17 @@ final class AddressBook implements PeerRoutes.Addresses {
   synchronized void retire(Map<NodeName, HostPort> before, Map<NodeName, HostPort> after)
       throws IOException {
     write(formerWith(before, after), stored.move());
+  }
+
+  /**
+   * Extends a pending move to a configuration from before it. A node that had missed this
+   * configuration when it committed would otherwise take an old address for a current one.
+   */
+  synchronized void catchUp(Map<NodeName, HostPort> members, long membersIndex) throws IOException {
+    Pending move = pending();
+    if (move != null && membersIndex <= move.membersIndex()) {
+      retire(members, move.members());
+    }
   }
 
   /** Commits this node to a cluster move. */

@@ -108,9 +108,7 @@ final class ClusterMove {
     if (move == null || move.confirmed()) {
       return;
     }
-    SortedMap<NodeName, HostPort> members = new TreeMap<>();
-    move.addresses()
-        .forEach((name, address) -> members.put(new NodeName(name), HostPort.parse(address)));
+    SortedMap<NodeName, HostPort> members = move.members();
     while (true) {
       SortedMap<NodeName, Probe.Answer> committed =
           ask(members, answer -> hasCommitted(answer, move.addresses()));

@@ -43,6 +43,7 @@ final class MembershipWatch {
   void see(ClusterRecord cluster) {
     addresses(cluster.members()).forEach(transport::expect);
     try {
+      book.catchUp(addresses(cluster.members()), cluster.members().index());
       Identity known = directory.identity().orElseThrow();
       book.retire(known.peers(), after(known, cluster).peers());
       Identity identity = directory.update(before -> after(before, cluster));
