@@ -1,5 +1,6 @@
 package io.tidemark.http;
 
+import io.tidemark.core.TenantId;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Credential;
 import io.tidemark.node.service.Problem;
@@ -16,7 +17,8 @@ final class FakeTokens implements Tokens {
   public Answer<Token> create(Credential shown, Duration life) {
     return shown.text() == null
         ? Answer.denied(Problem.refused(Problem.Code.CREDENTIALS_REQUIRED, "show a key"))
-        : Answer.of(new Token("token of " + shown.text(), FakeAccess.NOW.plus(life)));
+        : Answer.of(
+            new Token("token of " + shown.text(), FakeAccess.NOW.plus(life), TenantId.DEFAULT));
   }
 
   @Override

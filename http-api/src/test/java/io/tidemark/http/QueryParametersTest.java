@@ -160,7 +160,6 @@ final class QueryParametersTest {
     "GET, /v1/namespaces?_=1, */*, 200",
     "GET, /health/liveness?token=1&limit=1, */*, 200",
     "GET, /metrics?format=prometheus&namespace=a, */*, 200",
-    "POST, /v1/tokens?tenant=acme, */*, 422",
     "GET, /v1/namespaces/a/gaps?limit=1, text/csv, 422",
   })
   void onlyNamesThatWouldMisleadAreRefused(String method, String target, String accept, int status)

@@ -42,6 +42,21 @@ final class TokensTest {
   }
 
   @Test
+  void onlyTheTenantOfTheKeyMayBeNamed() throws Exception {
+    assertEquals(201, createFor("default").status());
+    assertProblem(createFor("acme"), 422, "request_invalid");
+  }
+
+  private static Reply createFor(String tenant) throws Exception {
+    return server.send(
+        "POST",
+        "/v1/tokens?tenant=" + tenant,
+        BodyPublishers.noBody(),
+        "Authorization",
+        "Bearer k");
+  }
+
+  @Test
   void aTokenNeedsAKeyAndCountsForADayAtMost() throws Exception {
     assertProblem(server.post("/v1/tokens", "{}"), 401, "credentials_required");
     assertProblem(create("{\"expires_in\":\"25h\"}"), 422, "request_invalid");

@@ -99,12 +99,7 @@ public final class QueryParameters implements QueryCheck {
       if (UNPAGED.contains(call.route())) {
         refused.remove("limit");
       }
-      // The permission check honours it. A route for any key has none, and acts as that key.
-      if (call.isForAnyKey()) {
-        refused.put(TENANT, unsupported);
-      } else {
-        refused.remove(TENANT);
-      }
+      refused.remove(TENANT); // The permission check honours it.
       return Map.copyOf(refused);
     }
   }

@@ -56,6 +56,16 @@ final class TokensResource {
     Requests.check(fields);
     Token token =
         answers.granted(services.open().tokens().create(Credentials.of(exchange.request()), life));
+    if (exchange
+        .parameter("tenant")
+        .filter(name -> !name.equals(token.tenant().value()))
+        .isPresent()) {
+      fields.fault(
+          "tenant",
+          "must be %s, the tenant of this key; use a key of the other tenant"
+              .formatted(token.tenant()));
+      Requests.check(fields);
+    }
     return answers.json(
         exchange,
         HttpStatus.CREATED,

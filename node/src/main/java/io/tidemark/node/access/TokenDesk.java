@@ -107,7 +107,8 @@ final class TokenDesk implements Tokens {
                   known
                       .key()
                       .sign(tokens.clusterId(), holder, TokenReader.nameOf(key.hash()), now, end),
-                  Instant.ofEpochMilli(end)));
+                  Instant.ofEpochMilli(end),
+                  holder.tenant()));
     };
   }
 

@@ -1,5 +1,6 @@
 package io.tidemark.node.service;
 
+import io.tidemark.core.TenantId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,7 +28,7 @@ public interface Tokens {
    *
    * @param text a JWT
    */
-  record Token(String text, Instant end) {
+  record Token(String text, Instant end, TenantId tenant) {
 
     /** Without the token. */
     @Override
