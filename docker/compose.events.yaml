@@ -2,7 +2,7 @@
 #
 #   EVENTS_PASSWORD=... docker compose -f docker/compose.yaml -f docker/compose.events.yaml up -d
 #
-# Grafana is on 127.0.0.1, port 3001. docs/events.md tells the rest.
+# Grafana is on 127.0.0.1, port 3001. docs/guides/events.md tells the rest.
 services:
   # Makes a key that reads the events of all tenants and changes nothing, once: tries until the cluster is there.
   events-key:

@@ -7,7 +7,7 @@
 #   docker compose -f docker/compose.yaml exec -T n1 tidemark access show-key
 #
 # With --profile balancer also HAProxy on port 8090, and with --profile observability Prometheus on
-# 9090 and Grafana on 3000. docs/docker.md tells the rest.
+# 9090 and Grafana on 3000. docs/operations/docker.md tells the rest.
 services:
   # Draws the root key of a new cluster, once, and ends.
   root-key:

@@ -20,7 +20,7 @@ services:
       TIDEMARK_API_KEY_FILE: /run/tidemark/root.key
       # More options for the server's JVM: TIDEMARK_JAVA_OPTS='-Xmx300m' docker compose ...
       TIDEMARK_JAVA_OPTS:
-      # More of TIDEMARK_* in docs/configuration.md.
+      # More of TIDEMARK_* in docs/reference/configuration.md.
     volumes: ["keys:/run/tidemark:ro"]
     read_only: true
     tmpfs:

@@ -8,7 +8,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.node }} does not answer"
-          action: "Look at its log. A node that lost its disk: docs/operations.md, A node that lost its disk."
+          action: "Look at its log. A node that lost its disk: docs/operations/operations.md, A node that lost its disk."
 
       - alert: TidemarkNoLeader
         expr: (max(tidemark_raft_leader_known{job="tidemark"}) or vector(0)) == 0
@@ -87,7 +87,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "a layout of IDs in use ends in {{ $value | humanizeDuration }}"
-          action: "Make a namespace with another layout: docs/formats.md."
+          action: "Make a namespace with another layout: docs/reference/formats.md."
 
       - alert: TidemarkClockRefused
         # A start is refused once or twice, before a majority has reported its clocks.
@@ -122,7 +122,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the certificate by which peers know {{ $labels.node }} ends in {{ $value | humanizeDuration }}"
-          action: "Renew it, without a restart: docs/operations.md, TLS between nodes."
+          action: "Renew it, without a restart: docs/operations/operations.md, TLS between nodes."
 
       - alert: TidemarkDiskFull
         expr: >-
@@ -131,7 +131,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.node }} has {{ $value | humanizePercentage }} of its disk left; it halts on a full one"
-          action: "Make room: docs/operations.md, How much disk."
+          action: "Make room: docs/operations/operations.md, How much disk."
 
       - alert: TidemarkMapFull
         expr: tidemark_map_used_bytes{job="tidemark"} / tidemark_map_max_bytes{job="tidemark"} > 0.8
@@ -139,7 +139,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "the live store of {{ $labels.node }} takes {{ $value | humanizePercentage }} of its map"
-          action: "Delete namespaces; docs/operations.md, When the state is full."
+          action: "Delete namespaces; docs/operations/operations.md, When the state is full."
 
       - alert: TidemarkStateFull
         expr: tidemark_state_rows{job="tidemark"} / tidemark_state_rows_max{job="tidemark"} > 0.7
@@ -147,7 +147,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the state has {{ $value | humanizePercentage }} of its rows; from 80 % on nothing new is taken in"
-          action: "Delete or consolidate namespaces; docs/operations.md, When the state is full."
+          action: "Delete or consolidate namespaces; docs/operations/operations.md, When the state is full."
 
       - alert: TidemarkCompensationDead
         expr: max(tidemark_compensations_dead{job="tidemark"}) > 0
@@ -155,7 +155,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} steps of transactions could not be undone"
-          action: "tidemark saga list --state dead; docs/compensations.md, If a receiver fails."
+          action: "tidemark saga list --state dead; docs/guides/compensations.md, If a receiver fails."
 
       - alert: TidemarkDrainedLong
         expr: tidemark_draining{job="tidemark"} == 1

@@ -23,7 +23,8 @@ public record DecodedId(String id, List<Reading> readings) {
   /**
    * One way to read it.
    *
-   * @param fields all that was told, named as in {@code docs/http-api.md}; objects are maps
+   * @param fields all that was told, named as in {@code docs/reference/http-api.md}; objects are
+   *     maps
    */
   public record Reading(Map<String, Object> fields) {
 

@@ -66,7 +66,7 @@ public final class TidemarkException extends RuntimeException {
 
   /**
    * What a program should look at, such as {@code namespace_not_found}. The codes of nodes are
-   * listed in {@code docs/http-api.md}.
+   * listed in {@code docs/reference/http-api.md}.
    */
   public String code() {
     return code;

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of docs/java-client.md does what it says, and what else it shows compiles. */
+/** The example of docs/guides/java-client.md does what it says, and what else it shows compiles. */
 final class JavaClientDocumentTest {
-  private static final Path DOCUMENT = Path.of("..", "docs", "java-client.md");
+  private static final Path DOCUMENT = Path.of("..", "docs", "guides", "java-client.md");
   private static final Pattern BLOCK = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
   private static String program() throws IOException {

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/compliance.md} claims nothing that no test shows. */
+/** {@code docs/operations/compliance.md} claims nothing that no test shows. */
 final class ComplianceDocumentTest {
 
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
@@ -31,7 +31,7 @@ final class ComplianceDocumentTest {
 
   @Test
   void eachRowNamesTestsThatExist() throws IOException {
-    String document = Files.readString(ROOT.resolve("docs/compliance.md"));
+    String document = Files.readString(ROOT.resolve("docs/operations/compliance.md"));
     Set<String> named =
         TEST.matcher(document).results().map(found -> found.group(1)).collect(Collectors.toSet());
     named.removeAll(tests());

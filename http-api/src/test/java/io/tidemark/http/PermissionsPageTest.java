@@ -15,12 +15,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code docs/permissions.md} says of every route which role may call it. With {@code
+ * {@code docs/reference/permissions.md} says of every route which role may call it. With {@code
  * -Dgolden.write=true} its table is written anew.
  */
 final class PermissionsPageTest {
 
-  private static final Path PAGE = Path.of("../docs/permissions.md");
+  private static final Path PAGE = Path.of("../docs/reference/permissions.md");
   private static final boolean WRITE = Boolean.getBoolean("golden.write");
 
   private static final List<Role> ROLES =

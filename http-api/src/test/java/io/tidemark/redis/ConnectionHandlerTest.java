@@ -396,7 +396,7 @@ final class ConnectionHandlerTest {
 
   @Test
   void theDocumentationHasEveryCommand() throws IOException {
-    List<String> lines = Files.readAllLines(Path.of("..", "docs", "redis.md"));
+    List<String> lines = Files.readAllLines(Path.of("..", "docs", "guides", "redis.md"));
     for (Verb verb : Verb.values()) {
       assertTrue(
           lines.stream().anyMatch(line -> line.startsWith("| `") && line.contains(verb.name())),

@@ -2,7 +2,7 @@
  * The replicated state inside Raft: {@link io.tidemark.replica.ReplicaStateMachine} rebuilds it
  * from snapshot and log at every start, applies committed entries, and takes and installs
  * snapshots. What Apache Ratis leaves to its users, and the limits that stay, are listed in {@code
- * docs/ratis-and-lmdb.md}.
+ * docs/internals/ratis-and-lmdb.md}.
  */
 @NullMarked
 package io.tidemark.replica;

@@ -40,7 +40,7 @@ class FormatsTableTest {
 
   @Test
   void everyKindIsInTheTableWithAnExampleThatIsRecognized() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "formats.md"));
+    String page = Files.readString(Path.of("..", "docs", "reference", "formats.md"));
     Matcher line = LINE.matcher(page.substring(0, page.indexOf("All but two")));
     Set<Kind> shown = EnumSet.noneOf(Kind.class);
     while (line.find()) {

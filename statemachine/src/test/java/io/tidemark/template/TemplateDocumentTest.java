@@ -20,10 +20,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** The tables of {@code docs/templates.md} are true. */
+/** The tables of {@code docs/reference/templates.md} are true. */
 class TemplateDocumentTest {
 
-  private static final Path DOCUMENT = Path.of("..", "docs", "templates.md");
+  private static final Path DOCUMENT = Path.of("..", "docs", "reference", "templates.md");
   private static final long VALUE = 42;
 
   @TestFactory

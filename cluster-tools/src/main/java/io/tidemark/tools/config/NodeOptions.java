@@ -32,7 +32,7 @@ public final class NodeOptions {
       paramLabel = "HOST:PORT",
       description =
           "Also serve programs that get numbers by INCR from Redis, there (default: don't). See"
-              + " docs/redis.md.")
+              + " docs/guides/redis.md.")
   private @Nullable String redis;
 
   @Option(
@@ -69,7 +69,7 @@ public final class NodeOptions {
       paramLabel = "TERM:INDEX",
       description =
           "Skip an entry of the log that fails on every node; to be given on all of them. See"
-              + " docs/operations.md first.")
+              + " docs/operations/operations.md first.")
   private @Nullable String skipEntry;
 
   @Option(

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The steps of docs/java-client.md that lead from a sequence of PostgreSQL to Tidemark. */
+/** The steps of docs/guides/java-client.md that lead from a sequence of PostgreSQL to Tidemark. */
 @ExtendWith(ClusterLogs.class)
 final class SequenceMoveIT {
-  private static final Path DOCUMENT = Path.of("..", "docs", "java-client.md");
+  private static final Path DOCUMENT = Path.of("..", "docs", "guides", "java-client.md");
   private static final String SECTION = "\n## From a sequence of PostgreSQL\n";
   private static final Pattern SQL = Pattern.compile("```sql\n(.*?)```", Pattern.DOTALL);
   private static final Pattern PUT =

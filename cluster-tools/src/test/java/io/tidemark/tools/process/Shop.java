@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes a few orders a second, one after the other. Each request is repeated, through the next
- * node, until it succeeds, as {@code docs/transactions.md} allows. So each order gets two invoice
- * numbers, one by its name and one by a transaction, whoever is killed.
+ * node, until it succeeds, as {@code docs/guides/transactions.md} allows. So each order gets two
+ * invoice numbers, one by its name and one by a transaction, whoever is killed.
  */
 final class Shop implements AutoCloseable {
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 final class ReferenceTest {
 
-  private static final Path REFERENCE = Path.of("..", "docs", "http-api.md");
+  private static final Path REFERENCE = Path.of("..", "docs", "reference", "http-api.md");
   private static final Pattern ROW =
       Pattern.compile("(?m)^\\| `([a-z_]+)` \\| ([45][0-9]{2}) \\| .+ \\|$");
 

@@ -149,7 +149,7 @@ public final class AccessService {
     if (known.access().mode() == AccessMode.OFF && !http.isLoopback()) {
       LOG.warn(
           "access is off: whoever reaches {} may do everything; 'tidemark access enable' changes"
-              + " that, see docs/security.md",
+              + " that, see docs/operations/security.md",
           http);
     }
     KeyUse use = new KeyUse(gate, known, proposer);

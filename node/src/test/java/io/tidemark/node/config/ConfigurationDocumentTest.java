@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/configuration.md says what the code does. */
+/** docs/reference/configuration.md says what the code does. */
 final class ConfigurationDocumentTest {
-  private static final Path DOCUMENT = Path.of("..", "docs", "configuration.md");
+  private static final Path DOCUMENT = Path.of("..", "docs", "reference", "configuration.md");
 
   private static final Map<ConfigKey, String> DEFAULTS =
       Map.ofEntries(
