@@ -12,6 +12,8 @@ import io.tidemark.core.Precondition;
 import io.tidemark.core.SequenceRule;
 import io.tidemark.core.TenantId;
 import io.tidemark.http.edge.FakeAdmission;
+import io.tidemark.node.access.GuardedCompensations;
+import io.tidemark.node.access.GuardedTransactions;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.service.AccessControl;
 import io.tidemark.node.service.Admission;
@@ -210,7 +212,7 @@ final class FakeNode
 
   @Override
   public Transactions transactions() {
-    return transactions;
+    return new GuardedTransactions(transactions, admission);
   }
 
   @Override
@@ -245,7 +247,7 @@ final class FakeNode
 
   @Override
   public Compensations compensations() {
-    return compensations;
+    return new GuardedCompensations(compensations, transactions, admission);
   }
 
   @Override

@@ -13,7 +13,9 @@ import io.tidemark.layout.InstanceField;
 import io.tidemark.node.access.AccessService;
 import io.tidemark.node.access.Founding;
 import io.tidemark.node.access.Gate;
+import io.tidemark.node.access.GuardedCompensations;
 import io.tidemark.node.access.GuardedIssuing;
+import io.tidemark.node.access.GuardedTransactions;
 import io.tidemark.node.backup.BackupDesk;
 import io.tidemark.node.backup.ScheduledBackup;
 import io.tidemark.node.compensation.CompensationService;
@@ -220,13 +222,14 @@ public final class Serving implements DutyDesk.Work {
             state,
             nanos,
             count -> Thread.ofPlatform().daemon().name("tidemark-count").start(count));
+    TransactionDesk transactions =
+        new TransactionDesk(commands, state, quorumRead, sight, shares, printing, random::nextLong);
     this.desks =
         new Desks(
             namespaces,
             new DecodingDesk(state, sight, log, printing),
             new DocumentDesk(commands, state, quorumRead, sight, printing),
-            new TransactionDesk(
-                commands, state, quorumRead, sight, shares, printing, random::nextLong),
+            new GuardedTransactions(transactions, access.gate()),
             new GapDesk(state, quorumRead, sight, printing),
             new LeaseDesk(commands, state, quorumRead, sight, shares, clocks, nanos),
             new EventDesk(commands, state, quorumRead, sight, access::signCheckpoint, nanos),
@@ -236,7 +239,7 @@ public final class Serving implements DutyDesk.Work {
             access.desk(),
             access.tokens(),
             access.issuers(),
-            compensations.desk(),
+            new GuardedCompensations(compensations.desk(), transactions, access.gate()),
             compensations.destinations());
     applied.judgeBy(access.gate());
     this.guarded = new GuardedIssuing(new ExplainedIssuing(issuing, namespaces), access.gate());

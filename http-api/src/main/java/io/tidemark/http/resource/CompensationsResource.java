@@ -8,7 +8,6 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Post;
 import io.tidemark.access.Permission;
-import io.tidemark.core.NamespaceName;
 import io.tidemark.http.edge.Answers;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Exchanges;
@@ -89,8 +88,6 @@ final class CompensationsResource {
         request,
         exchange -> {
           answers.negotiated(exchange, OFFERS);
-          services.requireReadOrIssue(
-              exchange, answers.granted(compensations().namespaces(exchange.context(), id)));
           Standing compensation = answers.granted(compensations().get(exchange.context(), id));
           return answers.json(exchange, json -> CompensationWriting.write(json, compensation));
         });
@@ -104,7 +101,6 @@ final class CompensationsResource {
         (exchange, body) -> {
           answers.negotiated(exchange, OFFERS);
           Requests.check(Requests.fields(body));
-          requireAll(exchange, Permission.MANAGE, id);
           Standing compensation = answers.granted(compensations().retry(exchange.context(), id));
           return answers.json(exchange, json -> CompensationWriting.write(json, compensation));
         });
@@ -118,20 +114,10 @@ final class CompensationsResource {
         (exchange, body) -> {
           answers.negotiated(exchange, OFFERS);
           String reason = TransactionBody.reason(body);
-          requireAll(exchange, Permission.MANAGE, id);
           Standing compensation =
               answers.granted(compensations().dismiss(exchange.context(), id, reason));
           return answers.json(exchange, json -> CompensationWriting.write(json, compensation));
         });
-  }
-
-  /** Refuses whoever may not do this with one of the namespaces of its transaction. */
-  private void requireAll(Exchange exchange, Permission permission, String id)
-      throws RefusedException {
-    for (NamespaceName namespace :
-        answers.granted(compensations().namespaces(exchange.context(), id))) {
-      services.require(exchange, permission, namespace);
-    }
   }
 
   private Compensations compensations() throws RefusedException {

@@ -12,7 +12,6 @@ import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
 import io.tidemark.node.service.ServingNode;
 import jakarta.inject.Singleton;
-import java.util.List;
 import java.util.Optional;
 
 /** What the node does for the calls of resources. */
@@ -43,15 +42,6 @@ final class Services {
     Problem refusal = node.admission().refusal(exchange.context().caller(), permission, namespace);
     if (refusal != null) {
       throw Refusal.of(refusal).asException();
-    }
-  }
-
-  /** Refuses the exchange unless the caller may read each namespace, or issue in it. */
-  void requireReadOrIssue(Exchange exchange, List<NamespaceName> namespaces)
-      throws RefusedException {
-    for (NamespaceName namespace : namespaces) {
-      boolean issues = exchange.context().caller().may(Permission.ISSUE, namespace);
-      require(exchange, issues ? Permission.ISSUE : Permission.READ, namespace);
     }
   }
 

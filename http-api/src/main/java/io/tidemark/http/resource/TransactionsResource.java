@@ -28,7 +28,6 @@ import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Compensations;
 import io.tidemark.node.service.Repetition;
 import io.tidemark.node.service.Transactions;
-import io.tidemark.node.service.Transactions.Item;
 import io.tidemark.node.service.Transactions.Name;
 import io.tidemark.node.service.Transactions.Opening;
 import io.tidemark.node.service.Transactions.Page;
@@ -63,9 +62,6 @@ final class TransactionsResource {
           answers.negotiated(exchange, OFFERS);
           int limit = Requests.pageSize(exchange, LIMIT_DEFAULT, Transactions.PAGE_MAX);
           Optional<NamespaceName> namespace = Requests.namespaceParameter(exchange);
-          if (namespace.isPresent()) {
-            services.require(exchange, Permission.READ, namespace.get());
-          }
           Page page =
               answers.granted(
                   transactions()
@@ -125,9 +121,6 @@ final class TransactionsResource {
       throws RefusedException {
     answers.negotiated(exchange, OFFERS);
     TransactionBody asked = TransactionBody.read(body);
-    for (Item item : asked.items()) {
-      services.require(exchange, Permission.ISSUE, item.namespace());
-    }
     return told(
         exchange,
         HttpStatus.CREATED,
@@ -146,9 +139,6 @@ final class TransactionsResource {
         exchange -> {
           answers.negotiated(exchange, OFFERS);
           Standing transaction = answers.granted(transactions().get(exchange.context(), id(id)));
-          services.requireReadOrIssue(
-              exchange,
-              transaction.numbers().stream().map(Transactions.Numbers::namespace).toList());
           return answers.json(exchange, json -> TransactionWriting.write(json, transaction));
         });
   }
@@ -163,11 +153,10 @@ final class TransactionsResource {
           boolean afterRestore = fields.flag("after_restore");
           long attempt = TransactionBody.attempt(fields);
           Requests.check(fields);
-          requireAll(exchange, Permission.ISSUE, id(id));
           return told(
               exchange,
               HttpStatus.OK,
-              transactions().commit(exchange.context(), id, afterRestore, attempt));
+              transactions().commit(exchange.context(), id(id), afterRestore, attempt));
         });
   }
 
@@ -181,11 +170,10 @@ final class TransactionsResource {
           String reason = TransactionBody.reason(fields);
           long attempt = TransactionBody.attempt(fields);
           Requests.check(fields);
-          requireAll(exchange, Permission.ISSUE, id(id));
           return told(
               exchange,
               HttpStatus.OK,
-              transactions().annul(exchange.context(), id, reason, attempt));
+              transactions().annul(exchange.context(), id(id), reason, attempt));
         });
   }
 
@@ -196,9 +184,8 @@ final class TransactionsResource {
         request,
         (exchange, body) -> {
           String reason = TransactionBody.reason(body);
-          requireAll(exchange, Permission.ISSUE, id(id));
           return told(
-              exchange, HttpStatus.OK, transactions().cancel(exchange.context(), id, reason));
+              exchange, HttpStatus.OK, transactions().cancel(exchange.context(), id(id), reason));
         });
   }
 
@@ -215,24 +202,17 @@ final class TransactionsResource {
           Compensation call = CompensationBody.read(fields);
           long attempt = TransactionBody.attempt(fields);
           Requests.check(fields);
-          requireAll(exchange, Permission.ISSUE, id(id));
           Compensations.Standing added =
               answers.granted(
-                  services.open().compensations().register(exchange.context(), id, call, attempt));
+                  services
+                      .open()
+                      .compensations()
+                      .register(exchange.context(), id(id), call, attempt));
           return answers.json(
               exchange,
               added.again() ? HttpStatus.OK : HttpStatus.CREATED,
               json -> CompensationWriting.write(json, added));
         });
-  }
-
-  /** Refuses whoever may not do this with one of the transaction's namespaces. */
-  private void requireAll(Exchange exchange, Permission permission, String id)
-      throws RefusedException {
-    for (NamespaceName namespace :
-        answers.granted(transactions().namespaces(exchange.context(), id))) {
-      services.require(exchange, permission, namespace);
-    }
   }
 
   /**

@@ -1,0 +1,92 @@
+package io.tidemark.node.access;
+
+import io.tidemark.access.Permission;
+import io.tidemark.core.NamespaceName;
+import io.tidemark.core.TransactionState;
+import io.tidemark.node.service.Admission;
+import io.tidemark.node.service.Answer;
+import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Transactions;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Enforces namespace permissions on transactions, for every protocol. Changing a transaction
+ * requires {@code issue} in all its namespaces; reading one requires {@code read} or {@code issue}.
+ */
+public final class GuardedTransactions implements Transactions {
+
+  private final Transactions transactions;
+  private final NamespaceGuard guard;
+
+  /** Wraps a service that does not check permissions itself. */
+  public GuardedTransactions(Transactions transactions, Admission admission) {
+    this.transactions = transactions;
+    this.guard = new NamespaceGuard(admission);
+  }
+
+  @Override
+  public Answer<Standing> reserve(RequestContext context, Opening opening) {
+    return guard.require(
+        context.caller(),
+        Permission.ISSUE,
+        Answer.of(opening.items().stream().map(Item::namespace).toList()),
+        () -> transactions.reserve(context, opening));
+  }
+
+  @Override
+  public Answer<Standing> commit(
+      RequestContext context, String id, boolean afterRestore, long attempt) {
+    return change(context, id, () -> transactions.commit(context, id, afterRestore, attempt));
+  }
+
+  @Override
+  public Answer<Standing> annul(RequestContext context, String id, String reason, long attempt) {
+    return change(context, id, () -> transactions.annul(context, id, reason, attempt));
+  }
+
+  @Override
+  public Answer<Standing> cancel(RequestContext context, String id, String reason) {
+    return change(context, id, () -> transactions.cancel(context, id, reason));
+  }
+
+  private Answer<Standing> change(
+      RequestContext context, String id, Supplier<Answer<Standing>> operation) {
+    return guard.require(
+        context.caller(), Permission.ISSUE, transactions.namespaces(context, id), operation);
+  }
+
+  @Override
+  public Answer<Standing> get(RequestContext context, String id) {
+    Answer<Standing> result = transactions.get(context, id);
+    return result instanceof Answer.Granted<Standing>(Standing found)
+        ? guard.requireReadOrIssue(
+            context.caller(),
+            Answer.of(found.numbers().stream().map(Numbers::namespace).toList()),
+            () -> result)
+        : result;
+  }
+
+  @Override
+  public Answer<List<NamespaceName>> namespaces(RequestContext context, String id) {
+    Answer<List<NamespaceName>> namespaces = transactions.namespaces(context, id);
+    return guard.requireReadOrIssue(context.caller(), namespaces, () -> namespaces);
+  }
+
+  /** Checks the namespace filter. The wrapped service omits what the caller may not read. */
+  @Override
+  public Answer<Page> list(
+      RequestContext context,
+      @Nullable TransactionState state,
+      @Nullable NamespaceName namespace,
+      int limit,
+      Optional<String> pageToken) {
+    return guard.require(
+        context.caller(),
+        Permission.READ,
+        Answer.of(namespace == null ? List.of() : List.of(namespace)),
+        () -> transactions.list(context, state, namespace, limit, pageToken));
+  }
+}
