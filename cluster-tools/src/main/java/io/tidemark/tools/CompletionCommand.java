@@ -9,10 +9,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints what a shell needs to complete commands and options. */
+/** Prints a shell completion script. */
 @Command(
     name = "completion",
-    description = "Print a script that makes a shell complete commands and options.",
+    description = "Print a shell completion script for bash or zsh.",
     footer = {
       "",
       "Examples:",
@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
       "  tidemark completion zsh > ~/.tidemark.zsh && echo 'source ~/.tidemark.zsh' >> ~/.zshrc"
     })
 final class CompletionCommand implements Callable<Integer> {
-  /** What zsh needs first: the script is bash's, which it can emulate. */
+  /** Enables zsh's bash emulation, because picocli generates a bash script. */
   private static final String ZSH_FIRST =
       "autoload -U +X compinit && compinit\nautoload -U +X bashcompinit && bashcompinit\n";
 

@@ -11,19 +11,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The main class in a container, which has no shell that could give a server's JVM the options in
- * {@code TIDEMARK_JAVA_OPTS}. So where there are any, this process becomes another JVM with them,
- * under the same process id. Otherwise it is the {@link Tidemark} command and costs nothing.
+ * The main class of the container image. The image has no shell to pass {@code TIDEMARK_JAVA_OPTS}
+ * to a server's JVM, so if that variable is set, this process execs a new JVM with those options
+ * and keeps its process id. Otherwise it runs {@link Tidemark} directly.
  */
 public final class ContainerEntry {
 
   private ContainerEntry() {}
 
-  /** Runs the command {@code tidemark}. */
+  /** Runs the {@code tidemark} command. */
   public static void main(String[] args) {
     String options = System.getenv().getOrDefault("TIDEMARK_JAVA_OPTS", "").strip();
     if (!options.isEmpty() && args.length > 0 && args[0].equals("server")) {
-      become(
+      exec(
           command(
               Path.of(System.getProperty("java.home")),
               Path.of(System.getProperty("java.class.path")),
@@ -34,14 +34,14 @@ public final class ContainerEntry {
   }
 
   /**
-   * The words that start a server as the image does, but for the options that come last and win.
+   * Returns the image's server command line with extra JVM options, which override the defaults.
    */
   static List<String> command(Path java, Path jar, List<String> options, List<String> args) {
     List<String> words = new ArrayList<>();
     words.add(java.resolve("bin/java").toString());
     words.add("@" + jar.resolveSibling("conf/server"));
     if (options.stream().anyMatch(option -> option.matches("-XX:\\+Use\\w*GC"))) {
-      words.add("-XX:-UseSerialGC"); // Two collectors are refused.
+      words.add("-XX:-UseSerialGC"); // The JVM rejects two collectors.
     }
     words.addAll(options);
     words.addAll(List.of("-cp", jar.toString(), Tidemark.class.getName()));
@@ -49,16 +49,16 @@ public final class ContainerEntry {
     return words;
   }
 
-  /** Replaces this process, as exec(3) does; returns only by an exception. */
-  @SuppressWarnings("restricted") // The C library's own declaration of execv.
-  private static void become(List<String> words) {
+  /** Replaces this process with exec(3). Never returns normally. */
+  @SuppressWarnings("restricted") // The descriptor matches execv in the C library.
+  private static void exec(List<String> words) {
     Linker linker = Linker.nativeLinker();
     MethodHandle execv =
         linker.downcallHandle(
             linker.defaultLookup().findOrThrow("execv"),
             FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.ADDRESS));
     try (Arena arena = Arena.ofConfined()) {
-      // The last one stays null, which ends the list.
+      // The last pointer stays null and terminates the array.
       MemorySegment pointers = arena.allocate(ValueLayout.ADDRESS, words.size() + 1L);
       for (int i = 0; i < words.size(); i++) {
         pointers.setAtIndex(ValueLayout.ADDRESS, i, arena.allocateFrom(words.get(i)));

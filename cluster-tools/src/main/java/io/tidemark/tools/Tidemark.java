@@ -41,49 +41,20 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Spec;
 
-/** The {@code tidemark} command: reads the command line and runs the subcommand that it names. */
+/** The {@code tidemark} command: parses the command line and runs a subcommand. */
 @Command(
     name = "tidemark",
-    description = "A self-contained cluster that hands out unique IDs.",
+    description = "A self-contained cluster that issues unique IDs.",
     versionProvider = VersionCommand.class,
     synopsisSubcommandLabel = "COMMAND",
+    commandListHeading = "",
     footer = {"", "Examples:", "  tidemark demo", "  tidemark generate"})
 public final class Tidemark implements Runnable {
-  /** All subcommands, in the order of the help. */
-  private static final List<String> NAMES =
-      List.of(
-          "demo",
-          "generate",
-          "decode",
-          "tx",
-          "gaps",
-          "saga",
-          "destination",
-          "lease",
-          "events",
-          "ship",
-          "cluster",
-          "member",
-          "node",
-          "check",
-          "debug",
-          "bench",
-          "completion",
-          "config",
-          "certs",
-          "namespace",
-          "access",
-          "key",
-          "token",
-          "tenant",
-          "snapshot",
-          "server",
-          "train",
-          "version",
-          "help");
+  /** All subcommands, in help order. */
+  private static final List<String> NAMES = CommandGroups.names();
 
-  /** These look at all commands. */
-  private static final Set<String> ABOUT_ALL = Set.of("completion", "help");
+  /** Commands that need every other command to be loaded. */
+  private static final Set<String> NEED_ALL_COMMANDS = Set.of("completion", "help");
 
   @Spec private CommandSpec spec;
 
@@ -100,23 +71,23 @@ public final class Tidemark implements Runnable {
     System.exit(commandLine(ServingMember::start, System.getenv(), args).execute(args));
   }
 
-  /** The command with everything below it. */
+  /** Returns the command with all subcommands. */
   static CommandLine commandLine(Member.Start start, Map<String, String> environment) {
-    return over(NAMES, start, environment);
+    return withSubcommands(NAMES, start, environment);
   }
 
   /**
-   * The command with what a command line needs of it: the subcommand that its first word names, or
-   * everything. Most of what a short run costs is the reading of the annotations of commands.
+   * Returns the command with only the subcommand that the first argument names, or with all of them
+   * if necessary. Reading command annotations dominates the time of a short run.
    */
   static CommandLine commandLine(
       Member.Start start, Map<String, String> environment, String[] arguments) {
     String first = arguments.length == 0 ? "" : arguments[0];
-    boolean alone = NAMES.contains(first) && !ABOUT_ALL.contains(first);
-    return over(alone ? List.of(first) : NAMES, start, environment);
+    boolean single = NAMES.contains(first) && !NEED_ALL_COMMANDS.contains(first);
+    return withSubcommands(single ? List.of(first) : NAMES, start, environment);
   }
 
-  private static CommandLine over(
+  private static CommandLine withSubcommands(
       List<String> names, Member.Start start, Map<String, String> environment) {
     CommandLine top = new CommandLine(new Tidemark());
     names.forEach(name -> top.addSubcommand(subcommand(name, start, environment)));
@@ -127,13 +98,15 @@ public final class Tidemark implements Runnable {
                 .versionHelp(true)
                 .description("Print the version and exit.")
                 .build());
+    // Not setHelpSectionMap, which would apply the groups to the subcommands too.
+    top.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandGroups());
     addHelp(top);
     return top;
   }
 
   /**
-   * One subcommand. No constructor is referred to as a value: the JVM fails to write an AOT cache
-   * with references to classes that implement picocli's, which are too old for it.
+   * Creates a subcommand. Avoid constructor references here: the JVM fails to write an AOT cache
+   * that references implementations of picocli's types, whose class files are too old.
    */
   private static Object subcommand(
       String name, Member.Start start, Map<String, String> environment) {
@@ -171,7 +144,7 @@ public final class Tidemark implements Runnable {
     };
   }
 
-  /** To every command but {@code help}, which brings its own. */
+  /** Adds the help option to every command except {@code help}, which has its own. */
   private static void addHelp(CommandLine command) {
     if (!(command.getCommandSpec().userObject() instanceof HelpCommand)) {
       command
@@ -186,13 +159,13 @@ public final class Tidemark implements Runnable {
     command.getSubcommands().values().forEach(Tidemark::addHelp);
   }
 
-  /** Without a command: says what there is. */
+  /** Prints the usage when no subcommand is given. */
   @Override
   public void run() {
     spec.commandLine().usage(spec.commandLine().getOut());
   }
 
-  /** What no command expected. The stack trace is what a report of the defect needs. */
+  /** Reports an unexpected exception, with the stack trace that a bug report needs. */
   private static int failed(
       Exception thrown, CommandLine commandLine, CommandLine.ParseResult arguments) {
     PrintWriter err = commandLine.getErr();

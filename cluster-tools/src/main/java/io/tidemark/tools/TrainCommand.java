@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 /**
- * Runs a cluster of its own for a moment and makes it do everything, so that the JVM's
- * ahead-of-time cache learns what a server and a client load. Nothing of it stays.
+ * Runs a temporary cluster and exercises it, so that the JVM's ahead-of-time cache records the
+ * classes that a server and a client load. Leaves no files behind.
  */
 @Command(
     name = "train",
     hidden = true,
-    description = "Run what an ahead-of-time cache should know, and exit.")
+    description = "Run the training workload for the ahead-of-time cache, then exit.")
 final class TrainCommand implements Callable<Integer> {
 
   private static final int READY_TRIES_MAX = 600;
@@ -50,7 +50,7 @@ final class TrainCommand implements Callable<Integer> {
       ExitCode result = train(cluster);
       if (result == ExitCode.OK) {
         cluster.stop();
-        result = train(cluster); // Not as new nodes: with a log, and a past to be vouched for.
+        result = train(cluster); // Also train a restart with existing data.
       }
       return result.code();
     }
@@ -60,12 +60,13 @@ final class TrainCommand implements Callable<Integer> {
     return cluster.start() ? trainAll(cluster.endpoints()) : ExitCode.FAILED;
   }
 
-  /** All that the command does before its member starts, which is refused. */
+  /** Runs the server command up to the point where it would start the node. */
   static void readServerCommand() {
     Member.Start refusing =
         config -> {
           throw new StartRefusedException(
-              StartRefusedException.Kind.FAILED, config.name() + " was only to be told");
+              StartRefusedException.Kind.FAILED,
+              config.name() + " is not started in a training run");
         };
     String[] server = {
       "server", "--name", "n1", "--data-dir", "n1", "--http", "127.0.0.1:8080", "--peers", PEERS
@@ -97,7 +98,7 @@ final class TrainCommand implements Callable<Integer> {
           new InetSocketAddress(endpoint.base().getHost(), endpoint.base().getPort()),
           "/health/liveness");
     } catch (IOException e) {
-      // A busy machine answers too late. What the probe loads is known all the same.
+      // A busy machine may time out. The probe's classes are loaded anyway.
       System.err.println("the health probe failed: " + e);
     }
   }

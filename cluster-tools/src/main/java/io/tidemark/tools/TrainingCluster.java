@@ -21,13 +21,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Two members in this process, on ports that were free. Much of what a server loads is for what
- * nodes say to one another, and a member alone would not teach it to a cache. For one thread.
+ * Two members in this process, on free ports. Many of a server's classes handle peer traffic, so a
+ * single member would leave them out of the AOT cache. Not thread-safe.
  */
 final class TrainingCluster implements AutoCloseable {
   private static final int NODES = 2;
 
-  /** They wait for one another, so if one can't start, none does. */
+  /** Members wait for each other at startup, so one failure blocks all of them. */
   private static final long START_SECONDS_MAX = 90;
 
   private final Member.Start start;
@@ -36,9 +36,9 @@ final class TrainingCluster implements AutoCloseable {
   private final List<Member> members = new ArrayList<>();
 
   /**
-   * A cluster that does not run yet.
+   * Configures a cluster without starting it.
    *
-   * @param directory for the members' files
+   * @param directory the parent of the members' data directories
    */
   TrainingCluster(Member.Start start, Path directory) throws IOException {
     this.start = start;
@@ -62,15 +62,15 @@ final class TrainingCluster implements AutoCloseable {
     this.configs = all;
   }
 
-  /** Where each serves HTTP. */
+  /** Returns the members' HTTP endpoints. */
   List<Endpoint> endpoints() {
     return configs.stream().map(config -> Endpoint.parse(config.http().toString())).toList();
   }
 
   /**
-   * Starts all, with what they remember.
+   * Starts all members with their existing data, if any.
    *
-   * @return whether all run
+   * @return whether all of them started
    */
   boolean start() throws InterruptedException {
     List<Callable<Member>> starts = new ArrayList<>();
@@ -83,7 +83,7 @@ final class TrainingCluster implements AutoCloseable {
     return members.size() == NODES;
   }
 
-  /** Stops all, one after the other. */
+  /** Stops the members one at a time. */
   void stop() {
     members.forEach(Member::drain);
     members.clear();
@@ -95,7 +95,7 @@ final class TrainingCluster implements AutoCloseable {
     threads.shutdownNow();
   }
 
-  /** Each is free as long as nobody else takes it. */
+  /** Finds free ports. Another process may take one before it is used. */
   private static List<HostPort> freeAddresses() throws IOException {
     List<ServerSocket> sockets = new ArrayList<>();
     try {

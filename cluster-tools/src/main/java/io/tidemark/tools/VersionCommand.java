@@ -6,10 +6,10 @@ import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Prints which build this is and which Java runs it. */
+/** Prints the version, the build and the Java runtime. */
 @Command(
     name = "version",
-    description = "Print the version, the build and the Java that runs it.",
+    description = "Print the version, the build and the Java runtime.",
     footer = {"", "Example:", "  tidemark version"})
 final class VersionCommand implements Runnable, IVersionProvider {
   @Spec private CommandSpec spec;

@@ -88,6 +88,32 @@ final class HelpTest {
   }
 
   @Test
+  void theTopLevelHelpListsEveryVisibleCommandOnceUnderAHeading() {
+    String help = CommandRun.run("--help").out();
+    for (CommandLine command : all()) {
+      String[] path = command.getCommandSpec().qualifiedName().split(" ", -1);
+      if (path.length == 2) {
+        String row = "  " + path[1] + " ";
+        assertEquals(1, help.lines().filter(line -> line.startsWith(row)).count(), path[1]);
+      }
+    }
+    assertTrue(help.contains("\nSecurity:\n  access "), help);
+    assertFalse(help.contains("\n  train "), help);
+    assertTrue(CommandRun.run("cluster", "--help").out().contains("\nCommands:\n  status "));
+  }
+
+  @Test
+  void namespacePutListsEveryFieldOfARule() {
+    String help = CommandRun.run("namespace", "put", "--help").out();
+    String fields =
+        "kind description labels rendering prefix layout mode start step max range_size_min"
+            + " range_size_max template reset zone year_starts late";
+    for (String field : fields.split(" ", -1)) {
+      assertTrue(help.contains("\n  " + field + "  "), field);
+    }
+  }
+
+  @Test
   void helpAndMistakesKnowAllCommands() {
     String all = CommandRun.run().out();
     assertTrue(all.contains("namespace") && all.contains("snapshot"), all);

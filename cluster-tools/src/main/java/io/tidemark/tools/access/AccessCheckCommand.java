@@ -15,10 +15,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Says whether a key would be allowed to do something. */
+/** Checks whether a key has a permission. */
 @Command(
     name = "check",
-    description = "Say whether a key may do something, and why. Exit code 4 if it may not.",
+    description = "Check whether a key has a permission, and why. Exits with code 4 if it doesn't.",
     footer = {"", "Example:", "  tidemark access check 4k2j9x0s7dq1mzbe issue orders"})
 final class AccessCheckCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -33,7 +33,11 @@ final class AccessCheckCommand implements Callable<Integer> {
       description = "One of issue, read, manage, audit, keys, monitor, operate, root.")
   private String permission = "";
 
-  @Parameters(index = "2", arity = "0..1", paramLabel = "NAMESPACE", description = "For which one.")
+  @Parameters(
+      index = "2",
+      arity = "0..1",
+      paramLabel = "NAMESPACE",
+      description = "The namespace to check the permission for.")
   private @Nullable String namespace;
 
   @Override
@@ -45,9 +49,9 @@ final class AccessCheckCommand implements Callable<Integer> {
     }
     ApiResult result = client.call(ApiCall.change("POST", "/v1/access/check", body.toString()));
     int code = Fields.print(spec, client, result);
-    return result instanceof ApiResult.Answered answered
-            && answered.succeeded()
-            && answered.field("allowed").equals("false")
+    return result instanceof ApiResult.Answered response
+            && response.succeeded()
+            && response.field("allowed").equals("false")
         ? ExitCode.NOT_ALLOWED.code()
         : code;
   }

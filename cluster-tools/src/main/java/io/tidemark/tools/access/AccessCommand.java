@@ -2,10 +2,10 @@ package io.tidemark.tools.access;
 
 import picocli.CommandLine.Command;
 
-/** Groups the commands about who may do what. */
+/** Groups the access control commands. */
 @Command(
     name = "access",
-    description = "Say whether a key is needed for the cluster.",
+    description = "Turn access control on or off, and inspect it.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",

@@ -17,12 +17,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Draws the root key of a cluster that does not exist yet. */
+/** Generates the root key for a cluster that has not been formed yet. */
 @Command(
     name = "draw",
     description = {
-      "Write a root key for a cluster that is about to be formed.",
-      "Give the same file to all its nodes with --root-key-file: access is enforced from the start."
+      "Generate a root key for a new cluster.",
+      "Pass the same file to every node with --root-key-file to enforce access control"
+          + " from the start."
     },
     footer = {
       "",
@@ -33,18 +34,18 @@ import picocli.CommandLine.Spec;
 final class AccessDrawCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "FILE", description = "A new file, which only you can read.")
+  @Parameters(paramLabel = "FILE", description = "The file to create. Only you can read it.")
   private Path file = Path.of("");
 
   @Option(
       names = "--if-missing",
-      description = "If the file exists, leave it as it is, and be content.")
+      description = "If the file exists, keep it and exit successfully.")
   private boolean ifMissing;
 
   @Override
   public Integer call() {
     if (ifMissing && Files.exists(file)) {
-      CommandOutput.print(spec, told("%s is there already"));
+      CommandOutput.print(spec, withHint("%s is there already"));
       return ExitCode.OK.code();
     }
     try {
@@ -56,11 +57,11 @@ final class AccessDrawCommand implements Callable<Integer> {
       return CommandOutput.fail(
           spec, Failure.of(ExitCode.FAILED, "%s can't be written: %s".formatted(file, e)));
     }
-    CommandOutput.print(spec, told("wrote %s"));
+    CommandOutput.print(spec, withHint("wrote %s"));
     return ExitCode.OK.code();
   }
 
-  private String told(String what) {
+  private String withHint(String what) {
     return (what + "; 'tidemark access show-key %s' prints the key").formatted(file, file);
   }
 }

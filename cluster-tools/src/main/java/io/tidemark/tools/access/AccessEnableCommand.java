@@ -7,12 +7,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Enforces access. */
+/** Enforces access control. */
 @Command(
     name = "enable",
     description = {
-      "Answer only those who show a key.",
-      "The first time, this makes the root key and shows it once; run it on the machine of a node."
+      "Require an API key or token on requests.",
+      "The first run creates the root key and prints it once; run it on a node's machine."
     },
     footer = {"", "Example:", "  tidemark access enable"})
 final class AccessEnableCommand implements Callable<Integer> {

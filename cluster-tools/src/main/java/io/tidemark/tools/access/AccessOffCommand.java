@@ -7,10 +7,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Lets everybody pass. */
+/** Turns access control off. */
 @Command(
     name = "off",
-    description = {"Let everybody pass, with or without a key."},
+    description = {"Allow all requests, with or without a key."},
     footer = {"", "Example:", "  tidemark access off --api-key-file root.key"})
 final class AccessOffCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

@@ -7,10 +7,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Lets everybody pass, and counts who could not. */
+/** Allows all requests, and counts those that enforcement would deny. */
 @Command(
     name = "report",
-    description = {"Let everybody pass, and count who would not if access were enforced."},
+    description = {"Allow all requests, but count those that enforcement would deny."},
     footer = {"", "Example:", "  tidemark access report"})
 final class AccessReportCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

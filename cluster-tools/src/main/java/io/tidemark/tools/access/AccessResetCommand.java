@@ -11,12 +11,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Makes a new root key in the place of all. */
+/** Replaces all root keys with a new one. */
 @Command(
     name = "reset",
     description = {
-      "Make a new root key and end all others, if none is at hand any more.",
-      "Run it on the machine of a node, as the user that the node runs as."
+      "Create a new root key and revoke all other root keys. Use this if they are lost.",
+      "Run it on a node's machine, as the user that runs the node."
     },
     footer = {"", "Example:", "  tidemark access reset"})
 final class AccessResetCommand implements Callable<Integer> {
@@ -26,7 +26,7 @@ final class AccessResetCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (!consent.given("All root keys end.", "reset")) {
+    if (!consent.given("All root keys will be revoked.", "reset")) {
       return ExitCode.FAILED.code();
     }
     return switch (NewRootKey.make(client.endpoints())) {

@@ -11,10 +11,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints the key in a file, where no other program can: a container has none. */
+/** Prints the key in a key file. The container image has no {@code cat}. */
 @Command(
     name = "show-key",
-    description = "Print the key that a file holds, and nothing else.",
+    description = "Print only the key stored in a key file.",
     footer = {"", "Example:", "  export TIDEMARK_API_KEY=$(tidemark access show-key root.key)"})
 final class AccessShowKeyCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -23,7 +23,7 @@ final class AccessShowKeyCommand implements Callable<Integer> {
       paramLabel = "FILE",
       arity = "0..1",
       defaultValue = "${env:TIDEMARK_API_KEY_FILE:-}",
-      description = "The file (default: the one that TIDEMARK_API_KEY_FILE names).")
+      description = "The key file (default: TIDEMARK_API_KEY_FILE).")
   private String file = "";
 
   @Override

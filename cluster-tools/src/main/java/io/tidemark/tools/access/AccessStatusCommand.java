@@ -17,12 +17,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Prints how access stands. */
+/** Prints the access mode and recent denials. */
 @Command(
     name = "status",
     description = {
-      "Print whether access is enforced, and who was refused lately, or would have been.",
-      "The list is of the node that answers: ask each one with --endpoints."
+      "Print the access mode and the requests that were recently denied, or would have" + " been.",
+      "Each node lists only its own denials; select a node with --endpoints."
     },
     footer = {"", "Example:", "  tidemark access status"})
 final class AccessStatusCommand implements Callable<Integer> {
@@ -35,12 +35,12 @@ final class AccessStatusCommand implements Callable<Integer> {
   @Override
   public Integer call() throws JsonProcessingException {
     ApiResult result = client.call(ApiCall.get("/v1/access"));
-    if (!(result instanceof ApiResult.Answered answered)
-        || !answered.succeeded()
+    if (!(result instanceof ApiResult.Answered response)
+        || !response.succeeded()
         || client.output() == ClientOptions.Output.JSON) {
       return CommandOutput.print(spec, result);
     }
-    JsonNode access = new JsonMapper().readTree(answered.text());
+    JsonNode access = new JsonMapper().readTree(response.text());
     List<List<String>> rows = new ArrayList<>();
     for (JsonNode denial : access.path("denials")) {
       rows.add(

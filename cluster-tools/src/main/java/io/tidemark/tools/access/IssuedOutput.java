@@ -6,22 +6,22 @@ import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.output.CommandOutput;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Prints a key that was made or rotated: the one moment at which it can be seen. */
+/** Prints a new or rotated key. This is the only time its secret is visible. */
 final class IssuedOutput {
 
   private IssuedOutput() {}
 
   static int print(CommandSpec spec, ClientOptions client, ApiResult result) {
-    if (!(result instanceof ApiResult.Answered answered) || !answered.succeeded()) {
+    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
     }
-    String key = answered.field("key");
+    String key = response.field("key");
     CommandOutput.print(
         spec,
         switch (client.output()) {
-          case JSON -> answered.text();
+          case JSON -> response.text();
           case PLAIN -> key;
-          case TABLE -> "Key %s, shown this once:%n%n  %s%n".formatted(answered.field("id"), key);
+          case TABLE -> "Key %s, shown this once:%n%n  %s%n".formatted(response.field("id"), key);
         });
     return ExitCode.OK.code();
   }

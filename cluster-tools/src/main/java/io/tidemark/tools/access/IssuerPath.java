@@ -3,14 +3,14 @@ package io.tidemark.tools.access;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** Where outside issuers of tokens live in the HTTP interface. */
+/** The HTTP paths of external token issuers. */
 final class IssuerPath {
 
   static final String ALL = "/v1/token-issuers";
 
   private IssuerPath() {}
 
-  /** Any text makes a path of one segment; whether it is a name is for the node to say. */
+  /** Returns an issuer's path. The name is escaped here and validated by the server. */
   static String of(String name) {
     return ALL + "/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
   }

@@ -2,10 +2,10 @@ package io.tidemark.tools.access;
 
 import picocli.CommandLine.Command;
 
-/** Groups the commands about keys. */
+/** Groups the API key commands. */
 @Command(
     name = "key",
-    description = "Make keys for programs and people, and end them.",
+    description = "Create, rotate and revoke API keys.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {"", "Example:", "  tidemark key create --role issuer --namespace 'orders*'"},
     subcommands = {

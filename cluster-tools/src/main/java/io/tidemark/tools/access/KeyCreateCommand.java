@@ -23,10 +23,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Makes a key. */
+/** Creates an API key. */
 @Command(
     name = "create",
-    description = "Make a key, and show it this once.",
+    description = "Create an API key. Its secret is printed only once.",
     footer = {
       "",
       "Examples:",
@@ -43,45 +43,49 @@ final class KeyCreateCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "ROLE",
       description =
-          "What it may do: admin, issuer, reader or auditor; in tenant default also root, operator,"
-              + " monitor, cluster-auditor or backup. Separate several with commas.")
+          "The roles to grant: admin, issuer, reader or auditor; in tenant default also"
+              + " root, operator, monitor, cluster-auditor or backup. Separate several with"
+              + " commas.")
   private List<String> roles = List.of();
 
   @Option(
       names = "--namespace",
       split = ",",
       paramLabel = "NAME",
-      description = "Only for these namespaces; a * at the end stands for any further letters.")
+      description = "Restrict the key to these namespaces. A trailing * matches any suffix.")
   private List<String> namespaces = List.of();
 
-  @Option(names = "--description", paramLabel = "TEXT", description = "For people.")
+  @Option(
+      names = "--description",
+      paramLabel = "TEXT",
+      description = "A note on what the key is for.")
   private @Nullable String description;
 
   @Option(
       names = "--expires-in",
       paramLabel = "TIME",
-      description = "How long it counts, such as 90d or 12h (default: for ever).")
+      description = "How long the key is valid, such as 90d or 12h (default: no expiry).")
   private @Nullable String expiresIn;
 
   @Option(
       names = "--network",
       split = ",",
       paramLabel = "NETWORK",
-      description = "Only from these addresses or networks, such as 10.1.0.0/16.")
+      description = "Accept the key only from these addresses or networks, such as 10.1.0.0/16.")
   private List<String> networks = List.of();
 
   @Option(
       names = "--ids-per-second",
       paramLabel = "N",
-      description = "How many IDs it gets in a second of each node (default: no limit).")
+      description = "The key's rate limit in IDs per second, per node (default: no limit).")
   private @Nullable Long idsPerSecond;
 
   @Option(
       names = "--save",
       paramLabel = "FILE",
       description =
-          "Write the key to this new file, which you and your group can read, and don't show it. If"
-              + " the file exists, no key is made.")
+          "Write the key to this new file, readable by you and your group, instead of"
+              + " printing it. If the file exists, no key is created.")
   private @Nullable Path file;
 
   @Override
@@ -113,21 +117,22 @@ final class KeyCreateCommand implements Callable<Integer> {
       body.putObject("limits").put("ids_per_second", idsPerSecond.toString());
     }
     ApiResult result = client.call(ApiCall.change("POST", "/v1/keys", body.toString()));
-    return file != null && result instanceof ApiResult.Answered answered && answered.succeeded()
-        ? save(answered, file)
+    return file != null && result instanceof ApiResult.Answered response && response.succeeded()
+        ? save(response, file)
         : IssuedOutput.print(spec, client, result);
   }
 
-  private int save(ApiResult.Answered answered, Path target) {
-    String id = answered.field("id");
+  private int save(ApiResult.Answered response, Path target) {
+    String id = response.field("id");
     try {
-      KeyFile.writeForGroup(target, KeyText.parse(answered.field("key")).orElseThrow());
+      KeyFile.writeForGroup(target, KeyText.parse(response.field("key")).orElseThrow());
     } catch (IOException e) {
       return CommandOutput.fail(
           spec,
           Failure.of(
               ExitCode.FAILED,
-              "%s can't be written: %s; nobody has key %s now, so revoke it: tidemark key revoke %s"
+              ("%s can't be written: %s; the secret of key %s is lost, so revoke it: tidemark"
+                      + " key revoke %s")
                   .formatted(target, e, id, id)));
     }
     CommandOutput.print(spec, "wrote key %s to %s".formatted(id, target));

@@ -10,10 +10,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints what is known of a key. */
+/** Prints a key's metadata. */
 @Command(
     name = "get",
-    description = "Print what is known of a key. The key itself is not shown again.",
+    description = "Print a key's metadata, without its secret.",
     footer = {"", "Example:", "  tidemark key get 4k2j9x0s7dq1mzbe"})
 final class KeyGetCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

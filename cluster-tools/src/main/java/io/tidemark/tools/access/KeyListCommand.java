@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 /** Prints the keys of a tenant. */
 @Command(
     name = "list",
-    description = "Print all keys that count or have expired, without their secrets.",
+    description = "List valid and expired keys, without their secrets.",
     footer = {"", "Example:", "  tidemark key list"})
 final class KeyListCommand implements Callable<Integer> {
   private static final List<String> HEADER =

@@ -3,12 +3,12 @@ package io.tidemark.tools.access;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** Where a key lives in the HTTP interface. */
+/** The HTTP path of an API key. */
 final class KeyPath {
 
   private KeyPath() {}
 
-  /** Any text makes a path of one segment; whether it is an id is for the node to say. */
+  /** Returns a key's path. The id is escaped here and validated by the server. */
   static String of(String id) {
     return "/v1/keys/" + URLEncoder.encode(id, StandardCharsets.UTF_8).replace("+", "%20");
   }

@@ -12,10 +12,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Ends a key. */
+/** Revokes a key. */
 @Command(
     name = "revoke",
-    description = "End a key at once, and for ever.",
+    description = "Revoke a key immediately and permanently.",
     footer = {"", "Example:", "  tidemark key revoke 4k2j9x0s7dq1mzbe --yes"})
 final class KeyRevokeCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -28,7 +28,7 @@ final class KeyRevokeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return consent.given("Whoever uses key %s is refused.".formatted(key), key)
+    return consent.given("Requests with key %s will be rejected.".formatted(key), key)
         ? Fields.print(spec, client, client.call(ApiCall.change("DELETE", KeyPath.of(key), null)))
         : ExitCode.FAILED.code();
   }

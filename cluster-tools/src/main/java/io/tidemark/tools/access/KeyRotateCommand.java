@@ -13,10 +13,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Gives a key another secret. */
+/** Replaces a key's secret. */
 @Command(
     name = "rotate",
-    description = "Give a key a new secret, and show it this once. Its id and rights stay.",
+    description =
+        "Replace a key's secret and print the new one once. Its id and roles don't change.",
     footer = {"", "Example:", "  tidemark key rotate 4k2j9x0s7dq1mzbe --overlap 24h"})
 final class KeyRotateCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -28,7 +29,8 @@ final class KeyRotateCommand implements Callable<Integer> {
   @Option(
       names = "--overlap",
       paramLabel = "TIME",
-      description = "How long the old secret counts as well, such as 24h (default: not at all).")
+      description =
+          "How long the old secret stays valid, such as 24h (default: revoked immediately).")
   private @Nullable String overlap;
 
   @Override

@@ -15,8 +15,8 @@ import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Changes the mode of access. That takes a root key: the one that was given or, if the cluster
- * never had any, a new one, which is shown once.
+ * Changes the access mode. This requires a root key: either the one supplied or, if the cluster
+ * never had one, a new key that is printed once.
  */
 final class ModeChange {
 
@@ -30,17 +30,17 @@ final class ModeChange {
     this.client = client;
   }
 
-  /** Changes it; returns the exit code. */
+  /** Sets the mode and returns the exit code. */
   int to(String mode) {
     List<Endpoint> endpoints = client.endpoints();
     if (client.hasApiKey()) {
       return changed(new ApiClient(endpoints).call(change(mode)), mode);
     }
-    ApiResult standing = new ApiClient(endpoints).call(ApiCall.get(PATH));
-    if (!(standing instanceof ApiResult.Answered answered)) {
-      return CommandOutput.print(spec, standing);
+    ApiResult status = new ApiClient(endpoints).call(ApiCall.get(PATH));
+    if (!(status instanceof ApiResult.Answered response)) {
+      return CommandOutput.print(spec, status);
     }
-    if (!answered.succeeded() || !answered.field("root_keys").equals("0")) {
+    if (!response.succeeded() || !response.field("root_keys").equals("0")) {
       return CommandOutput.fail(
           spec,
           Failure.of(
@@ -54,11 +54,11 @@ final class ModeChange {
     };
   }
 
-  /** The key is told whatever becomes of the mode: it counts. */
+  /** Sets the mode with a new root key. The key is valid, and printed, even if that fails. */
   private int withNew(NewRootKey.Result.Made made, String mode) {
     ApiResult result =
         new ApiClient(List.of(made.endpoint().showing(made.key()))).call(change(mode));
-    boolean done = result instanceof ApiResult.Answered answered && answered.succeeded();
+    boolean done = result instanceof ApiResult.Answered response && response.succeeded();
     CommandOutput.print(
         spec,
         switch (client.output()) {
@@ -71,7 +71,7 @@ final class ModeChange {
               Give it to commands: export TIDEMARK_API_KEY=%s
               %s\
               """
-                  .formatted(made.key(), made.key(), done ? said(mode) : "");
+                  .formatted(made.key(), made.key(), done ? message(mode) : "");
           case PLAIN -> made.key();
           case JSON -> json(made.answer(), done ? mode : null);
         });
@@ -80,9 +80,9 @@ final class ModeChange {
 
   private int changed(ApiResult result, String mode) {
     if (client.output() == ClientOptions.Output.TABLE
-        && result instanceof ApiResult.Answered answered
-        && answered.succeeded()) {
-      CommandOutput.print(spec, said(mode));
+        && result instanceof ApiResult.Answered response
+        && response.succeeded()) {
+      CommandOutput.print(spec, message(mode));
       return ExitCode.OK.code();
     }
     return CommandOutput.print(spec, result);
@@ -93,22 +93,23 @@ final class ModeChange {
         "PUT", PATH, new JsonMapper().createObjectNode().put("mode", mode).toString());
   }
 
-  private static String said(String mode) {
+  private static String message(String mode) {
     return switch (mode) {
-      case "enforce" -> "From now on, the cluster answers only those who show a key.";
+      case "enforce" -> "From now on, the cluster requires an API key or token.";
       case "report" ->
-          "Everybody passes. 'tidemark access status' shows who would not if access were enforced.";
-      default -> "Everybody passes, with or without a key.";
+          "All requests are allowed. 'tidemark access status' shows those that enforcement"
+              + " would deny.";
+      default -> "All requests are allowed, with or without a key.";
     };
   }
 
-  private static String json(String answer, @org.jspecify.annotations.Nullable String mode) {
+  private static String json(String body, @org.jspecify.annotations.Nullable String mode) {
     JsonMapper mapper = new JsonMapper();
     try {
-      ObjectNode told = (ObjectNode) mapper.readTree(answer);
-      return told.put("mode", mode).toString();
+      ObjectNode json = (ObjectNode) mapper.readTree(body);
+      return json.put("mode", mode).toString();
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the node did not answer JSON", e);
+      throw new IllegalStateException("the node's response is not JSON", e);
     }
   }
 }

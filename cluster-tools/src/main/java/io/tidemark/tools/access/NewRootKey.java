@@ -14,49 +14,49 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Has a node make a root key, for whoever can read its directory: the node says which file, and the
- * command reads it on this machine.
+ * Obtains a new root key by proving read access to a node's data directory. The node returns the
+ * path of a proof file, and this command reads it locally and sends back its content.
  */
 final class NewRootKey {
 
   private NewRootKey() {}
 
-  /** What became of it. */
+  /** The outcome of requesting a root key. */
   sealed interface Result {
 
     /**
      * A new root key.
      *
-     * @param endpoint the node that made it
-     * @param answer as the node told it
+     * @param endpoint the node that created it
+     * @param answer the response body
      */
     record Made(Endpoint endpoint, String key, String answer) implements Result {
 
-      /** Without the key, which the response has too. */
+      /** Omits the key and the response body, which contains it. */
       @Override
       public String toString() {
         return "a root key of " + endpoint;
       }
     }
 
-    /** None was made. */
+    /** No key was created. */
     record Refused(Failure failure) implements Result {}
   }
 
-  /** Asks the first node whose directory can be read here. */
+  /** Requests a key from the first node whose data directory is readable on this machine. */
   static Result make(List<Endpoint> endpoints) {
     List<String> reasons = new ArrayList<>();
     for (Endpoint endpoint : endpoints) {
       ApiClient node = new ApiClient(List.of(endpoint));
       ApiResult where = node.call(ApiCall.get("/v1/access/proof"));
-      if (!(where instanceof ApiResult.Answered answered)) {
-        reasons.add("%s does not answer".formatted(endpoint));
+      if (!(where instanceof ApiResult.Answered response)) {
+        reasons.add("%s does not respond".formatted(endpoint));
         continue;
       }
-      if (!answered.succeeded()) {
-        return new Result.Refused(Failure.of(answered));
+      if (!response.succeeded()) {
+        return new Result.Refused(Failure.of(response));
       }
-      Path file = Path.of(answered.field("file"));
+      Path file = Path.of(response.field("file"));
       String proof;
       try {
         proof = Files.readString(file);
@@ -74,8 +74,8 @@ final class NewRootKey {
     }
     List<String> lines = new ArrayList<>();
     lines.add(
-        "a root key is made for whoever can read the directory of a node: run this on the machine"
-            + " of a node as the user that the node runs as, or give a root key with"
+        "creating a root key requires read access to a node's data directory: run this on"
+            + " the machine of a node as the user that runs the node, or give a root key with"
             + " --api-key-file");
     reasons.forEach(reason -> lines.add("  " + reason));
     return new Result.Refused(new Failure(ExitCode.NOT_ALLOWED, lines));
@@ -83,9 +83,9 @@ final class NewRootKey {
 
   private static Result made(Endpoint endpoint, ApiResult result) {
     return switch (result) {
-      case ApiResult.Answered answered when answered.succeeded() ->
-          new Result.Made(endpoint, answered.field("key"), answered.text());
-      case ApiResult.Answered answered -> new Result.Refused(Failure.of(answered));
+      case ApiResult.Answered response when response.succeeded() ->
+          new Result.Made(endpoint, response.field("key"), response.text());
+      case ApiResult.Answered response -> new Result.Refused(Failure.of(response));
       case ApiResult.Unreachable unreachable -> new Result.Refused(Failure.of(unreachable));
       case ApiResult.Unknown unknown -> new Result.Refused(Failure.of(unknown));
     };

@@ -2,10 +2,10 @@ package io.tidemark.tools.access;
 
 import picocli.CommandLine.Command;
 
-/** Groups the commands about tenants. */
+/** Groups the tenant commands. */
 @Command(
     name = "tenant",
-    description = "Give teams or customers namespaces and keys of their own.",
+    description = "Manage tenants, each with its own namespaces and keys.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {"", "Example:", "  tidemark tenant put acme --ids-per-second 1000"},
     subcommands = {

@@ -10,10 +10,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Deletes a tenant that has nothing any more. */
+/** Deletes an empty tenant. */
 @Command(
     name = "delete",
-    description = "Delete a tenant that has no keys and no namespaces any more.",
+    description = "Delete a tenant that has no keys or namespaces.",
     footer = {"", "Example:", "  tidemark tenant delete acme"})
 final class TenantDeleteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

@@ -3,14 +3,14 @@ package io.tidemark.tools.access;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** Where a tenant lives in the HTTP interface. */
+/** The HTTP paths of tenants. */
 final class TenantPath {
 
   static final String ALL = "/v1/tenants";
 
   private TenantPath() {}
 
-  /** Any text makes a path of one segment; whether it is a name is for the node to say. */
+  /** Returns a tenant's path. The name is escaped here and validated by the server. */
   static String of(String name) {
     return ALL + "/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
   }

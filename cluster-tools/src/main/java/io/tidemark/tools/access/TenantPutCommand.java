@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 /** Creates a tenant, or changes its limits. */
 @Command(
     name = "put",
-    description = "Create a tenant, or replace its limits. A limit that is left out is none.",
+    description = "Create a tenant, or replace its limits. An omitted limit means unlimited.",
     footer = {"", "Example:", "  tidemark tenant put acme --ids-per-day 1000000 --namespaces 100"})
 final class TenantPutCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -29,19 +29,19 @@ final class TenantPutCommand implements Callable<Integer> {
   @Option(
       names = "--ids-per-second",
       paramLabel = "N",
-      description = "How many IDs it gets in a second of each node.")
+      description = "The rate limit in IDs per second, per node.")
   private @Nullable Long idsPerSecond;
 
   @Option(
       names = "--ids-per-day",
       paramLabel = "N",
-      description = "How many IDs it gets of the whole cluster in a day of UTC.")
+      description = "The cluster-wide quota of IDs per UTC day.")
   private @Nullable Long idsPerDay;
 
   @Option(
       names = "--namespaces",
       paramLabel = "N",
-      description = "How many namespaces it may have, deleted ones included.")
+      description = "The maximum number of namespaces, including deleted ones.")
   private @Nullable Long namespaces;
 
   @Override

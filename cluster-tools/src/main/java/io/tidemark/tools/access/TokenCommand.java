@@ -2,10 +2,10 @@ package io.tidemark.tools.access;
 
 import picocli.CommandLine.Command;
 
-/** Groups the commands about tokens. */
+/** Groups the token commands. */
 @Command(
     name = "token",
-    description = "Make tokens, which count as a key for a short time, and trust those of others.",
+    description = "Create short-lived tokens and trust external token issuers.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {"", "Example:", "  tidemark token create --expires-in 10m"},
     subcommands = {

@@ -15,13 +15,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Makes a token. */
+/** Exchanges an API key for a token. */
 @Command(
     name = "create",
     description = {
-      "Make a token (JWT) that counts as the key that the command is called with, for a short"
-          + " time.",
-      "It ends with the key at the latest."
+      "Exchange your API key for a short-lived token (JWT) with the same permissions.",
+      "The token becomes invalid if the key expires or is revoked."
     },
     footer = {
       "",
@@ -35,7 +34,7 @@ final class TokenCreateCommand implements Callable<Integer> {
   @Option(
       names = "--expires-in",
       paramLabel = "TIME",
-      description = "How long it counts, such as 90s or 12h, up to 24h (default: 10m).")
+      description = "How long the token is valid, such as 90s or 12h, up to 24h (default: 10m).")
   private @Nullable String expiresIn;
 
   @Override
@@ -45,14 +44,14 @@ final class TokenCreateCommand implements Callable<Integer> {
       body.put("expires_in", expiresIn);
     }
     ApiResult result = client.call(ApiCall.change("POST", "/v1/tokens", body.toString()));
-    if (!(result instanceof ApiResult.Answered answered) || !answered.succeeded()) {
+    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
     }
     CommandOutput.print(
         spec,
         switch (client.output()) {
-          case JSON -> answered.text();
-          case PLAIN, TABLE -> answered.field("token");
+          case JSON -> response.text();
+          case PLAIN, TABLE -> response.field("token");
         });
     return ExitCode.OK.code();
   }

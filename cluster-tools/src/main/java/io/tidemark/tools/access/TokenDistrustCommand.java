@@ -12,23 +12,23 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Trusts somebody else's tokens no longer. */
+/** Removes an external token issuer. */
 @Command(
     name = "distrust",
-    description = "End the tokens of an outside issuer at once.",
+    description = "Stop accepting an external issuer's tokens, effective immediately.",
     footer = {"", "Example:", "  tidemark token distrust ci --yes"})
 final class TokenDistrustCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
 
-  @Parameters(paramLabel = "NAME", description = "How the cluster calls the issuer.")
+  @Parameters(paramLabel = "NAME", description = "The issuer's name in this cluster.")
   private String name = "";
 
   @Mixin private Consent consent;
 
   @Override
   public Integer call() {
-    return consent.given("Whoever shows a token of %s is refused.".formatted(name), name)
+    return consent.given("Tokens issued by %s will be rejected.".formatted(name), name)
         ? Fields.print(
             spec, client, client.call(ApiCall.change("DELETE", IssuerPath.of(name), null)))
         : ExitCode.FAILED.code();

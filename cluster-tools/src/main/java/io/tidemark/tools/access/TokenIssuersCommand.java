@@ -10,10 +10,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Prints whose tokens count. */
+/** Lists the trusted external token issuers. */
 @Command(
     name = "issuers",
-    description = "Print the outside issuers whose tokens count.",
+    description = "List the trusted external token issuers.",
     footer = {"", "Example:", "  tidemark token issuers"})
 final class TokenIssuersCommand implements Callable<Integer> {
   private static final List<String> HEADER =

@@ -25,10 +25,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Trusts somebody else's tokens. */
+/** Registers an external token issuer. */
 @Command(
     name = "trust",
-    description = "Let the tokens of an outside issuer (OpenID Connect) count, for what you say.",
+    description = "Accept tokens from an external issuer (OpenID Connect), and grant them roles.",
     footer = {
       "",
       "Example:",
@@ -39,38 +39,38 @@ final class TokenTrustCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
 
-  @Parameters(paramLabel = "NAME", description = "How the cluster shall call the issuer.")
+  @Parameters(paramLabel = "NAME", description = "A name for the issuer in this cluster.")
   private String name = "";
 
   @Option(
       names = "--issuer",
       required = true,
       paramLabel = "URL",
-      description = "Whom its tokens name as their issuer (iss).")
+      description = "The required issuer claim (iss).")
   private String issuer = "";
 
   @Option(
       names = "--audience",
       required = true,
       paramLabel = "TEXT",
-      description = "For whom its tokens must be (aud).")
+      description = "The required audience claim (aud).")
   private String audience = "";
 
   @ArgGroup(multiplicity = "1")
   private Keys keys = new Keys();
 
-  /** Where its public keys are. */
+  /** The source of the issuer's public keys. */
   static final class Keys {
     @Option(
         names = "--jwks-uri",
         paramLabel = "URL",
-        description = "Where it publishes its keys; new ones are taken up from there.")
+        description = "The URL of the issuer's public keys. New keys are picked up automatically.")
     private @Nullable String uri;
 
     @Option(
         names = "--jwks",
         paramLabel = "FILE",
-        description = "Its keys, if they are published nowhere.")
+        description = "A file with the issuer's public keys, if it doesn't publish them.")
     private @Nullable Path file;
   }
 
@@ -78,7 +78,7 @@ final class TokenTrustCommand implements Callable<Integer> {
       names = "--algorithm",
       split = ",",
       paramLabel = "NAME",
-      description = "By which its tokens may be signed (default: RS256,ES256).")
+      description = "The allowed signature algorithms (default: RS256,ES256).")
   private List<String> algorithms = List.of("RS256", "ES256");
 
   @Option(
@@ -86,8 +86,8 @@ final class TokenTrustCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "TEXT",
       description =
-          "Only tokens about these (sub); a * at the end stands for any further characters. Needed"
-              + " if anybody can get a token of the issuer.")
+          "Accept only these subjects (sub). A trailing * matches any suffix. Always set"
+              + " this if anyone can get a token from the issuer.")
   private List<String> subjects = List.of();
 
   @Option(
@@ -95,14 +95,14 @@ final class TokenTrustCommand implements Callable<Integer> {
       required = true,
       split = ",",
       paramLabel = "ROLE",
-      description = "What they may do, as for a key; not root.")
+      description = "The roles to grant, as in 'key create', except root.")
   private List<String> roles = List.of();
 
   @Option(
       names = "--namespace",
       split = ",",
       paramLabel = "NAME",
-      description = "Only for these namespaces, as for a key.")
+      description = "Restrict the tokens to these namespaces, as in 'key create'.")
   private List<String> namespaces = List.of();
 
   @Override
@@ -125,7 +125,7 @@ final class TokenTrustCommand implements Callable<Integer> {
       try {
         body.set("jwks", new JsonMapper().readTree(Files.readString(file)));
       } catch (JsonProcessingException e) {
-        return fail("%s is no JSON: %s".formatted(file, JsonErrors.describe(e)));
+        return fail("%s is not valid JSON: %s".formatted(file, JsonErrors.describe(e)));
       } catch (IOException e) {
         return fail("%s can't be read: %s".formatted(file, e));
       }

@@ -10,14 +10,14 @@ import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Prints a list whose items may have {@code warnings}. They follow a table, and go to standard
- * error with plain output, whose columns scripts rely on. JSON has them in place.
+ * Prints a list whose items may have {@code warnings}. Warnings appear below a table and inline in
+ * JSON. With plain output they go to standard error, because scripts rely on the columns.
  */
 final class WarnedList {
 
   private WarnedList() {}
 
-  /** As {@link Pages#print}; the first cell of a row names its item in a warning. */
+  /** Works like {@link Pages#print}. A warning is labeled with the first cell of its row. */
   static int print(
       CommandSpec spec,
       ClientOptions client,

@@ -1,4 +1,4 @@
-/** Keys, tenants, and whether access is enforced. */
+/** Commands for API keys, tokens, tenants and the access mode. */
 @NullMarked
 package io.tidemark.tools.access;
 

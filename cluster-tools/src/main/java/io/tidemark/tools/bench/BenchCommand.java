@@ -17,14 +17,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Measures how fast IDs are issued, and that none is issued twice. */
+/** Measures ID throughput and latency, and checks for duplicates. */
 @Command(
     name = "bench",
     description = {
-      "Ask for IDs and measure how long that takes; check that none comes twice.",
-      "Each connection asks again when it is answered. With --rate, calls are sent at fixed times,"
-          + " and latency counts from the time when a call should have been sent, so that a stall"
-          + " is in the result. Exit code 1 if an ID came twice or a call failed."
+      "Measure ID throughput and latency, and check for duplicates.",
+      "By default, each connection sends its next request as soon as it gets a"
+          + " response. With --rate, requests follow a fixed schedule and latency is measured"
+          + " from the scheduled time, so stalls show up in the result. Exits with code 1 on"
+          + " a duplicate ID or a failed request."
     },
     footer = {
       "",
@@ -45,7 +46,7 @@ public final class BenchCommand implements Callable<Integer> {
       paramLabel = "COUNT",
       defaultValue = "8",
       description =
-          "How many calls are under way at most, spread over the endpoints (default:"
+          "The maximum number of concurrent requests, spread over the endpoints (default:"
               + " ${DEFAULT-VALUE}).")
   private int connections;
 
@@ -53,7 +54,7 @@ public final class BenchCommand implements Callable<Integer> {
       names = "--rate",
       paramLabel = "CALLS",
       defaultValue = "0",
-      description = "Calls a second in all (default: as many as are answered).")
+      description = "Total requests per second (default: as fast as possible).")
   private double rate;
 
   @Option(
@@ -67,14 +68,14 @@ public final class BenchCommand implements Callable<Integer> {
       names = "--warm-up",
       paramLabel = "SECONDS",
       defaultValue = "2",
-      description = "How long to ask before measuring (default: ${DEFAULT-VALUE}).")
+      description = "How long to send requests before measuring (default: ${DEFAULT-VALUE}).")
   private int warmUp;
 
   @Option(
       names = {"-n", "--count"},
       paramLabel = "COUNT",
       defaultValue = "1",
-      description = "IDs for each call, 1 to " + IssueRequest.COUNT_MAX + " (default: 1).")
+      description = "IDs per request, 1 to " + IssueRequest.COUNT_MAX + " (default: 1).")
   private int count;
 
   @Option(
@@ -82,19 +83,22 @@ public final class BenchCommand implements Callable<Integer> {
       paramLabel = "COUNT",
       defaultValue = "5000000",
       description = {
-        "How many IDs are remembered to check that none comes twice, in up to 64 bytes of memory"
-            + " each (default: ${DEFAULT-VALUE}).",
-        "When as many have come, the measurement ends and says so; no ID goes unchecked."
+        "The maximum number of IDs to keep for the duplicate check, at up to 64 bytes of"
+            + " memory each (default: ${DEFAULT-VALUE}).",
+        "The run ends early at this limit and reports that, so every ID is checked."
       })
   private long countMax;
 
-  @Option(names = "--namespace", paramLabel = "NAME", description = "By this namespace's rule.")
+  @Option(
+      names = "--namespace",
+      paramLabel = "NAME",
+      description = "The namespace to request IDs from.")
   private @Nullable String namespace;
 
   @Option(
       names = "--format",
       paramLabel = "KIND",
-      description = "A kind instead of a namespace (default: namespace 'default').")
+      description = "An ID kind to request instead of a namespace (default: namespace 'default').")
   private @Nullable String format;
 
   @Override

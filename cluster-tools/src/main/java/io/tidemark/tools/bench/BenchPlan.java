@@ -5,16 +5,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a measurement does.
+ * The parameters of a benchmark run.
  *
- * @param endpoints connections are spread over them
- * @param body of each call
- * @param count of IDs that each call asks for
- * @param connections how many calls may be under way at once
- * @param rate calls a second in all; 0 for as many as are answered
- * @param warmUp what is not measured at first
- * @param duration how long is measured after that
- * @param idsMax how many IDs are checked for repetition; then the measurement ends
+ * @param endpoints the nodes that connections are spread over
+ * @param body the request body
+ * @param count IDs per request
+ * @param connections the maximum number of concurrent requests
+ * @param rate total requests per second, or 0 for as fast as possible
+ * @param warmUp the unmeasured time at the start
+ * @param duration the measured time after the warm-up
+ * @param idsMax the number of IDs to check for duplicates; the run ends at this limit
  */
 record BenchPlan(
     List<Endpoint> endpoints,

@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 
 /**
- * What a measurement found.
+ * The result of a benchmark run.
  *
- * @param measuredSeconds without the warm-up
- * @param processorShare how much of the machine's processors the measuring process used
- * @param notes what one should know before one believes the numbers, or what went wrong
+ * @param measuredSeconds the run time, excluding the warm-up
+ * @param processorShare the fraction of the machine's CPU that this process used
+ * @param notes failures, and caveats about the numbers
  */
 record BenchResult(
     BenchPlan plan,
@@ -26,11 +26,11 @@ record BenchResult(
     double processorShare,
     List<String> notes) {
 
-  /** From this share on the measuring process itself may be what limits the numbers. */
+  /** At this CPU share or above, the benchmark client itself may be the bottleneck. */
   private static final double BUSY_SHARE = 0.5;
 
-  /** Fewer answers than this share of what the rate asks for are worth a note. */
-  private static final double KEPT_SHARE = 0.98;
+  /** The result gets a note if less than this fraction of the target rate is reached. */
+  private static final double TARGET_RATE_SHARE = 0.98;
 
   private static final Map<String, Double> PERCENTILES = percentiles();
 
@@ -49,11 +49,11 @@ record BenchResult(
               .formatted(plan.idsMax()));
     }
     double seconds = nanos / 1e9;
-    double asked = plan.rate() * Math.min(seconds, plan.duration().toMillis() / 1e3);
-    if (plan.isOpen() && !run.isFull() && tally.answered() < asked * KEPT_SHARE) {
+    double scheduled = plan.rate() * Math.min(seconds, plan.duration().toMillis() / 1e3);
+    if (plan.isOpen() && !run.isFull() && tally.answered() < scheduled * TARGET_RATE_SHARE) {
       notes.add(
           "%d of %.0f calls were answered in time: %d connections are too few, or the cluster or this client is too slow"
-              .formatted(tally.answered(), asked, plan.connections()));
+              .formatted(tally.answered(), scheduled, plan.connections()));
     }
     if (processorShare >= BUSY_SHARE) {
       notes.add(
@@ -73,7 +73,7 @@ record BenchResult(
     return percentiles;
   }
 
-  /** Whether every call was answered, and no ID came twice. */
+  /** Returns whether requests succeeded, none failed, and no ID was duplicated. */
   boolean isClean() {
     return tally.repeated() == 0 && tally.failed() == 0 && tally.answered() > 0;
   }

@@ -25,14 +25,14 @@ import javax.net.ssl.SSLContext;
 import org.HdrHistogram.Histogram;
 
 /**
- * One measurement. Every connection is a virtual thread that sends a call when the schedule says so
- * and waits for its answer. At a rate, latency counts from the time when a call should have been
- * sent: a connection that waits for a slow answer makes the calls after it late, and that time is
- * in the result (no coordinated omission). Nothing is sent twice.
+ * One benchmark run. Each connection is a virtual thread that sends a request at its scheduled time
+ * and waits for the response. At a fixed rate, latency is measured from the scheduled time, so the
+ * delay that a slow response causes to later requests is included (no coordinated omission).
+ * Requests are never retried.
  */
 final class BenchRun {
   private static final Duration CONNECT_MAX = Duration.ofSeconds(2);
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
+  private static final Duration RESPONSE_MAX = Duration.ofSeconds(10);
   private static final long REFUSED_PAUSE_NANOS = 10_000_000;
   private static final long PROGRESS_MILLIS = 1_000;
 
@@ -47,13 +47,13 @@ final class BenchRun {
   private volatile boolean full;
 
   /**
-   * A measurement that begins now.
+   * Creates a run whose schedule starts now.
    *
-   * @param progress gets a line a second
+   * @param progress receives one line per second
    */
   BenchRun(BenchPlan plan, LongSupplier nanos, Consumer<String> progress) {
     this.plan = plan;
-    this.http = client(threads, plan); // It takes its time, so before time counts.
+    this.http = client(threads, plan); // Slow, so do it before the clock starts.
     this.nanos = nanos;
     this.progress = progress;
     this.tally = new BenchTally(new IdLedger(plan.idsMax()));
@@ -66,12 +66,12 @@ final class BenchRun {
     return tally;
   }
 
-  /** Whether it ended because no more IDs could be checked. */
+  /** Returns whether the run ended early because the duplicate check was full. */
   boolean isFull() {
     return full;
   }
 
-  /** Measures, once; returns how many nanoseconds were measured. */
+  /** Runs the benchmark and returns the measured time in nanoseconds. Call only once. */
   long run() throws InterruptedException {
     CountDownLatch running = new CountDownLatch(plan.connections());
     try (threads;
@@ -88,7 +88,7 @@ final class BenchRun {
       }
       long last = nanos.getAsLong();
       while (!running.await(PROGRESS_MILLIS, TimeUnit.MILLISECONDS)) {
-        last = tell(last);
+        last = reportProgress(last);
       }
     }
     long end = nanos.getAsLong();
@@ -106,14 +106,14 @@ final class BenchRun {
     return (trust == null ? client : client.sslContext(trust)).build();
   }
 
-  /** One for each connection. */
+  /** Builds one request per connection. */
   private List<HttpRequest> requests() {
     List<HttpRequest> requests = new ArrayList<>();
     for (int i = 0; i < plan.connections(); i++) {
       Endpoint endpoint = plan.endpoints().get(i % plan.endpoints().size());
       HttpRequest.Builder request =
           HttpRequest.newBuilder(endpoint.base().resolve("/generate"))
-              .timeout(ANSWER_MAX)
+              .timeout(RESPONSE_MAX)
               .header("Accept", "text/plain")
               .header("Content-Type", "application/json")
               .POST(BodyPublishers.ofString(plan.body()));
@@ -131,7 +131,7 @@ final class BenchRun {
         LockSupport.parkNanos(left);
       }
       try {
-        take(http.send(request, BodyHandlers.ofString()), at);
+        record(http.send(request, BodyHandlers.ofString()), at);
       } catch (HttpTimeoutException e) {
         tally.failed("timeout");
       } catch (ConnectException e) {
@@ -146,14 +146,14 @@ final class BenchRun {
     }
   }
 
-  private void take(HttpResponse<String> answer, long at) {
+  private void record(HttpResponse<String> response, long at) {
     long done = nanos.getAsLong();
-    if (answer.statusCode() != 200) {
-      tally.failed("status " + answer.statusCode() + reasonOfDenial(answer));
+    if (response.statusCode() != 200) {
+      tally.failed("status " + response.statusCode() + reasonOfDenial(response));
       return;
     }
     int count = 0;
-    for (String id : answer.body().lines().toList()) {
+    for (String id : response.body().lines().toList()) {
       count++;
       if (!tally.check(id)) {
         full = true;
@@ -167,7 +167,10 @@ final class BenchRun {
     }
   }
 
-  /** Other responses may each have a text of their own, and are counted by status only. */
+  /**
+   * Returns the reason for a 401 or 403. Other errors are grouped by status only, because their
+   * text may differ for each response.
+   */
   private String reasonOfDenial(HttpResponse<String> response) {
     int status = response.statusCode();
     if (status != HttpURLConnection.HTTP_UNAUTHORIZED
@@ -178,7 +181,7 @@ final class BenchRun {
         + new ApiResult.Answered(plan.endpoints().getFirst(), status, response.body()).why();
   }
 
-  private long tell(long lastNanos) {
+  private long reportProgress(long lastNanos) {
     long now = nanos.getAsLong();
     long seconds = (now - schedule.startNanos()) / 1_000_000_000;
     Histogram interval = tally.takeInterval();

@@ -3,9 +3,9 @@ package io.tidemark.tools.bench;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/** When calls are to be sent. Safe for use by many threads. */
+/** The send times of requests. Thread-safe. */
 final class BenchSchedule {
-  /** Returned instead of a time: no call is to be sent any more. */
+  /** Returned instead of a time when the schedule has ended. */
   static final long END = Long.MIN_VALUE;
 
   private final LongSupplier nanos;
@@ -15,9 +15,9 @@ final class BenchSchedule {
   private final AtomicLong next = new AtomicLong();
 
   /**
-   * A schedule that begins now.
+   * Creates a schedule that starts now.
    *
-   * @param rate calls a second; 0 for one whenever asked
+   * @param rate requests per second, or 0 to send without delay
    */
   BenchSchedule(LongSupplier nanos, long lengthNanos, double rate) {
     this.nanos = nanos;
@@ -31,8 +31,8 @@ final class BenchSchedule {
   }
 
   /**
-   * When the next call is to be sent. At a rate this does not depend on how the calls before it are
-   * answered; that is what makes waiting for a slow answer count.
+   * Returns the send time of the next request. At a fixed rate it doesn't depend on earlier
+   * responses, so time spent behind a slow response is measured as latency.
    */
   long nextNanos() {
     long elapsed =

@@ -10,7 +10,9 @@ import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
-/** What a measurement counts. Safe for use by many threads; {@link #takeInterval} for one. */
+/**
+ * The counters of a run. Thread-safe, except that only one thread may call {@link #takeInterval}.
+ */
 final class BenchTally {
   private static final long LATENCY_MICROS_MAX = TimeUnit.HOURS.toMicros(1);
   private static final int SIGNIFICANT_DIGITS = 3;
@@ -29,7 +31,7 @@ final class BenchTally {
     this.ledger = ledger;
   }
 
-  /** Counts an answer, after its warm-up. */
+  /** Records a successful response after the warm-up. */
   void answered(long latencyNanos, int idCount) {
     recorder.recordValue(Math.min(LATENCY_MICROS_MAX, Math.max(0, latencyNanos / 1_000)));
     answered.increment();
@@ -37,9 +39,9 @@ final class BenchTally {
   }
 
   /**
-   * Checks an ID, also during the warm-up.
+   * Checks an ID for duplicates, including during the warm-up.
    *
-   * @return false if no more can be checked
+   * @return false if the ledger is full
    */
   boolean check(String id) {
     return switch (ledger.add(id)) {
@@ -55,19 +57,19 @@ final class BenchTally {
     };
   }
 
-  /** Counts a call that did not yield what was asked for, also during the warm-up. */
+  /** Records a failed request, including during the warm-up. */
   void failed(String why) {
     failures.computeIfAbsent(why, first -> new LongAdder()).increment();
   }
 
-  /** The latencies since the last time, which count for all from now on. */
+  /** Returns the latencies recorded since the last call, and adds them to the total. */
   Histogram takeInterval() {
     Histogram interval = recorder.getIntervalHistogram();
     latencies.add(interval);
     return interval;
   }
 
-  /** In microseconds; what was not taken yet is not in it. */
+  /** Returns the latencies in microseconds, up to the last {@link #takeInterval}. */
   Histogram latencies() {
     return latencies;
   }
@@ -88,12 +90,12 @@ final class BenchTally {
     return repeated.sum();
   }
 
-  /** The first of them. */
+  /** Returns the first few duplicate IDs. */
   Queue<String> repeatedKept() {
     return repeatedKept;
   }
 
-  /** By status or by what went wrong. */
+  /** Returns failure counts by status or cause. */
   Map<String, Long> failures() {
     Map<String, Long> sums = new TreeMap<>();
     failures.forEach((why, count) -> sums.put(why, count.sum()));

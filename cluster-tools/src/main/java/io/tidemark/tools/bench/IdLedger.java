@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Remembers which IDs were received: 128 bits of the SHA-256 of each, so that two different ones
- * are never taken for the same. Safe for use by many threads.
+ * The set of received IDs. Stores 128 bits of each ID's SHA-256, which makes a false duplicate
+ * practically impossible. Thread-safe.
  */
 final class IdLedger {
   private static final int STRIPES = 64;
@@ -17,16 +17,16 @@ final class IdLedger {
   private final AtomicLong ids = new AtomicLong();
   private final Stripe[] stripes = new Stripe[STRIPES];
 
-  /** What became of an ID. */
+  /** The result of adding an ID. */
   enum Entry {
     NEW,
     REPEATED,
-    /** Not looked up: as many as allowed are remembered already. */
+    /** The ID was not checked because the ledger is full. */
     FULL
   }
 
   /**
-   * @param idsMax how many are remembered; each takes up to 64 bytes
+   * @param idsMax the capacity; each ID takes up to 64 bytes
    */
   IdLedger(long idsMax) {
     this.idsMax = idsMax;
@@ -50,12 +50,12 @@ final class IdLedger {
     return Entry.REPEATED;
   }
 
-  /** How many different ones were received. */
+  /** Returns the number of distinct IDs received. */
   long size() {
     return ids.get();
   }
 
-  /** Open addressing, half full at most. */
+  /** A hash set with open addressing that is at most half full. */
   private static final class Stripe {
     private long[] slots = new long[2 * CAPACITY_MIN];
     private int size;

@@ -4,7 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.function.LongSupplier;
 
-/** How much of the machine's processors this process uses. */
+/** Measures the CPU usage of this process. */
 final class ProcessorUse {
   private final OperatingSystemMXBean system =
       ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
@@ -22,7 +22,7 @@ final class ProcessorUse {
     return new ProcessorUse(nanos);
   }
 
-  /** Since the start, of all processors: 0 to 1. */
+  /** Returns the fraction of all CPUs used since the start, from 0 to 1. */
   double share() {
     double elapsed = Math.max(1, nanos.getAsLong() - startNanos);
     return (system.getProcessCpuTime() - startProcessorNanos)

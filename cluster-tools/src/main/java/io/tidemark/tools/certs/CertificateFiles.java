@@ -18,10 +18,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 import java.util.Set;
 
-/**
- * Writes files that a power cut leaves whole, and that only those may read who should from their
- * first moment on.
- */
+/** Writes files durably. Permissions are set at creation, so a secret is never exposed. */
 final class CertificateFiles {
 
   private static final String FOR_ALL = "rw-r--r--";
@@ -30,17 +27,17 @@ final class CertificateFiles {
 
   private CertificateFiles() {}
 
-  /** Makes a file for its owner alone; one that exists stays, and is a failure. */
+  /** Creates a file that only its owner can read. Fails if the file exists. */
   static void writeSecret(Path file, String text) throws IOException {
     write(file, text, FOR_OWNER);
   }
 
-  /** Makes a file for everybody; one that exists stays, and is a failure. */
+  /** Creates a world-readable file. Fails if the file exists. */
   static void writePublic(Path file, String text) throws IOException {
     write(file, text, FOR_ALL);
   }
 
-  /** Replaces a file for everybody: a reader sees the old one or the new one, whole. */
+  /** Atomically replaces a world-readable file. */
   static void replacePublic(Path file, String text) throws IOException {
     Path next = file.resolveSibling(file.getFileName() + ".new");
     Files.deleteIfExists(next);
@@ -51,14 +48,14 @@ final class CertificateFiles {
   /** Renames a file or a folder durably. */
   static void move(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-    forceNameOf(to);
+    syncParent(to);
   }
 
-  /** Makes a folder for its owner alone, with those above it; one that exists stays as it is. */
+  /** Creates an owner-only directory and its parents, unless it exists. */
   static void makeFolder(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       Files.createDirectories(folder, attributes(FOLDER));
-      forceNameOf(folder);
+      syncParent(folder);
     }
   }
 
@@ -71,11 +68,11 @@ final class CertificateFiles {
       }
       channel.force(true);
     }
-    forceNameOf(file);
+    syncParent(file);
   }
 
-  /** Makes the name of a file or a folder last, which is an entry of the folder above it. */
-  private static void forceNameOf(Path entry) throws IOException {
+  /** Fsyncs the parent directory to make the entry durable. */
+  private static void syncParent(Path entry) throws IOException {
     Path folder = Objects.requireNonNull(entry.toAbsolutePath().getParent(), "a root has no name");
     try (FileChannel channel = FileChannel.open(folder, READ)) {
       channel.force(true);

@@ -23,9 +23,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * An authority with what it issued: {@code authority.crt} and {@code authority.key}, and for each
- * node a folder of its name that has all that the node needs, under the same names everywhere. A
- * certificate for HTTPS has a folder of its own, {@code https-NAME}.
+ * A directory with a CA ({@code authority.crt} and {@code authority.key}) and the certificates it
+ * issued. Each node has a subdirectory with everything it needs; the file names are the same for
+ * all nodes. An HTTPS certificate has a separate subdirectory, {@code https-NAME}.
  */
 final class CertificateFolder {
 
@@ -45,10 +45,10 @@ final class CertificateFolder {
     this.folder = folder;
   }
 
-  /** Of whom a certificate is: an authority, or a node. */
+  /** A certificate and its file. */
   record Found(Path file, X509Certificate certificate) {
 
-    /** {@code authority}, the name of the node, or {@code https-NAME}. */
+    /** Returns {@code authority}, the node name, or {@code https-NAME}. */
     String owner() {
       return isHttps()
           ? file.getName(file.getNameCount() - 2).toString()
@@ -64,20 +64,21 @@ final class CertificateFolder {
     }
   }
 
-  /** Makes the authority. */
+  /** Creates the CA. */
   Found init() throws RefusedException, IOException {
     Path certificate = folder.resolve(AUTHORITY);
     Path key = folder.resolve(AUTHORITY_KEY);
     if (Files.exists(certificate)) {
       throw new RefusedException(
           RefusedException.CONFLICT,
-          "%s has an authority already; a second one needs a folder of its own, by --dir"
+          "%s already has a CA; to create a second one, choose another folder with --dir"
               .formatted(folder));
     }
     if (Files.exists(key)) {
       throw new RefusedException(
           RefusedException.CONFLICT,
-          "%s has no %s beside it; put that back, or remove the key if an init was cut off here"
+          ("%s has no %s beside it; restore it, or remove the key if it is left over from an"
+                  + " interrupted init")
               .formatted(key, AUTHORITY));
     }
     CertificateFiles.makeFolder(folder);
@@ -87,30 +88,31 @@ final class CertificateFolder {
     return new Found(certificate, made.certificate());
   }
 
-  /** Makes sure that a node has nothing here yet. */
+  /** Fails if the node already has a directory. */
   void requireNew(NodeName node) throws RefusedException {
     Path own = folder.resolve(node.value());
     if (Files.exists(own)) {
       throw new RefusedException(
           RefusedException.CONFLICT,
-          "%s exists already; 'tidemark certs renew %s' makes the certificate last longer, and for a new key move the folder away first"
+          ("%s exists already; 'tidemark certs renew %s' extends the certificate, and for a"
+                  + " new key move the folder away first")
               .formatted(own, node));
     }
   }
 
-  /** Makes a node's folder: whole, or not at all. */
+  /** Creates a node's directory atomically. */
   Found issue(NodeName node, Duration life) throws RefusedException, IOException {
     requireNew(node);
     CertificateAuthority authority = authority();
     KeyPair pair = CertificateAuthority.newKey();
     X509Certificate certificate =
         signed(() -> authority.issue(node, pair.getPublic(), Instant.now(), life));
-    Path begun = Files.createTempDirectory(folder, "." + node + "-");
-    CertificateFiles.writePublic(begun.resolve(AUTHORITY), PemText.of(authority.certificate()));
-    CertificateFiles.writePublic(begun.resolve(NODE), PemText.of(certificate));
-    CertificateFiles.writeSecret(begun.resolve(NODE_KEY), PemText.of(pair.getPrivate()));
+    Path staging = Files.createTempDirectory(folder, "." + node + "-");
+    CertificateFiles.writePublic(staging.resolve(AUTHORITY), PemText.of(authority.certificate()));
+    CertificateFiles.writePublic(staging.resolve(NODE), PemText.of(certificate));
+    CertificateFiles.writeSecret(staging.resolve(NODE_KEY), PemText.of(pair.getPrivate()));
     Path own = folder.resolve(node.value());
-    CertificateFiles.move(begun, own);
+    CertificateFiles.move(staging, own);
     return new Found(own.resolve(NODE), certificate);
   }
 
@@ -128,11 +130,11 @@ final class CertificateFolder {
     KeyPair pair = CertificateAuthority.newKey();
     X509Certificate certificate =
         signed(() -> authority.issueHttps(name, hosts, pair.getPublic(), Instant.now(), life));
-    Path begun = Files.createTempDirectory(folder, "." + name + "-");
-    CertificateFiles.writePublic(begun.resolve(AUTHORITY), PemText.of(authority.certificate()));
-    CertificateFiles.writePublic(begun.resolve(HTTPS), PemText.of(certificate));
-    CertificateFiles.writeSecret(begun.resolve(HTTPS_KEY), PemText.of(pair.getPrivate()));
-    CertificateFiles.move(begun, own);
+    Path staging = Files.createTempDirectory(folder, "." + name + "-");
+    CertificateFiles.writePublic(staging.resolve(AUTHORITY), PemText.of(authority.certificate()));
+    CertificateFiles.writePublic(staging.resolve(HTTPS), PemText.of(certificate));
+    CertificateFiles.writeSecret(staging.resolve(HTTPS_KEY), PemText.of(pair.getPrivate()));
+    CertificateFiles.move(staging, own);
     return new Found(own.resolve(HTTPS), certificate);
   }
 
@@ -186,7 +188,7 @@ final class CertificateFolder {
     X509Certificate old = read(file);
     if (!NodeUri.in(old).equals(Optional.of(node))) {
       throw new RefusedException(
-          RefusedException.FAILED, "%s is no certificate of node %s".formatted(file, node));
+          RefusedException.FAILED, "%s is not a certificate of node %s".formatted(file, node));
     }
     X509Certificate certificate =
         signed(() -> authority.issue(node, old.getPublicKey(), Instant.now(), life));
@@ -194,7 +196,7 @@ final class CertificateFolder {
     return new Found(file, certificate);
   }
 
-  /** The names that have a certificate here, for peers or for HTTPS. */
+  /** Returns the names that have a peer or HTTPS certificate here. */
   List<NodeName> nodes() throws RefusedException, IOException {
     requireAuthority();
     try (Stream<Path> entries = Files.list(folder)) {
@@ -208,7 +210,7 @@ final class CertificateFolder {
     }
   }
 
-  /** Empty if the entry holds no certificate. */
+  /** Returns the name that an entry's certificate belongs to, or an empty string if it has none. */
   private static String nameOf(Path entry) {
     String name = entry.getFileName().toString();
     if (name.startsWith(HTTPS_PREFIX) && Files.exists(entry.resolve(HTTPS))) {
@@ -217,7 +219,7 @@ final class CertificateFolder {
     return Files.exists(entry.resolve(NODE)) ? name : "";
   }
 
-  /** All certificates, the authority's first. */
+  /** Returns all certificates, starting with the CA's. */
   List<Found> all() throws RefusedException, IOException {
     List<Found> found = new ArrayList<>();
     for (NodeName node : nodes()) {
@@ -239,7 +241,7 @@ final class CertificateFolder {
     } catch (IllegalArgumentException e) {
       throw new RefusedException(
           RefusedException.FAILED,
-          "%s; make a new one in another folder, and have all nodes believe both first"
+          "%s; create a new CA in another folder, and make all nodes trust both first"
               .formatted(e.getMessage()));
     }
   }
@@ -263,7 +265,8 @@ final class CertificateFolder {
     if (!Files.exists(folder.resolve(AUTHORITY))) {
       throw new RefusedException(
           RefusedException.FAILED,
-          "there is no authority in %s; make one with 'tidemark certs init', or name its folder with --dir"
+          ("there is no CA in %s; create one with 'tidemark certs init', or name its folder"
+                  + " with --dir")
               .formatted(folder));
     }
   }

@@ -2,11 +2,10 @@ package io.tidemark.tools.certs;
 
 import picocli.CommandLine.Command;
 
-/** Groups the commands about the certificates of nodes. */
+/** Groups the certificate commands. */
 @Command(
     name = "certs",
-    description =
-        "Make and renew certificates for TLS between nodes and for HTTPS; needs no cluster.",
+    description = "Create and renew certificates for peer TLS and HTTPS (offline).",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       CertsInitCommand.class,

@@ -3,12 +3,13 @@ package io.tidemark.tools.certs;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 
-/** Makes a cluster's own authority. */
+/** Creates a CA for the cluster. */
 @Command(
     name = "init",
     description = {
-      "Make an authority of the cluster's own, good for ten years.",
-      "Its key makes members: keep it where no node is. One that exists is never overwritten."
+      "Create a certificate authority (CA) for the cluster, valid for ten years.",
+      "Its key can sign certificates for new members, so keep it off the nodes. An"
+          + " existing CA is never overwritten."
     },
     footer = {"", "Example:", "  tidemark certs init --dir /root/tidemark-certs"})
 final class CertsInitCommand extends FolderCommand {
@@ -17,7 +18,7 @@ final class CertsInitCommand extends FolderCommand {
   void run(CertificateFolder folder) throws RefusedException, IOException {
     CertificateFolder.Found made = folder.init();
     print(
-        "%s vouches for members, until %s; keep the key beside it away from the nodes"
+        "%s is the CA certificate, until %s; keep the key beside it away from the nodes"
             .formatted(made.file(), date(made)));
   }
 }

@@ -7,23 +7,23 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes what nodes prove themselves by. */
+/** Issues the certificates that nodes authenticate to each other with. */
 @Command(
     name = "issue",
     description =
-        "Make a folder for each node, with its certificate, its key and the authority that it"
-            + " believes. Copy it to the node.",
+        "Create a folder for each node with its certificate, its key and the CA"
+            + " certificate. Copy the folder to the node.",
     footer = {"", "Example:", "  tidemark certs issue n1 n2 n3"})
 final class CertsIssueCommand extends FolderCommand {
 
-  @Parameters(paramLabel = "NODE", arity = "1..*", description = "The names of nodes.")
+  @Parameters(paramLabel = "NODE", arity = "1..*", description = "The node names.")
   private List<String> names = List.of();
 
   @Option(
       names = "--days",
       paramLabel = "N",
       defaultValue = "365",
-      description = "How long the certificates are good (default: ${DEFAULT-VALUE}).")
+      description = "How long the certificates are valid (default: ${DEFAULT-VALUE}).")
   private int days;
 
   @Override

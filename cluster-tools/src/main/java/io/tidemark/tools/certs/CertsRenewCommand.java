@@ -7,12 +7,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes certificates last longer. */
+/** Renews certificates. */
 @Command(
     name = "renew",
     description = {
-      "Replace certificates of nodes by new ones for the same keys.",
-      "Copy each node.crt and https.crt to its node, which takes it without a restart."
+      "Renew node certificates, keeping their keys.",
+      "Copy each node.crt and https.crt to its node, which loads it without a restart."
     },
     footer = {"", "Examples:", "  tidemark certs renew", "  tidemark certs renew n2"})
 final class CertsRenewCommand extends FolderCommand {
@@ -20,14 +20,14 @@ final class CertsRenewCommand extends FolderCommand {
   @Parameters(
       paramLabel = "NODE",
       arity = "0..*",
-      description = "The names of nodes (default: all that have a certificate).")
+      description = "The node names (default: all that have a certificate).")
   private List<String> names = List.of();
 
   @Option(
       names = "--days",
       paramLabel = "N",
       defaultValue = "365",
-      description = "How long the new certificates are good (default: ${DEFAULT-VALUE}).")
+      description = "How long the new certificates are valid (default: ${DEFAULT-VALUE}).")
   private int days;
 
   @Override

@@ -10,10 +10,10 @@ import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Tells whose certificates there are, and how long they are good. */
+/** Lists certificates and their expiry dates. */
 @Command(
     name = "show",
-    description = "Show whose certificates a folder has, and until when they are good.",
+    description = "List the certificates in a folder, with their expiry dates.",
     footer = {"", "Example:", "  tidemark certs show -o json"})
 final class CertsShowCommand extends FolderCommand {
 
@@ -25,7 +25,7 @@ final class CertsShowCommand extends FolderCommand {
       description = "One of ${COMPLETION-CANDIDATES} (default: table).")
   private Output output = Output.TABLE;
 
-  /** How to print it. */
+  /** The output format. */
   enum Output {
     TABLE,
     JSON,
@@ -67,7 +67,7 @@ final class CertsShowCommand extends FolderCommand {
     return array.toString();
   }
 
-  /** Whole days; negative once it has ended. */
+  /** Returns the whole days until expiry, or a negative number after it. */
   private static long daysLeft(CertificateFolder.Found one) {
     return Math.floorDiv(Duration.between(Instant.now(), one.end()).toSeconds(), 86_400);
   }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What the commands on a folder of certificates have in common. */
+/** The base class of commands that work on a certificate directory. */
 abstract class FolderCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
@@ -24,10 +24,10 @@ abstract class FolderCommand implements Callable<Integer> {
       names = "--dir",
       paramLabel = "DIR",
       defaultValue = "certs",
-      description = "The folder of the authority (default: ${DEFAULT-VALUE}).")
+      description = "The CA's folder (default: ${DEFAULT-VALUE}).")
   private Path dir = Path.of("certs");
 
-  /** Does it. */
+  /** Runs the command on the directory. */
   abstract void run(CertificateFolder folder) throws RefusedException, IOException;
 
   @Override
@@ -72,9 +72,9 @@ abstract class FolderCommand implements Callable<Integer> {
   }
 
   /**
-   * Reads the names of nodes.
+   * Parses node names.
    *
-   * @throws ParameterException if one is none
+   * @throws ParameterException if a name is invalid
    */
   final List<NodeName> nodes(List<String> names) {
     List<NodeName> nodes = new ArrayList<>();
@@ -100,7 +100,7 @@ abstract class FolderCommand implements Callable<Integer> {
   }
 
   /**
-   * @throws ParameterException if it is no time to come
+   * @throws ParameterException if {@code days} is not positive
    */
   final Duration life(int days) {
     if (days < 1) {

@@ -9,15 +9,15 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** How the members talk to one another, as the answer of {@code GET /v1/cluster} tells it. */
+/** The peer TLS status of the members, read from a {@code GET /v1/cluster} response. */
 public record PeerTlsReading(JsonNode cluster) {
 
-  /** Whether any member uses TLS, or is on the way there. */
+  /** Returns whether any member uses TLS or is migrating to it. */
   public boolean isInUse() {
     return !modeInUse().isEmpty();
   }
 
-  /** The mode that a node needs which joins them; empty if none uses TLS. */
+  /** Returns the TLS mode that a joining node needs, or an empty string if no member uses TLS. */
   public String modeInUse() {
     for (JsonNode member : cluster.path("members")) {
       String mode = mode(member);
@@ -28,12 +28,12 @@ public record PeerTlsReading(JsonNode cluster) {
     return "";
   }
 
-  /** Empty if it is not known. */
+  /** Returns a member's TLS mode, or an empty string if it is unknown. */
   public static String mode(JsonNode member) {
     return member.path("peer_tls").isTextual() ? member.path("peer_tls").asText() : "";
   }
 
-  /** A line for each certificate that somebody should renew. */
+  /** Returns one line for each certificate that is due for renewal. */
   public List<String> ending(Instant now) {
     List<String> lines = new ArrayList<>();
     for (JsonNode member : cluster.path("members")) {
@@ -51,7 +51,7 @@ public record PeerTlsReading(JsonNode cluster) {
     return lines;
   }
 
-  /** What to do next on the way to TLS; empty at its end, and before it has begun. */
+  /** Returns the next step of the migration to TLS, or an empty string if none is in progress. */
   public String nextStep() {
     Set<PeerTlsMode> modes = EnumSet.noneOf(PeerTlsMode.class);
     List<String> silent = new ArrayList<>();

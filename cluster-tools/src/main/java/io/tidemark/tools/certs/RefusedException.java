@@ -1,20 +1,20 @@
 package io.tidemark.tools.certs;
 
-/** Nothing was changed, and why. */
+/** A certificate command was refused and changed nothing. */
 final class RefusedException extends Exception {
 
   private static final long serialVersionUID = 1;
 
-  /** Exit code: a file that can't be used. */
+  /** The exit code for an unusable file. */
   static final int FAILED = 1;
 
-  /** Exit code: a safeguard refuses. */
+  /** The exit code for a failed safety check. */
   static final int CONFLICT = 6;
 
   private final int exitCode;
 
   /**
-   * @param message names the file and the way out
+   * @param message names the file and how to fix the problem
    */
   RefusedException(int exitCode, String message) {
     super(message);

@@ -1,6 +1,5 @@
 /**
- * The commands that make and renew the certificates by which nodes know one another. They work on a
- * folder, and need no cluster.
+ * Commands that create and renew TLS certificates. They work on a directory and need no cluster.
  */
 @NullMarked
 package io.tidemark.tools.certs;

@@ -17,8 +17,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "clock",
     description =
-        "How far the clock of each member is off the middle of all, ahead or behind. Nodes far off"
-            + " are refused time windows. A member that does not answer is a warning.",
+        "Check each member's clock offset from the cluster median, in either direction. A"
+            + " node with a large offset can't reserve time windows. An unresponsive member is"
+            + " a warning.",
     exitCodeOnInvalidInput = Finding.Level.UNKNOWN_CODE,
     exitCodeOnExecutionException = Finding.Level.UNKNOWN_CODE,
     footer = {"", "Example:", "  tidemark check clock --warning 250 --critical 5000"})
@@ -30,14 +31,14 @@ final class CheckClockCommand implements Callable<Integer> {
       names = {"-w", "--warning"},
       paramLabel = "MILLIS",
       defaultValue = "1000",
-      description = "Warn above so many milliseconds (default: ${DEFAULT-VALUE}).")
+      description = "Warn above this many milliseconds (default: ${DEFAULT-VALUE}).")
   private double warning;
 
   @Option(
       names = {"-c", "--critical"},
       paramLabel = "MILLIS",
       defaultValue = "10000",
-      description = "Critical above so many milliseconds (default: ${DEFAULT-VALUE}).")
+      description = "Critical above this many milliseconds (default: ${DEFAULT-VALUE}).")
   private double critical;
 
   @Override

@@ -2,13 +2,13 @@ package io.tidemark.tools.check;
 
 import picocli.CommandLine.Command;
 
-/** Groups the checks for monitoring. */
+/** Groups the monitoring checks. */
 @Command(
     name = "check",
     description = {
-      "Check one thing and say it as a monitoring plug-in does: one line with performance data, and"
-          + " an exit code of 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN.",
-      "A wrong command line is UNKNOWN, too."
+      "Run a check as a monitoring plug-in.",
+      "A check prints one line with performance data, and exits with 0 OK, 1 WARNING, 2"
+          + " CRITICAL or 3 UNKNOWN. An invalid command line is also UNKNOWN."
     },
     synopsisSubcommandLabel = "COMMAND",
     exitCodeOnInvalidInput = Finding.Level.UNKNOWN_CODE,

@@ -15,20 +15,20 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Checks that there is room. */
+/** Checks storage usage. */
 @Command(
     name = "disk",
     description = {
-      "How full the disk of each data directory is, how much of the live store's map is used, and"
-          + " how near the replicated state is to the size from which it refuses to grow.",
-      "A member that does not answer is a warning."
+      "Check the usage of each data directory's disk, of the live store's memory map,"
+          + " and of the replicated state's size limit.",
+      "An unresponsive member is a warning."
     },
     exitCodeOnInvalidInput = Finding.Level.UNKNOWN_CODE,
     exitCodeOnExecutionException = Finding.Level.UNKNOWN_CODE,
     footer = {"", "Example:", "  tidemark check disk --warning 70 --critical 85"})
 final class CheckDiskCommand implements Callable<Integer> {
 
-  /** From this share of its largest size on, the replicated state refuses to grow. */
+  /** The replicated state stops growing at this fraction of its maximum size. */
   private static final double GROWTH_END_SHARE = 0.8;
 
   @Spec private CommandSpec spec;
@@ -38,14 +38,14 @@ final class CheckDiskCommand implements Callable<Integer> {
       names = {"-w", "--warning"},
       paramLabel = "PERCENT",
       defaultValue = "80",
-      description = "Warn above so many percent used (default: ${DEFAULT-VALUE}).")
+      description = "Warn above this percentage used (default: ${DEFAULT-VALUE}).")
   private double warning;
 
   @Option(
       names = {"-c", "--critical"},
       paramLabel = "PERCENT",
       defaultValue = "90",
-      description = "Critical above so many percent used (default: ${DEFAULT-VALUE}).")
+      description = "Critical above this percentage used (default: ${DEFAULT-VALUE}).")
   private double critical;
 
   @Override

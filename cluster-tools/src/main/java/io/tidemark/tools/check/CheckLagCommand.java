@@ -12,12 +12,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Checks that members keep up. */
+/** Checks replication lag. */
 @Command(
     name = "lag",
     description =
-        "How many committed log entries the slowest member has yet to apply. A member that does not"
-            + " answer is a warning.",
+        "Check how many committed log entries the slowest member has yet to apply. An"
+            + " unresponsive member is a warning.",
     exitCodeOnInvalidInput = Finding.Level.UNKNOWN_CODE,
     exitCodeOnExecutionException = Finding.Level.UNKNOWN_CODE,
     footer = {"", "Example:", "  tidemark check lag --warning 500 --critical 5000"})
@@ -29,14 +29,14 @@ final class CheckLagCommand implements Callable<Integer> {
       names = {"-w", "--warning"},
       paramLabel = "ENTRIES",
       defaultValue = "1000",
-      description = "Warn above so many entries (default: ${DEFAULT-VALUE}).")
+      description = "Warn above this many entries (default: ${DEFAULT-VALUE}).")
   private double warning;
 
   @Option(
       names = {"-c", "--critical"},
       paramLabel = "ENTRIES",
       defaultValue = "10000",
-      description = "Critical above so many entries (default: ${DEFAULT-VALUE}).")
+      description = "Critical above this many entries (default: ${DEFAULT-VALUE}).")
   private double critical;
 
   @Override

@@ -18,12 +18,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Checks that processes work. */
+/** Checks that node processes are live. */
 @Command(
     name = "liveness",
     description =
-        "Whether the process behind each endpoint works; needs no quorum. With one endpoint, one"
-            + " that does not is critical.",
+        "Check that the process behind each endpoint is live. Needs no quorum. With a"
+            + " single endpoint, a failure is critical.",
     exitCodeOnInvalidInput = Finding.Level.UNKNOWN_CODE,
     exitCodeOnExecutionException = Finding.Level.UNKNOWN_CODE,
     footer = {"", "Example:", "  tidemark check liveness --endpoints http://10.0.0.1:8080"})
@@ -35,14 +35,15 @@ final class CheckLivenessCommand implements Callable<Integer> {
       names = {"-w", "--warning"},
       paramLabel = "NODES",
       defaultValue = "0",
-      description = "Warn above so many nodes that do not work (default: ${DEFAULT-VALUE}).")
+      description = "Warn if more than this many nodes are down (default: ${DEFAULT-VALUE}).")
   private int warning;
 
   @Option(
       names = {"-c", "--critical"},
       paramLabel = "NODES",
       description =
-          "Critical above so many nodes that do not work (default: one less than endpoints).")
+          "Critical if more than this many nodes are down (default: the number of endpoints"
+              + " minus one).")
   private @Nullable Integer critical;
 
   @Override
@@ -70,6 +71,6 @@ final class CheckLivenessCommand implements Callable<Integer> {
 
   private static boolean isLive(Endpoint endpoint) {
     ApiResult result = new ApiClient(List.of(endpoint)).call(ApiCall.get("/health/liveness"));
-    return result instanceof ApiResult.Answered answered && answered.succeeded();
+    return result instanceof ApiResult.Answered response && response.succeeded();
   }
 }

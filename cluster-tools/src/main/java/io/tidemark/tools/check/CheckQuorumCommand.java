@@ -21,13 +21,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Checks that a majority works. */
+/** Checks that the cluster has a quorum. */
 @Command(
     name = "quorum",
     description = {
-      "Commit an entry that changes nothing, and look which voters answer. Critical if no majority"
-          + " commits it; a warning if a voter does not answer.",
-      "The thresholds are for the time that the commit takes."
+      "Commit a no-op entry and check which voters respond. Critical if no majority"
+          + " commits it; a warning if a voter doesn't respond.",
+      "The thresholds apply to the commit latency."
     },
     exitCodeOnInvalidInput = Finding.Level.UNKNOWN_CODE,
     exitCodeOnExecutionException = Finding.Level.UNKNOWN_CODE,
@@ -70,41 +70,42 @@ final class CheckQuorumCommand implements Callable<Integer> {
         }
       }
     }
-    String answering =
+    String responding =
         "%d of %d voters answer%s"
             .formatted(
                 voters - silent.size(),
                 voters,
                 silent.isEmpty() ? "" : ", not " + String.join(", ", silent));
-    // Once more changes nothing more.
+    // A no-op commit is safe to retry.
     ApiResult result =
         client.call(new ApiCall("POST", "/v1/cluster/commit", "{}", "application/json", true));
-    if (!(result instanceof ApiResult.Answered answered) || !answered.succeeded()) {
+    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
       return new Finding(
           CHECK,
           Level.CRITICAL,
-          "no majority commits: " + result.why() + "; " + answering,
+          "no majority commits: " + result.why() + "; " + responding,
           List.of());
     }
-    Measure millis = new Measure("commit", millis(answered), "ms", thresholds);
+    Measure millis = new Measure("commit", millis(response), "ms", thresholds);
     List<String> warnings = new PeerTlsReading(reading.cluster()).ending(Instant.now());
-    boolean well = silent.isEmpty() && warnings.isEmpty();
+    boolean healthy = silent.isEmpty() && warnings.isEmpty();
     return new Finding(
         CHECK,
-        thresholds.of(millis.value()).or(well ? Level.OK : Level.WARNING),
+        thresholds.of(millis.value()).or(healthy ? Level.OK : Level.WARNING),
         "committed in %s ms; %s%s"
             .formatted(
                 Tenths.plain(millis.value()),
-                answering,
+                responding,
                 warnings.isEmpty() ? "" : "; " + String.join("; ", warnings)),
         List.of(millis));
   }
 
-  private static double millis(ApiResult.Answered answered) {
+  private static double millis(ApiResult.Answered response) {
     try {
-      return new JsonMapper().readTree(answered.text()).path("millis").asDouble();
+      return new JsonMapper().readTree(response.text()).path("millis").asDouble();
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("%s did not answer JSON".formatted(answered.endpoint()), e);
+      throw new IllegalStateException(
+          "the response of %s is not JSON".formatted(response.endpoint()), e);
     }
   }
 }

@@ -4,12 +4,12 @@ import io.tidemark.tools.check.Finding.Thresholds;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
-/** What all checks do. */
+/** Code shared by the checks. */
 final class Checks {
 
   private Checks() {}
 
-  /** The thresholds of a command line, which is refused if they contradict each other. */
+  /** Returns the thresholds, or rejects the command line if they contradict each other. */
   static Thresholds thresholds(CommandSpec spec, double warning, double critical) {
     try {
       return new Thresholds(warning, critical);

@@ -18,23 +18,23 @@ import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
-/** The members of a cluster as one node tells of them, for a check. */
+/** One node's view of the cluster members, as input for a check. */
 record ClusterReading(JsonNode cluster) {
 
-  /** Reads the cluster through any endpoint and judges it; without an answer nothing is known. */
+  /** Fetches the cluster status from any endpoint and evaluates it. A failed fetch is UNKNOWN. */
   static Finding judged(
       String check, ClientOptions client, Function<ClusterReading, Finding> judge) {
     ApiResult result = client.call(ApiCall.get("/v1/cluster"));
     return switch (result) {
-      case ApiResult.Answered answered when answered.succeeded() -> {
+      case ApiResult.Answered response when response.succeeded() -> {
         try {
-          yield judge.apply(new ClusterReading(new JsonMapper().readTree(answered.text())));
+          yield judge.apply(new ClusterReading(new JsonMapper().readTree(response.text())));
         } catch (JsonProcessingException e) {
-          yield Finding.unknown(check, answered.endpoint() + " did not answer JSON");
+          yield Finding.unknown(check, response.endpoint() + " did not answer JSON");
         }
       }
-      case ApiResult.Answered answered ->
-          Finding.unknown(check, Failure.of(answered).lines().getFirst());
+      case ApiResult.Answered response ->
+          Finding.unknown(check, Failure.of(response).lines().getFirst());
       case ApiResult.Unreachable unreachable ->
           Finding.unknown(
               check, "no endpoint answered: " + String.join("; ", unreachable.reasons()));
@@ -43,17 +43,18 @@ record ClusterReading(JsonNode cluster) {
   }
 
   /**
-   * One number of every member; -1 or less where it is not told.
+   * A metric that each member reports.
    *
-   * @param label of the measure: the member's name with a suffix, or without
+   * @param label a suffix, possibly empty, that follows the member's name in the measure's label
+   * @param number extracts the value, which is negative if the member doesn't report it
    */
   record Told(String label, String unit, ToDoubleFunction<JsonNode> number) {}
 
   /**
-   * Judges numbers of every member by the same thresholds. A member that does not tell them is
-   * worth a warning: nobody knows how it is.
+   * Evaluates the metrics of every member against the same thresholds. A missing metric is a
+   * warning, because the member's condition is unknown.
    *
-   * @param summary of the worst measure
+   * @param summary describes the worst measure
    */
   Finding each(
       String check, Thresholds thresholds, List<Told> numbers, Function<Measure, String> summary) {
@@ -61,7 +62,7 @@ record ClusterReading(JsonNode cluster) {
   }
 
   /**
-   * @param common measures of the cluster as a whole
+   * @param common cluster-wide measures
    */
   Finding each(
       String check,
@@ -73,11 +74,11 @@ record ClusterReading(JsonNode cluster) {
     List<String> silent = new ArrayList<>();
     for (JsonNode member : cluster.path("members")) {
       String name = member.path("name").asText();
-      for (Told told : numbers) {
-        OptionalDouble value = known(told.number().applyAsDouble(member));
+      for (Told metric : numbers) {
+        OptionalDouble value = known(metric.number().applyAsDouble(member));
         if (value.isPresent()) {
           measures.add(
-              new Measure(name + told.label(), value.getAsDouble(), told.unit(), thresholds));
+              new Measure(name + metric.label(), value.getAsDouble(), metric.unit(), thresholds));
         } else if (!silent.contains(name)) {
           silent.add(name);
         }
@@ -109,7 +110,7 @@ record ClusterReading(JsonNode cluster) {
     return value >= 0 ? OptionalDouble.of(value) : OptionalDouble.empty();
   }
 
-  /** A number of a member; -1 if it is not there. */
+  /** Returns a member's numeric field, or -1 if it is missing. */
   static double number(JsonNode member, String field) {
     return member.path(field).asDouble(-1);
   }

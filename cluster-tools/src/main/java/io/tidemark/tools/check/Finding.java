@@ -11,23 +11,23 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * What a check found, in the form that monitoring plug-ins have (Monitoring Plugins Development
- * Guidelines): one line, performance data behind a bar, and the level as the exit code.
+ * The result of a check, formatted as the Monitoring Plugins Development Guidelines require: one
+ * line, performance data after a vertical bar, and the level as the exit code.
  *
- * @param check its name, such as {@code lag}
- * @param summary for people
- * @param measures for graphs
+ * @param check the check's name, such as {@code lag}
+ * @param summary the human-readable text
+ * @param measures the performance data
  */
 record Finding(String check, Level level, String summary, List<Measure> measures) {
 
-  /** How bad it is. */
+  /** The severity. */
   enum Level {
     OK(0),
     WARNING(1),
     CRITICAL(2),
     UNKNOWN(3);
 
-    /** The exit code for a wrong command line or a defect: nothing was found out. */
+    /** The exit code for an invalid command line or an internal error. */
     static final int UNKNOWN_CODE = 3;
 
     private final int code;
@@ -45,11 +45,11 @@ record Finding(String check, Level level, String summary, List<Measure> measures
     }
   }
 
-  /** Above which value a check warns, and above which it is critical. */
+  /** The values above which a check is a warning or critical. */
   record Thresholds(double warning, double critical) {
 
     /**
-     * @throws IllegalArgumentException if it would be critical before it warns
+     * @throws IllegalArgumentException if {@code warning} is above {@code critical}
      */
     Thresholds {
       if (!(warning <= critical)) {
@@ -68,9 +68,9 @@ record Finding(String check, Level level, String summary, List<Measure> measures
   }
 
   /**
-   * A number with its bounds.
+   * A value with its thresholds.
    *
-   * @param unit as plug-ins know them: {@code ms}, {@code %}, or empty for a count
+   * @param unit a plug-in unit: {@code ms}, {@code %}, or empty for a count
    */
   record Measure(String label, double value, String unit, Thresholds thresholds) {
 

@@ -4,24 +4,24 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Nodes advise callers of the HTTP interface, and name its calls. Whoever typed a command is told
- * the command that makes the call.
+ * Rewrites the hints in server errors for CLI users, replacing HTTP requests with the equivalent
+ * commands.
  */
 final class Advice {
 
   private static final String NAMESPACE = "/v1/namespaces/([a-z0-9][a-z0-9._-]*)";
 
-  /** The longer paths first. */
+  /** Commands by request pattern, longer paths first. */
   private static final Map<String, String> COMMANDS = commands();
 
-  /** Whatever else only makes sense in a request. */
+  /** Replacements for other HTTP-specific phrases. Keys must match the server's wording. */
   private static final Map<String, String> WORDS = words();
 
   private Advice() {}
 
-  /** The same text with commands in place of calls. */
-  static String forCommands(String said) {
-    String text = said;
+  /** Returns the text with commands in place of HTTP requests. */
+  static String forCommands(String message) {
+    String text = message;
     for (Map.Entry<String, String> command : COMMANDS.entrySet()) {
       text =
           text.replaceAll(command.getKey() + "(?![\\w/])", "'tidemark " + command.getValue() + "'");

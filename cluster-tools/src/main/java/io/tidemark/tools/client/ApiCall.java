@@ -7,13 +7,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of the HTTP interface.
+ * An HTTP API request.
  *
- * @param path with its leading slash and its query
+ * @param path includes the leading slash and the query
  * @param body JSON, or null for none
- * @param repeatable whether making the call twice does no harm
- * @param headers further ones
- * @param answerMillisMax how long the node may take to answer
+ * @param repeatable whether the request is safe to send twice
+ * @param headers additional headers
+ * @param answerMillisMax the response timeout
  */
 public record ApiCall(
     String method,
@@ -24,7 +24,7 @@ public record ApiCall(
     Map<String, String> headers,
     int answerMillisMax) {
 
-  private static final int ANSWER_MILLIS_MAX = 10_000;
+  private static final int RESPONSE_MILLIS_MAX = 10_000;
 
   public ApiCall {
     headers = Map.copyOf(headers);
@@ -32,27 +32,27 @@ public record ApiCall(
 
   public ApiCall(
       String method, String path, @Nullable String body, String accept, boolean repeatable) {
-    this(method, path, body, accept, repeatable, Map.of(), ANSWER_MILLIS_MAX);
+    this(method, path, body, accept, repeatable, Map.of(), RESPONSE_MILLIS_MAX);
   }
 
-  /** A call that changes nothing and is answered in JSON. */
+  /** Returns a read-only request for a JSON response. */
   public static ApiCall get(String path) {
     return new ApiCall("GET", path, null, "application/json", true);
   }
 
-  /** A call that changes something, so it is made once. */
+  /** Returns a mutating request, which is not retried if it may have taken effect. */
   public static ApiCall change(String method, String path, @Nullable String body) {
     return new ApiCall(method, path, body, "application/json", false);
   }
 
-  /** The same call with a header. */
+  /** Returns a copy with an additional header. */
   public ApiCall withHeader(String name, String value) {
     Map<String, String> more = new TreeMap<>(headers);
     more.put(name, value);
     return new ApiCall(method, path, body, accept, repeatable, more, answerMillisMax);
   }
 
-  /** The same call about what another tenant has. */
+  /** Returns a copy that addresses the given tenant. */
   ApiCall about(String tenant) {
     String parameter = "tenant=" + URLEncoder.encode(tenant, StandardCharsets.UTF_8);
     return new ApiCall(
@@ -65,7 +65,7 @@ public record ApiCall(
         answerMillisMax);
   }
 
-  /** The same call, to which the answer may take longer. */
+  /** Returns a copy with a different response timeout. */
   public ApiCall answeredWithin(int millisMax) {
     return new ApiCall(method, path, body, accept, repeatable, headers, millisMax);
   }

@@ -14,11 +14,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the first node that can serve. A node that can't be connected to, or that says 503, is left
- * for the next; a call that may have taken effect is only repeated if that does no harm.
+ * Sends a request to the first node that can serve it, failing over on a connection error or a 503.
+ * A request that may have taken effect is retried only if it is repeatable.
  *
- * <p>Uses {@code HttpURLConnection} because a command lives for a moment: to the first answer it
- * costs a tenth of the processor time that {@code java.net.http} takes.
+ * <p>Uses {@code HttpURLConnection} because commands are short-lived: up to the first response, it
+ * needs a tenth of the CPU time of {@code java.net.http}.
  */
 public final class ApiClient {
   private static final int CONNECT_MILLIS_MAX = 2_000;
@@ -35,7 +35,7 @@ public final class ApiClient {
     this.endpoints = List.copyOf(endpoints);
   }
 
-  /** Makes a call at the first endpoint that can serve it. */
+  /** Sends the request to the first endpoint that can serve it. */
   public ApiResult call(ApiCall call) {
     List<String> reasons = new ArrayList<>();
     CallOutcome outcome = new CallOutcome(call);
@@ -49,23 +49,23 @@ public final class ApiClient {
         continue;
       }
       try {
-        ApiResult.Answered answered = exchange(endpoint, connection, sent(call));
-        if (answered.status() == HttpURLConnection.HTTP_UNAUTHORIZED && sent(call) != null) {
+        ApiResult.Answered response = exchange(endpoint, connection, sent(call));
+        if (response.status() == HttpURLConnection.HTTP_UNAUTHORIZED && sent(call) != null) {
           // HttpURLConnection discards the body of a 401 to a streamed request, and with it the
           // reason. The request was refused, so sending it again can't make it happen twice.
-          answered = SingleRequest.send(endpoint, call, "application/json");
+          response = SingleRequest.send(endpoint, call, "application/json");
         }
-        boolean elsewhere =
-            (answered.status() == HttpURLConnection.HTTP_UNAVAILABLE
-                    || CallOutcome.isProxyFailure(answered))
-                && (call.repeatable() || Failure.nothingHappened(answered));
-        if (!elsewhere) {
-          return outcome.endedBy(answered);
+        boolean failOver =
+            (response.status() == HttpURLConnection.HTTP_UNAVAILABLE
+                    || CallOutcome.isProxyFailure(response))
+                && (call.repeatable() || Failure.nothingHappened(response));
+        if (!failOver) {
+          return outcome.endedBy(response);
         }
-        outcome.received(answered);
-        unavailable = unavailable == null ? answered : unavailable;
+        outcome.received(response);
+        unavailable = unavailable == null ? response : unavailable;
       } catch (IOException e) {
-        // Nobody can have understood a call in the wrong scheme.
+        // A request sent with the wrong scheme can't have been processed.
         if (WrongScheme.corrected(endpoint, e) == null) {
           if (!call.repeatable()) {
             return new ApiResult.Unknown(reason(endpoint, e));
@@ -82,7 +82,7 @@ public final class ApiClient {
         : outcome.endedBy(unavailable);
   }
 
-  /** Once it returns, the call may have been sent. */
+  /** Opens the connection. Once this returns, the request may have been sent. */
   private static HttpURLConnection connect(Endpoint endpoint, ApiCall call) throws IOException {
     HttpURLConnection connection = endpoint.open(call.path());
     connection.setConnectTimeout(CONNECT_MILLIS_MAX);
@@ -95,14 +95,17 @@ public final class ApiClient {
     if (body != null) {
       connection.setRequestProperty("Content-Type", "application/json");
       connection.setDoOutput(true);
-      // What is streamed is not sent again behind our back when a connection breaks.
+      // Streaming mode stops HttpURLConnection from silently resending after a broken connection.
       connection.setFixedLengthStreamingMode(body.length);
     }
     connection.connect();
     return connection;
   }
 
-  /** The body, if need be an empty one; null for a call that may be sent again without. */
+  /**
+   * Returns the body to stream. A non-repeatable request always has one, even if empty, so that it
+   * is not silently resent. A repeatable request without a body yields null.
+   */
   private static byte @Nullable [] sent(ApiCall call) {
     byte @Nullable [] body = call.bodyBytes();
     return body == null && !call.repeatable() ? new byte[0] : body;
@@ -117,30 +120,30 @@ public final class ApiClient {
     }
     int status = connection.getResponseCode();
     if (status < 0) {
-      throw new IOException("what answers there does not speak HTTP");
+      throw new IOException("the server does not speak HTTP");
     }
     try (InputStream in =
         status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-      byte[] answer = in == null ? new byte[0] : in.readNBytes(BODY_BYTES_MAX + 1);
-      if (answer.length > BODY_BYTES_MAX) {
-        throw new IOException("the answer is larger than %d bytes".formatted(BODY_BYTES_MAX));
+      byte[] bytes = in == null ? new byte[0] : in.readNBytes(BODY_BYTES_MAX + 1);
+      if (bytes.length > BODY_BYTES_MAX) {
+        throw new IOException("the response is larger than %d bytes".formatted(BODY_BYTES_MAX));
       }
       return new ApiResult.Answered(
           endpoint,
           status,
-          new String(answer, StandardCharsets.UTF_8),
+          new String(bytes, StandardCharsets.UTF_8),
           Objects.requireNonNullElse(connection.getHeaderField(LAST_EVENT), ""),
           Objects.requireNonNullElse(connection.getHeaderField(SCOPE), ""));
     }
   }
 
-  /** Why an endpoint could not be asked, in a line for people. */
+  /** Returns a one-line description of why a request to an endpoint failed. */
   public static String reason(Endpoint endpoint, IOException e) {
     if (e instanceof UnknownHostException) {
       return "%s: no such host".formatted(endpoint);
     }
     if (e.getCause() instanceof CertificateException untrusted) {
-      return "%s: its certificate is not accepted: %s; --ca-certificate says whom to trust"
+      return "%s: its certificate is not accepted: %s; pass its CA with --ca-certificate"
           .formatted(endpoint, untrusted.getMessage());
     }
     URI corrected = WrongScheme.corrected(endpoint, e);

@@ -5,57 +5,59 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.List;
 
-/** What became of an {@link ApiCall}. */
+/** The result of an {@link ApiCall}. */
 public sealed interface ApiResult {
 
-  /** Why it is no success, in a line. */
+  /** Returns a one-line description of the failure. */
   default String why() {
     return switch (this) {
-      case Answered answered -> Failure.of(answered).lines().getFirst();
+      case Answered response -> Failure.of(response).lines().getFirst();
       case Unreachable unreachable -> String.join("; ", unreachable.reasons());
       case Unknown unknown -> unknown.reason();
     };
   }
 
   /**
-   * A node answered, whatever it said.
+   * A response, with any status.
    *
-   * @param lastEvent from where to go on with a feed; empty if it is none
-   * @param scope whose events a feed has; empty if it is none, or the node is too old to report it
+   * @param lastEvent the position at which to resume an event feed; empty for other responses
+   * @param scope the scope of an event feed; empty for other responses, or if the node is too old
+   *     to report it
    */
   record Answered(Endpoint endpoint, int status, String text, String lastEvent, String scope)
       implements ApiResult {
 
-    /** An answer that is no feed. */
+    /** Creates a response that is not an event feed. */
     public Answered(Endpoint endpoint, int status, String text) {
       this(endpoint, status, text, "", "");
     }
 
-    /** Whether the status is one of success. */
+    /** Returns whether the status is 2xx. */
     public boolean succeeded() {
       return status >= 200 && status < 300;
     }
 
     /**
-     * A field of the answer, as text.
+     * Returns a field of the JSON body as text.
      *
-     * @throws IllegalStateException if the node did not tell it
+     * @throws IllegalStateException if the field is missing
      */
     public String field(String name) {
       try {
         JsonNode value = new JsonMapper().readTree(text).path(name);
         if (value.isMissingNode()) {
-          throw new IllegalStateException("%s said nothing about %s".formatted(endpoint, name));
+          throw new IllegalStateException(
+              "the response of %s has no field %s".formatted(endpoint, name));
         }
         return value.asText();
       } catch (JsonProcessingException e) {
-        throw new IllegalStateException("%s did not answer JSON".formatted(endpoint), e);
+        throw new IllegalStateException("the response of %s is not JSON".formatted(endpoint), e);
       }
     }
   }
 
   /**
-   * No node answered, and nothing that matters happened.
+   * No node responded, and the request had no significant effect.
    *
    * @param reasons one for each endpoint that was tried
    */
@@ -65,6 +67,6 @@ public sealed interface ApiResult {
     }
   }
 
-  /** The call went out, the answer did not come back, and making it again could do harm. */
+  /** The request was sent, no response arrived, and a retry would be unsafe. */
   record Unknown(String reason) implements ApiResult {}
 }

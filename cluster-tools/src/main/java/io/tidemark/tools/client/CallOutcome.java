@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks whether a call may have taken effect while it goes from endpoint to endpoint. Once that is
- * so, only a success settles it: a refused retry says nothing about the request before it.
+ * Tracks across failovers whether a request may have taken effect. If it may have, only a success
+ * resolves the doubt: a rejected retry says nothing about the earlier attempt.
  */
 public final class CallOutcome {
 
@@ -20,12 +20,12 @@ public final class CallOutcome {
   private final boolean matters;
   private @Nullable String doubt;
 
-  /** Tracks a call that was not sent yet. */
+  /** Starts tracking a request that has not been sent yet. */
   public CallOutcome(ApiCall call) {
     matters = !call.method().equals("GET") && !HARMLESS.matcher(call.path()).matches();
   }
 
-  /** Whether a proxy reports a failure, which may have come after it passed the request on. */
+  /** Returns whether this is a proxy's error, in which case the request may have been forwarded. */
   static boolean isProxyFailure(ApiResult.Answered response) {
     int status = response.status();
     if (status < 500) {
@@ -49,13 +49,13 @@ public final class CallOutcome {
     }
   }
 
-  /** The result to report for a call that ends with this response. */
+  /** Returns the result to report when this is the final response. */
   public ApiResult.Answered endedBy(ApiResult.Answered response) {
     received(response);
     if (doubt == null || response.succeeded() || saysUnknown(response)) {
       return response;
     }
-    // It stays a response, because commands that poll decide by its status and code.
+    // Keep it a response, because polling commands inspect its status and code.
     ObjectNode problem =
         Failure.json(response) instanceof ObjectNode object
             ? object
@@ -69,7 +69,7 @@ public final class CallOutcome {
     return new ApiResult.Answered(response.endpoint(), response.status(), problem.toString());
   }
 
-  /** The result to report for a call to which no endpoint responded. */
+  /** Returns the result to report when no endpoint responded. */
   ApiResult endedBy(ApiResult.Unreachable unreachable) {
     return doubt == null ? unreachable : new ApiResult.Unknown(unreachable.why());
   }

@@ -12,7 +12,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Spec.Target;
 
-/** What every command that talks to a cluster takes. */
+/** The options shared by all commands that connect to a cluster. */
 public final class ClientOptions {
   private static final String KEY_OF_ENVIRONMENT =
       Objects.requireNonNullElse(System.getenv("TIDEMARK_API_KEY"), "");
@@ -27,8 +27,8 @@ public final class ClientOptions {
       defaultValue =
           "${env:TIDEMARK_ENDPOINTS:-http://127.0.0.1:8080,http://127.0.0.1:8081,http://127.0.0.1:8082}",
       description =
-          "HTTP addresses of nodes; any live one will do (also TIDEMARK_ENDPOINTS; default:"
-              + " ${DEFAULT-VALUE}).")
+          "HTTP addresses of nodes; one live node is enough (also TIDEMARK_ENDPOINTS;"
+              + " default: ${DEFAULT-VALUE}).")
   private List<String> endpoints = List.of();
 
   @Option(
@@ -36,8 +36,8 @@ public final class ClientOptions {
       paramLabel = "FILE",
       defaultValue = "${env:TIDEMARK_CA_CERTIFICATE:-}",
       description =
-          "PEM file with the certificates that vouch for https endpoints (also"
-              + " TIDEMARK_CA_CERTIFICATE; default: those that Java trusts).")
+          "PEM file with the CA certificates to trust for https endpoints (also"
+              + " TIDEMARK_CA_CERTIFICATE; default: Java's trust store).")
   private String caCertificate = "";
 
   @Option(
@@ -45,8 +45,8 @@ public final class ClientOptions {
       paramLabel = "FILE",
       defaultValue = "${env:TIDEMARK_API_KEY_FILE:-}",
       description =
-          "File with the key to show (also TIDEMARK_API_KEY_FILE, or TIDEMARK_API_KEY for the key"
-              + " itself).")
+          "File with the API key (also TIDEMARK_API_KEY_FILE, or TIDEMARK_API_KEY for the"
+              + " key itself).")
   private String apiKeyFile = "";
 
   @Option(
@@ -54,17 +54,17 @@ public final class ClientOptions {
       paramLabel = "NAME",
       defaultValue = "${env:TIDEMARK_TENANT:-}",
       description =
-          "Whose things this is about, if you show a root key (also TIDEMARK_TENANT; default: the"
-              + " key's own).")
+          "The tenant to act on; another tenant requires a root key (also TIDEMARK_TENANT;"
+              + " default: the key's tenant).")
   private String tenant = "";
 
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FORMAT",
-      description = "One of ${COMPLETION-CANDIDATES} (default: the one that suits people).")
+      description = "One of ${COMPLETION-CANDIDATES} (default: table).")
   private Output output = Output.TABLE;
 
-  /** How a command prints what it found. */
+  /** The output format. */
   public enum Output {
     TABLE,
     JSON,
@@ -80,32 +80,32 @@ public final class ClientOptions {
     }
   }
 
-  /** The form that was asked for. */
+  /** Returns the selected output format. */
   public Output output() {
     return output;
   }
 
   /**
-   * All endpoints, at least one, in the order in which they are tried.
+   * Returns the endpoints, at least one, in the order in which they are tried.
    *
-   * @throws ParameterException if an endpoint is not one, or who vouches for it can't be read
+   * @throws ParameterException if an endpoint is invalid or the CA file is unreadable
    */
   public List<Endpoint> endpoints() {
     String key = apiKey();
     List<Endpoint> parsed =
-        understood("--endpoints or TIDEMARK_ENDPOINTS", () -> parsed(endpoints)).stream()
+        parseOption("--endpoints or TIDEMARK_ENDPOINTS", () -> parsed(endpoints)).stream()
             .map(endpoint -> key.isEmpty() ? endpoint : endpoint.showing(key))
             .toList();
     if (caCertificate.isEmpty()) {
       return parsed;
     }
     SSLContext trust =
-        understood(
+        parseOption(
             "--ca-certificate or TIDEMARK_CA_CERTIFICATE", () -> Trust.in(Path.of(caCertificate)));
     return parsed.stream().map(endpoint -> endpoint.trusting(trust)).toList();
   }
 
-  /** Whether a key is shown. */
+  /** Returns whether an API key was supplied. */
   public boolean hasApiKey() {
     return !apiKey().isEmpty();
   }
@@ -121,7 +121,7 @@ public final class ClientOptions {
       }
       return key;
     }
-    return understood(
+    return parseOption(
         "--api-key-file or TIDEMARK_API_KEY_FILE", () -> KeyFile.read(Path.of(apiKeyFile)));
   }
 
@@ -135,7 +135,7 @@ public final class ClientOptions {
     }
   }
 
-  private <T> T understood(String option, Supplier<T> reading) {
+  private <T> T parseOption(String option, Supplier<T> reading) {
     try {
       return reading.get();
     } catch (IllegalArgumentException e) {
@@ -144,15 +144,15 @@ public final class ClientOptions {
   }
 
   /**
-   * Makes a call.
+   * Sends a request.
    *
-   * @throws ParameterException if an endpoint is not one
+   * @throws ParameterException if an endpoint is invalid
    */
   public ApiResult call(ApiCall call) {
     return new ApiClient(endpoints()).call(addressed(call));
   }
 
-  /** The same call, about the tenant that was named, if one was. */
+  /** Returns the request addressed to the tenant given by {@code --tenant}, if any. */
   public ApiCall addressed(ApiCall call) {
     return tenant.isEmpty() ? call : call.about(tenant);
   }

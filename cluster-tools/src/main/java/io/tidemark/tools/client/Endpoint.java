@@ -10,11 +10,11 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a node serves HTTP.
+ * A node's HTTP address, with the TLS trust and credentials to use for it.
  *
  * @param base such as {@code http://127.0.0.1:8080}, without a path
- * @param trust who vouches for it; null for those that Java trusts
- * @param key what it is shown with every call; null for nothing
+ * @param trust the trusted CAs, or null for Java's trust store
+ * @param key the API key sent with every request, or null for none
  */
 public record Endpoint(URI base, @Nullable SSLContext trust, @Nullable String key) {
 
@@ -39,32 +39,32 @@ public record Endpoint(URI base, @Nullable SSLContext trust, @Nullable String ke
     throw new IllegalArgumentException(notAnEndpoint(text));
   }
 
-  /** The same one, for which others vouch. */
-  Endpoint trusting(SSLContext vouching) {
-    return new Endpoint(base, vouching, key);
+  /** Returns a copy that trusts the given CAs. */
+  Endpoint trusting(SSLContext trusted) {
+    return new Endpoint(base, trusted, key);
   }
 
-  /** The same one, which is shown a key with every call. */
-  public Endpoint showing(String shown) {
-    return new Endpoint(base, trust, shown);
+  /** Returns a copy that sends the given key with every request. */
+  public Endpoint showing(String apiKey) {
+    return new Endpoint(base, trust, apiKey);
   }
 
-  /** The headers by which it knows who calls. */
+  /** Returns the authentication headers. */
   public Map<String, String> credentials() {
     return key == null ? Map.of() : Map.of("Authorization", "Bearer " + key);
   }
 
   /**
-   * Another node of its cluster, which speaks as this one does.
+   * Returns the endpoint of another node in the cluster, with the same scheme, trust and key.
    *
-   * @param address as nodes tell it: {@code HOST:PORT}
-   * @throws IllegalArgumentException if the address is anything else
+   * @param address {@code HOST:PORT}, as nodes report it
+   * @throws IllegalArgumentException if the address has any other form
    */
   public Endpoint neighbour(String address) {
     return new Endpoint(parse(base.getScheme() + "://" + address).base(), trust, key);
   }
 
-  /** A connection for one call; nothing is sent yet. */
+  /** Creates a connection for one request, without sending anything. */
   public HttpURLConnection open(String path) throws IOException {
     HttpURLConnection connection = (HttpURLConnection) base.resolve(path).toURL().openConnection();
     if (trust != null && connection instanceof HttpsURLConnection encrypted) {

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Why a call did not yield what was asked for.
+ * A failed command's exit code and message.
  *
- * @param lines for standard error
+ * @param lines the lines to print on standard error
  */
 public record Failure(ExitCode exitCode, List<String> lines) {
 
@@ -18,12 +18,12 @@ public record Failure(ExitCode exitCode, List<String> lines) {
     lines = List.copyOf(lines);
   }
 
-  /** A failure that one line explains. */
+  /** Returns a failure with a one-line message. */
   public static Failure of(ExitCode exitCode, String line) {
     return new Failure(exitCode, List.of(line));
   }
 
-  /** Names every endpoint with its reason. */
+  /** Returns a failure that lists every endpoint with its error. */
   public static Failure of(ApiResult.Unreachable unreachable) {
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -32,7 +32,7 @@ public record Failure(ExitCode exitCode, List<String> lines) {
     return new Failure(ExitCode.UNREACHABLE, lines);
   }
 
-  /** Warns of repeating the call blindly. */
+  /** Returns a failure that warns against retrying blindly. */
   public static Failure of(ApiResult.Unknown unknown) {
     return new Failure(
         ExitCode.OUTCOME_UNKNOWN,
@@ -41,17 +41,17 @@ public record Failure(ExitCode exitCode, List<String> lines) {
             "  " + unknown.reason()));
   }
 
-  /** Reads the problem (RFC 9457) of an answer that is not a success. */
-  public static Failure of(ApiResult.Answered answered) {
-    JsonNode problem = json(answered);
+  /** Returns the failure described by an error response's problem details (RFC 9457). */
+  public static Failure of(ApiResult.Answered response) {
+    JsonNode problem = json(response);
     String code = problem.path("code").asText("");
-    String said = problem.path("detail").asText(problem.path("title").asText(""));
+    String detail = problem.path("detail").asText(problem.path("title").asText(""));
     List<String> lines = new ArrayList<>();
     lines.add(
-        (said.isEmpty()
-                ? "the node answered with status " + answered.status()
-                : Advice.forCommands(said))
-            + keyAdvice(answered));
+        (detail.isEmpty()
+                ? "the node answered with status " + response.status()
+                : Advice.forCommands(detail))
+            + keyAdvice(response));
     for (JsonNode fault : problem.path("errors")) {
       lines.add(
           "  %s: %s"
@@ -61,27 +61,27 @@ public record Failure(ExitCode exitCode, List<String> lines) {
     lines.add(
         "  %s answered %d %s, request id %s"
             .formatted(
-                answered.endpoint(),
-                answered.status(),
+                response.endpoint(),
+                response.status(),
                 code,
                 problem.path("request_id").asText("unknown")));
     boolean unknown = problem.path("outcome").asText("").equals("unknown");
-    return new Failure(unknown ? ExitCode.OUTCOME_UNKNOWN : exitCode(answered.status()), lines);
+    return new Failure(unknown ? ExitCode.OUTCOME_UNKNOWN : exitCode(response.status()), lines);
   }
 
-  /** How to supply a key, if the response asks for one. */
-  private static String keyAdvice(ApiResult.Answered answered) {
-    if (answered.status() != HttpURLConnection.HTTP_UNAUTHORIZED) {
+  /** Returns a hint on supplying a key if the response is a 401. */
+  private static String keyAdvice(ApiResult.Answered response) {
+    if (response.status() != HttpURLConnection.HTTP_UNAUTHORIZED) {
       return "";
     }
-    return answered.endpoint().key() == null
+    return response.endpoint().key() == null
         ? "; supply a key with --api-key-file FILE or TIDEMARK_API_KEY"
         : "; check the key in --api-key-file, TIDEMARK_API_KEY_FILE or TIDEMARK_API_KEY";
   }
 
-  /** Whether the answer is a problem that says so. */
-  public static boolean nothingHappened(ApiResult.Answered answered) {
-    return json(answered).path("outcome").asText("").equals("refused");
+  /** Returns whether the response states that the request was refused and had no effect. */
+  public static boolean nothingHappened(ApiResult.Answered response) {
+    return json(response).path("outcome").asText("").equals("refused");
   }
 
   private static ExitCode exitCode(int status) {
@@ -93,11 +93,11 @@ public record Failure(ExitCode exitCode, List<String> lines) {
     };
   }
 
-  /** Missing if the body is not JSON: something between us and the node answered. */
-  static JsonNode json(ApiResult.Answered answered) {
+  /** Parses the body. Returns a missing node if it is not JSON, as with a proxy's error page. */
+  static JsonNode json(ApiResult.Answered response) {
     JsonMapper mapper = new JsonMapper();
     try {
-      return mapper.readTree(answered.text());
+      return mapper.readTree(response.text());
     } catch (JsonProcessingException e) {
       return mapper.missingNode();
     }

@@ -39,11 +39,11 @@ public final class SingleRequest {
     call.headers().forEach(request::header);
     endpoint.credentials().forEach(request::header);
     try (HttpClient open = client.build()) {
-      HttpResponse<String> answer = open.send(request.build(), BodyHandlers.ofString());
-      return new ApiResult.Answered(endpoint, answer.statusCode(), answer.body());
+      HttpResponse<String> response = open.send(request.build(), BodyHandlers.ofString());
+      return new ApiResult.Answered(endpoint, response.statusCode(), response.body());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("interrupted while waiting for the answer", e);
+      throw new IOException("interrupted while waiting for the response", e);
     }
   }
 }

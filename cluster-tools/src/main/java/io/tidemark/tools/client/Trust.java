@@ -9,15 +9,16 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Who vouches for nodes, if it is not those that Java trusts. */
+/** Builds a TLS context that uses custom CAs instead of Java's trust store. */
 public final class Trust {
 
   private Trust() {}
 
   /**
-   * Trusts the certificates in a PEM file, and those that they vouch for, but no others.
+   * Returns a context that trusts only the certificates in a PEM file and those they signed.
    *
-   * @throws IllegalArgumentException if it can't be used; names the file and the way out
+   * @throws IllegalArgumentException if the file is unusable; the message names the file and the
+   *     fix
    */
   public static SSLContext in(Path file) {
     try {
@@ -33,7 +34,7 @@ public final class Trust {
       context.init(null, trust.getTrustManagers(), null);
       return context;
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("certificates in memory can't be trusted", e);
+      throw new IllegalStateException("can't build a trust store from the certificates", e);
     }
   }
 }

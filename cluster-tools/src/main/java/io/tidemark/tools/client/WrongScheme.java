@@ -13,9 +13,8 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether a call failed because the node speaks HTTPS where it was called by {@code
- * http}, or the other way round. What a failed call throws does not tell; so the node is asked once
- * in the other way.
+ * Detects a request that failed because it used {@code http} on an HTTPS port, or the reverse. The
+ * exception doesn't reveal this, so the node is probed once with the other scheme.
  */
 final class WrongScheme {
 
@@ -24,10 +23,10 @@ final class WrongScheme {
   private WrongScheme() {}
 
   /**
-   * The endpoint as it should have been written.
+   * Returns the endpoint's URI with the correct scheme.
    *
-   * @param failure of a call to it
-   * @return null if its scheme is not why the call failed
+   * @param failure the exception from a request to the endpoint
+   * @return null if the scheme did not cause the failure
    */
   static @Nullable URI corrected(Endpoint endpoint, IOException failure) {
     if (failure instanceof ConnectException
@@ -62,7 +61,7 @@ final class WrongScheme {
     }
   }
 
-  /** Whoever shows a certificate does, whether or not that is trusted. */
+  /** Returns whether the server presents a certificate, trusted or not. */
   private static boolean speaksTls(URI base) {
     int port = base.getPort() < 0 ? 80 : base.getPort();
     try (Socket socket = new Socket()) {

@@ -1,4 +1,4 @@
-/** Calls to the HTTP interface of a cluster, and what became of them. */
+/** The CLI's HTTP client: requests, failover, results and exit codes. */
 @NullMarked
 package io.tidemark.tools.client;
 

@@ -2,10 +2,10 @@ package io.tidemark.tools.cluster;
 
 import picocli.CommandLine.Command;
 
-/** Groups the commands about the cluster as a whole. */
+/** Groups the cluster-wide commands. */
 @Command(
     name = "cluster",
-    description = "Look at the cluster, and say who leads it.",
+    description = "Inspect the cluster, transfer leadership, or restart it node by node.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {"", "Example:", "  tidemark cluster status"},
     subcommands = {

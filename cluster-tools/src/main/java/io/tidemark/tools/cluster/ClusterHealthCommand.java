@@ -14,12 +14,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Shows that entries can be committed. */
+/** Checks that the cluster can commit. */
 @Command(
     name = "health",
     description = {
-      "Commit an entry that changes nothing, and print how long it took.",
-      "Exit code 5 if no majority commits it."
+      "Commit a no-op entry and print how long it took.",
+      "Exits with code 5 if no majority commits it."
     },
     footer = {"", "Example:", "  tidemark cluster health"})
 final class ClusterHealthCommand implements Callable<Integer> {
@@ -28,17 +28,17 @@ final class ClusterHealthCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws JsonProcessingException {
-    // Once more changes nothing more.
+    // A no-op commit is safe to retry.
     ApiResult result =
         client.call(new ApiCall("POST", "/v1/cluster/commit", "{}", "application/json", true));
-    if (!(result instanceof ApiResult.Answered answered) || !answered.succeeded()) {
+    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
     }
-    JsonNode commit = new JsonMapper().readTree(answered.text());
+    JsonNode commit = new JsonMapper().readTree(response.text());
     CommandOutput.print(
         spec,
         switch (client.output()) {
-          case JSON -> answered.text();
+          case JSON -> response.text();
           case PLAIN -> commit.path("millis").asText();
           case TABLE ->
               "healthy: committed in %s ms at index %s of term %s; the leader is %s"

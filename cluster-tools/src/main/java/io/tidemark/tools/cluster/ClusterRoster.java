@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who belongs to the cluster, as {@code GET /v1/cluster} tells it.
+ * The cluster membership, read from a {@code GET /v1/cluster} response.
  *
- * @param pending a line on who is being added; empty if nobody is
- * @param peerTls the mode of TLS between nodes that a newcomer needs; empty if it needs none
+ * @param pending a line describing the node being added; empty if there is none
+ * @param peerTls the peer TLS mode that a joining node needs; empty if it needs none
  */
 record ClusterRoster(
     String clusterId,
@@ -22,7 +22,7 @@ record ClusterRoster(
     String pending,
     String peerTls) {
 
-  /** A member that is further behind has not caught up. */
+  /** The maximum lag at which a member is considered caught up. */
   private static final long LAG_ENTRIES_MAX = 1_000;
 
   ClusterRoster {
@@ -32,11 +32,11 @@ record ClusterRoster(
   /**
    * One member.
    *
-   * @param isUp whether it answers and runs Raft
-   * @param isReady whether it serves
-   * @param trouble why it does not serve, as it says itself; empty if it says nothing
+   * @param isUp whether it responds and runs Raft
+   * @param isReady whether it serves requests
+   * @param trouble the reason it reports for not serving; empty if it reports none
    * @param lag entries that it has yet to apply; -1 if unknown
-   * @param incarnation of its process; -1 if unknown
+   * @param incarnation the incarnation of its process; -1 if unknown
    */
   record Entry(
       String name,
@@ -49,7 +49,7 @@ record ClusterRoster(
       long lag,
       long incarnation) {
 
-    /** What of it is waited for until it serves and has caught up; empty if that is so. */
+    /** Returns why the member is not yet serving and caught up, or an empty string if it is. */
     String whyNotWell() {
       if (!isUp) {
         return "is down";
@@ -70,7 +70,7 @@ record ClusterRoster(
     try {
       cluster = new JsonMapper().readTree(text);
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("the node did not answer JSON", e);
+      throw new IllegalArgumentException("the node's response is not JSON", e);
     }
     List<Entry> members = new ArrayList<>();
     for (JsonNode member : cluster.path("members")) {

@@ -22,12 +22,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Prints how every member is. */
+/** Prints the status of every member. */
 @Command(
     name = "status",
     description = {
-      "Print how every member is; exit code 5 if one is not well or nobody leads.",
-      "A member that was drained is well."
+      "Print the status of every member. Exits with code 5 if a member is unhealthy or"
+          + " there is no leader.",
+      "A drained member is considered healthy."
     },
     footer = {
       "",
@@ -44,25 +45,25 @@ final class ClusterStatusCommand implements Callable<Integer> {
 
   @Option(
       names = "--watch",
-      description = "Show it again and again until Ctrl-C, which ends with exit code 0.")
+      description = "Refresh continuously until Ctrl-C, then exit with code 0.")
   private boolean watch;
 
   @Option(
       names = "--interval",
       paramLabel = "SECONDS",
       defaultValue = "2",
-      description = "How long to wait in between, 1 to " + INTERVAL_SECONDS_MAX + " (default: 2).")
+      description = "Seconds between refreshes, 1 to " + INTERVAL_SECONDS_MAX + " (default: 2).")
   private int interval;
 
   /**
-   * What was found.
+   * The result of one status request.
    *
-   * @param text for standard output; empty if the cluster can't be read
-   * @param failure what is not well
+   * @param text for standard output; empty if the request failed
+   * @param failure the problems found
    */
   private record Status(String text, Failure failure) {
 
-    /** With what is not well below; JSON says that itself. */
+    /** Returns the text followed by the problems. JSON output already includes them. */
     String frame(boolean json) {
       return json && !text.isEmpty() ? text : text + String.join("\n", failure.lines());
     }
@@ -88,7 +89,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
     return failure.lines().isEmpty() ? ExitCode.OK.code() : CommandOutput.fail(spec, failure);
   }
 
-  @SuppressWarnings("SystemConsoleNull") // JDK 25 has none again where nobody sits at a terminal.
+  @SuppressWarnings("SystemConsoleNull") // JDK 25 returns null when there is no terminal.
   private static boolean isTerminal() {
     @Nullable Console console = System.console();
     return console != null && console.isTerminal();
@@ -97,26 +98,27 @@ final class ClusterStatusCommand implements Callable<Integer> {
   private Status status() {
     ApiResult result = client.call(ApiCall.get("/v1/cluster"));
     return switch (result) {
-      case ApiResult.Answered answered when answered.succeeded() -> read(answered);
-      case ApiResult.Answered answered -> new Status("", Failure.of(answered));
+      case ApiResult.Answered response when response.succeeded() -> read(response);
+      case ApiResult.Answered response -> new Status("", Failure.of(response));
       case ApiResult.Unreachable unreachable -> new Status("", Failure.of(unreachable));
       case ApiResult.Unknown unknown -> new Status("", Failure.of(unknown));
     };
   }
 
-  private Status read(ApiResult.Answered answered) {
+  private Status read(ApiResult.Answered response) {
     ClusterTable table;
     try {
-      table = ClusterTable.of(new JsonMapper().readTree(answered.text()));
+      table = ClusterTable.of(new JsonMapper().readTree(response.text()));
     } catch (JsonProcessingException e) {
       return new Status(
           "",
           new Failure(
-              ExitCode.FAILED, List.of("%s did not answer JSON".formatted(answered.endpoint()))));
+              ExitCode.FAILED,
+              List.of("the response of %s is not JSON".formatted(response.endpoint()))));
     }
     String text =
         switch (client.output()) {
-          case JSON -> answered.text().strip() + "\n";
+          case JSON -> response.text().strip() + "\n";
           case TABLE -> table.table();
           case PLAIN -> table.plain();
         };

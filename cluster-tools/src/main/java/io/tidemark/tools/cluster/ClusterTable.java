@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The answer of {@code GET /v1/cluster} as rows.
+ * A {@code GET /v1/cluster} response as table rows.
  *
- * @param troubles what is not well, for people; empty if all is
- * @param notes lines below the table, for people: clocks that are wrong on nodes that serve, that
- *     access is open, certificates that end soon, the way to TLS, and who is being added
+ * @param troubles human-readable problems; empty if the cluster is healthy
+ * @param notes lines below the table: clock offsets on serving nodes, disabled access control,
+ *     expiring certificates, the next TLS migration step, and the node being added
  */
 record ClusterTable(List<List<String>> rows, List<String> troubles, String notes) {
   private static final List<String> HEADER =
@@ -23,12 +23,14 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
           "HEALTH");
   private static final String PEER_TLS = "PEER TLS";
   private static final String UNKNOWN = Columns.NOTHING;
-  private static final String WELL = "ok";
+  private static final String HEALTHY = "ok";
 
-  /** It serves what needs no time, and perhaps all, but by a clock that is plainly wrong. */
+  /**
+   * The node's clock is clearly wrong, but it still serves at least the kinds that need no time.
+   */
   private static final String CLOCK_OFF = "clock off";
 
-  /** As an operator asked for: neither well nor a trouble. */
+  /** Requested by an operator, so not reported as a problem. */
   private static final String DRAINING = "draining";
 
   ClusterTable {
@@ -42,24 +44,24 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
     StringBuilder notes = new StringBuilder();
     PeerTlsReading tls = new PeerTlsReading(cluster);
     if (cluster.path("leader").asText("").isEmpty()) {
-      troubles.add("nobody leads: a majority of the voters must be up and reach one another");
+      troubles.add("there is no leader: a majority of the voters must be up and reach one another");
     }
     for (JsonNode member : cluster.path("members")) {
       String health = health(member);
       String clock = clock(member);
-      if (!health.equals(WELL) && !health.equals(DRAINING)) {
-        String said = member.path("trouble").asText("");
-        String why = clock.isEmpty() || said.contains("its clock") ? said : clock;
+      if (!health.equals(HEALTHY) && !health.equals(DRAINING)) {
+        String reported = member.path("trouble").asText("");
+        String why = clock.isEmpty() || reported.contains("its clock") ? reported : clock;
         troubles.add(
             "%s is %s%s".formatted(text(member, "name"), health, why.isEmpty() ? "" : ": " + why));
       } else if (!clock.isEmpty()) {
         notes.append("%s: %s%n".formatted(text(member, "name"), clock));
-        health = health.equals(WELL) ? CLOCK_OFF : health;
+        health = health.equals(HEALTHY) ? CLOCK_OFF : health;
       }
       rows.add(row(member, health, tls.isInUse()));
     }
     if (rows.isEmpty()) {
-      troubles.add("the answer lists no member");
+      troubles.add("the response lists no members");
     }
     notes.append(open(cluster));
     tls.ending(Instant.now()).forEach(line -> notes.append(line).append('\n'));
@@ -68,7 +70,7 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
     return new ClusterTable(rows, troubles, notes.toString());
   }
 
-  /** Says that anybody who gets to a node may do everything; empty if that is not so. */
+  /** Returns a warning if access control is off and a node has a non-loopback HTTP address. */
   private static String open(JsonNode cluster) {
     if (!cluster.path("access").asText("").equals("off")) {
       return "";
@@ -84,9 +86,9 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
   }
 
   /**
-   * A line on the node that is let in and is no member yet; empty if there is none.
+   * Returns a line describing the node being added, or an empty string if there is none.
    *
-   * @param pending what the cluster says of it; may be missing
+   * @param pending the response's {@code pending} field; may be missing
    */
   static String pending(JsonNode pending) {
     if (!pending.isObject()) {
@@ -103,7 +105,7 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
             leaving.equals(UNKNOWN) ? "" : ", in place of " + leaving);
   }
 
-  /** How it talks to the others comes last, and only where that is not in clear text everywhere. */
+  /** Returns a member's row. The peer TLS column is appended only if some member uses TLS. */
   private static List<String> row(JsonNode member, String health, boolean withTls) {
     List<String> row = new ArrayList<>(row(member, health));
     if (withTls) {
@@ -127,16 +129,16 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
         health);
   }
 
-  /** In a word or two; a member that does not say whether it is ready is taken at its state. */
+  /** Returns a short health label. A member that is up and reports no readiness is healthy. */
   private static String health(JsonNode member) {
     return switch (text(member, "state")) {
-      case "up" -> duty(member);
+      case "up" -> readiness(member);
       case Columns.NOTHING -> "unknown";
       case String other -> other;
     };
   }
 
-  /** What is wrong with the clock of a member; empty if nothing is known to be. */
+  /** Describes a member's clock offset, or returns an empty string if none is known to be large. */
   private static String clock(JsonNode member) {
     ClockOffset offset = new ClockOffset(member.path("clock_offset_millis").asLong(0));
     return offset.isOff()
@@ -144,11 +146,11 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
         : "";
   }
 
-  private static String duty(JsonNode member) {
+  private static String readiness(JsonNode member) {
     if (member.path("draining").asBoolean()) {
       return DRAINING;
     }
-    return member.path("ready").asBoolean(true) ? WELL : "not ready";
+    return member.path("ready").asBoolean(true) ? HEALTHY : "not ready";
   }
 
   private static String text(JsonNode member, String field) {
@@ -161,7 +163,7 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
     return value.isNumber() && value.asLong() >= 0 ? value.asText() : UNKNOWN;
   }
 
-  /** Aligned, under a header; below, the notes. */
+  /** Returns the aligned table with its header, followed by the notes. */
   String table() {
     List<String> header = new ArrayList<>(HEADER);
     if (!rows.isEmpty() && rows.getFirst().size() > HEADER.size()) {
@@ -170,7 +172,7 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
     return Columns.aligned(header, rows) + notes;
   }
 
-  /** For {@code cut} and {@code awk}: tabs between, no header. */
+  /** Returns tab-separated rows without a header, for {@code cut} and {@code awk}. */
   String plain() {
     return Columns.tabbed(rows);
   }

@@ -14,15 +14,15 @@ import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * A node that is to go off duty, or to come back.
+ * A request to drain or undrain a node.
  *
- * @param verb of the path
- * @param body of the call
+ * @param verb the last segment of the request path
+ * @param body the request body
  */
 record DutyChange(String node, String verb, String body) {
 
   /**
-   * @param force also if no other voter serves
+   * @param force drain even if no other voter is serving
    */
   static DutyChange drain(String node, boolean force) {
     return new DutyChange(node, "drain", force ? "{\"force\":true}" : "{}");
@@ -32,32 +32,33 @@ record DutyChange(String node, String verb, String body) {
     return new DutyChange(node, "undrain", "{}");
   }
 
-  /** Asks for it, prints what came of it, and returns the exit code. */
+  /** Sends the request, prints the result, and returns the exit code. */
   int make(CommandSpec spec, ClientOptions client) {
     String path =
         "/v1/cluster/members/%s/%s"
             .formatted(URLEncoder.encode(node, StandardCharsets.UTF_8), verb);
-    // A node that is drained already is drained once more without harm.
+    // Draining and undraining are idempotent.
     ApiResult result = client.call(new ApiCall("POST", path, body, "application/json", true));
-    if (!(result instanceof ApiResult.Answered answered) || !answered.succeeded()) {
+    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
     }
     CommandOutput.print(
         spec,
         switch (client.output()) {
-          case JSON -> answered.text();
+          case JSON -> response.text();
           case PLAIN -> node;
-          case TABLE -> sentence(answered);
+          case TABLE -> sentence(response);
         });
     return ExitCode.OK.code();
   }
 
-  private String sentence(ApiResult.Answered answered) {
+  private String sentence(ApiResult.Answered response) {
     JsonNode change;
     try {
-      change = new JsonMapper().readTree(answered.text());
+      change = new JsonMapper().readTree(response.text());
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("%s did not answer JSON".formatted(answered.endpoint()), e);
+      throw new IllegalStateException(
+          "the response of %s is not JSON".formatted(response.endpoint()), e);
     }
     String detail = change.path("detail").asText("");
     boolean clean = detail.isEmpty() || change.path("detail").isNull();

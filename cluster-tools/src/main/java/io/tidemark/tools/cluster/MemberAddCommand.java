@@ -18,9 +18,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "add",
     description = {
-      "Add a node. Prints how to start it, waits until it runs and has caught up, and makes it a"
-          + " voter then. Until then it only listens. Several are added one after the other.",
-      "May be repeated, and goes on where it was."
+      "Add a node. Prints how to start it, waits until it has caught up as a listener,"
+          + " then makes it a voter. Several nodes are added one at a time.",
+      "Safe to rerun: it resumes where it stopped."
     },
     footer = {
       "",
@@ -39,12 +39,12 @@ final class MemberAddCommand implements Callable<Integer> {
       paramLabel = "NAME HOST:PORT",
       hideParamSyntax = true,
       description =
-          "The new node, and where the other nodes reach it (its entry in --peers); then the next.")
+          "The new node's name and Raft address (its entry in --peers). Repeat for more nodes.")
   private List<String> nodes = List.of();
 
   @Option(
       names = "--listener",
-      description = "Let it only listen for good: it issues, and does not vote.")
+      description = "Keep the node a listener: it issues IDs but doesn't vote.")
   private boolean listener;
 
   @Override
@@ -53,7 +53,7 @@ final class MemberAddCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "'%s' has no HOST:PORT after it".formatted(nodes.getLast()));
     }
-    // All of them, before anybody starts the first one as told.
+    // Validate all nodes before printing start instructions for the first.
     for (int i = 0; i < nodes.size(); i += 2) {
       Newcomer.require(spec, nodes.get(i), nodes.get(i + 1));
     }
@@ -77,7 +77,7 @@ final class MemberAddCommand implements Callable<Integer> {
         spec, name, listener, steps.add(name, address, listener, roster.configurationIndex()));
   }
 
-  /** Says what came of it; returns the exit code. */
+  /** Prints the result and returns the exit code. */
   static int added(CommandSpec spec, String name, boolean listener, Ended ended) {
     return switch (ended) {
       case Ended.Failed(int exitCode) -> exitCode;

@@ -2,10 +2,10 @@ package io.tidemark.tools.cluster;
 
 import picocli.CommandLine.Command;
 
-/** Groups the commands about who belongs to the cluster. */
+/** Groups the membership commands. */
 @Command(
     name = "member",
-    description = "See and change who belongs to the cluster.",
+    description = "List, add, remove and replace cluster members.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {"", "Example:", "  tidemark member list"},
     subcommands = {

@@ -16,8 +16,7 @@ import picocli.CommandLine.Spec;
 /** Lists the members. */
 @Command(
     name = "list",
-    description =
-        "List the members: who votes, who listens, and where they are; and who is being added.",
+    description = "List the members with their roles and addresses, and any node being added.",
     footer = {"", "Example:", "  tidemark member list"})
 final class MemberListCommand implements Callable<Integer> {
 
@@ -30,12 +29,12 @@ final class MemberListCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     ApiResult result = client.call(ApiCall.get("/v1/cluster"));
-    if (!(result instanceof ApiResult.Answered answered)
-        || !answered.succeeded()
+    if (!(result instanceof ApiResult.Answered response)
+        || !response.succeeded()
         || client.output() == ClientOptions.Output.JSON) {
       return CommandOutput.print(spec, result);
     }
-    ClusterRoster roster = ClusterRoster.of(answered.text());
+    ClusterRoster roster = ClusterRoster.of(response.text());
     List<List<String>> rows =
         roster.members().stream()
             .map(

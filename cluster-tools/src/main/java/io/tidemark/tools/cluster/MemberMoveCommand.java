@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
     footer = {"", "Example:", "  tidemark member move n3 10.0.1.3:7400"})
 final class MemberMoveCommand implements Callable<Integer> {
 
-  /** With fewer, the others are no majority that could remove the stopped voter. */
+  /** With fewer voters, the remaining ones lack the majority needed to remove the stopped one. */
   private static final int VOTERS_MIN = 3;
 
   @Spec private CommandSpec spec;
@@ -38,7 +38,7 @@ final class MemberMoveCommand implements Callable<Integer> {
   @Parameters(
       index = "1",
       paramLabel = "HOST:PORT",
-      description = "Where the other nodes reach it from now on (its entry in --peers).")
+      description = "The node's new Raft address (its entry in --peers).")
   private String address = "";
 
   @Option(

@@ -9,7 +9,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Spec.Target;
 
-/** What commands take that may have to wait for a node. */
+/** The options of commands that may have to wait for a node. */
 final class MemberOptions {
 
   private static final Duration WAIT_MAX = Duration.ofHours(24);
@@ -25,9 +25,9 @@ final class MemberOptions {
   private String wait = "10m";
 
   /**
-   * The wait.
+   * Returns the value of {@code --wait}.
    *
-   * @throws ParameterException if it is none
+   * @throws ParameterException if it is invalid
    */
   Duration duration() {
     try {
@@ -36,7 +36,7 @@ final class MemberOptions {
         return parsed;
       }
     } catch (DateTimeParseException e) {
-      // Said below.
+      // Reported below.
     }
     throw new ParameterException(
         spec.commandLine(),

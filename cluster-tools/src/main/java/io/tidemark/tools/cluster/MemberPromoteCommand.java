@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 /** Makes a listener a voter. */
 @Command(
     name = "promote",
-    description = "Make a listener a voter. Waits until it has caught up.",
+    description = "Promote a listener to voter, once it has caught up.",
     footer = {"", "Example:", "  tidemark member promote n4"})
 final class MemberPromoteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

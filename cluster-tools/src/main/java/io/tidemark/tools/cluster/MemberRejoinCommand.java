@@ -14,14 +14,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Brings a node back that lost its disk. */
+/** Rejoins a node that lost its disk. */
 @Command(
     name = "rejoin",
     description = {
-      "Bring a node back under its name that lost its disk, or whose disk can't be trusted: its old"
-          + " self is removed, and the node joins anew with an empty data directory.",
-      "The node must be stopped, or started with --join already. May be repeated, and goes on where"
-          + " it was."
+      "Rejoin a node whose disk is lost or can't be trusted. The old member is removed,"
+          + " and the node joins under the same name with an empty data directory.",
+      "The node must be stopped, or already started with --join. Safe to rerun: it"
+          + " resumes where it stopped."
     },
     footer = {"", "Example:", "  tidemark member rejoin n2 --yes"})
 final class MemberRejoinCommand implements Callable<Integer> {
@@ -54,9 +54,11 @@ final class MemberRejoinCommand implements Callable<Integer> {
           spec,
           Failure.of(
               ExitCode.CONFLICT,
-              "%s runs and has its data; stop it first if it is to begin anew".formatted(name)));
+              "%s runs and has its data; stop it first to rejoin it with an empty data directory"
+                  .formatted(name)));
     }
-    if (!consent.given("The old data directory of %s will be of no use.".formatted(name), name)) {
+    if (!consent.given(
+        "The old data directory of %s will become unusable.".formatted(name), name)) {
       return ExitCode.FAILED.code();
     }
     return switch (steps.remove(name, roster.configurationIndex())) {

@@ -16,9 +16,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "remove",
     description = {
-      "Remove a member. Its process stops, and its data directory is of no use any more.",
-      "Refused where the voters that stay would have no majority. Drain the node first, so that"
-          + " requests to it don't fail."
+      "Remove a member. Its process stops, and its data directory can't be used again.",
+      "Refused if the remaining voters would have no majority. Drain the node first, so"
+          + " that requests to it don't fail."
     },
     footer = {"", "Example:", "  tidemark member remove n4 --yes"})
 final class MemberRemoveCommand implements Callable<Integer> {

@@ -14,13 +14,13 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Puts a new node in the place of a voter. */
+/** Replaces a voter with a new node. */
 @Command(
     name = "replace",
     description = {
-      "Put another node in the place of a voter. The new one is started as 'member add' says,"
-          + " unless it is a listener already; once it has caught up, both change places at once,"
-          + " so that the number of voters stays."
+      "Replace a voter with another node. Start the new node as for 'member add',"
+          + " unless it is already a listener. Once it has caught up, the two are swapped in"
+          + " one step, so the number of voters doesn't change."
     },
     footer = {
       "",
@@ -34,17 +34,17 @@ final class MemberReplaceCommand implements Callable<Integer> {
   @Mixin private MemberOptions options;
   @Mixin private Consent consent;
 
-  @Parameters(index = "0", paramLabel = "OLD", description = "The voter that leaves.")
+  @Parameters(index = "0", paramLabel = "OLD", description = "The voter to remove.")
   private String old = "";
 
-  @Parameters(index = "1", paramLabel = "NEW", description = "The node that comes.")
+  @Parameters(index = "1", paramLabel = "NEW", description = "The node that replaces it.")
   private String by = "";
 
   @Parameters(
       index = "2",
       arity = "0..1",
       paramLabel = "HOST:PORT",
-      description = "Where the other nodes reach the new one, unless it is a listener already.")
+      description = "The new node's Raft address. Omit it if the node is already a listener.")
   private @Nullable String address;
 
   @Override

@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * The steps that changes of the members are made of. Each is one call that may be made again; it is
- * made until it is through, refused, or the wait is over. Says on standard error what it waits for.
+ * The steps of a membership change. Each step is an idempotent request that is retried until it
+ * completes, is rejected, or the wait expires. The reason for waiting goes to standard error.
  */
 final class MemberSteps {
 
   private static final long PAUSE_MILLIS = 500;
   private static final String PATH = "/v1/cluster/members";
-  private static final String LATER = "member_not_ready";
+  private static final String NOT_READY = "member_not_ready";
 
   private final CommandSpec spec;
   private final ClientOptions client;
@@ -33,17 +33,17 @@ final class MemberSteps {
   private final long deadlineNanos;
   private String waitingFor = "";
 
-  /** How a step ended. */
+  /** The result of a step. */
   sealed interface Ended {
 
     /**
-     * It is through.
+     * The step completed.
      *
-     * @param configurationIndex of the configuration that is in force now
+     * @param configurationIndex the index of the current Raft configuration
      */
     record Done(long configurationIndex) implements Ended {}
 
-    /** It is not, for a reason that has been said; the command ends with this exit code. */
+    /** The step failed and the reason has been printed. The command exits with this code. */
     record Failed(int exitCode) implements Ended {}
   }
 
@@ -54,18 +54,18 @@ final class MemberSteps {
     this.deadlineNanos = nanos.getAsLong() + wait.toNanos();
   }
 
-  /** The members as they are; null if that can't be told, for a reason that has been said. */
+  /** Fetches the current members. On failure, prints the reason and returns null. */
   @Nullable ClusterRoster roster() {
     ApiResult result = client.call(ApiCall.get("/v1/cluster"));
-    if (result instanceof ApiResult.Answered answered && answered.succeeded()) {
-      return ClusterRoster.of(answered.text());
+    if (result instanceof ApiResult.Answered response && response.succeeded()) {
+      return ClusterRoster.of(response.text());
     }
     CommandOutput.print(spec, result);
     return null;
   }
 
   Ended add(String name, String address, boolean listener, long expectedIndex) {
-    return made("POST", PATH, addition(name, address, listener), expectedIndex);
+    return send("POST", PATH, addition(name, address, listener), expectedIndex);
   }
 
   /**
@@ -76,9 +76,9 @@ final class MemberSteps {
     ApiResult result =
         client.call(
             new ApiCall("POST", PATH, addition(name, address, listener), "application/json", true));
-    return result instanceof ApiResult.Answered answered
-            && (answered.succeeded()
-                || json(answered).path("detail").asText("").contains("tidemark member move"))
+    return result instanceof ApiResult.Answered response
+            && (response.succeeded()
+                || json(response).path("detail").asText("").contains("tidemark member move"))
         ? new Ended.Done(-1)
         : new Ended.Failed(CommandOutput.print(spec, result));
   }
@@ -92,7 +92,7 @@ final class MemberSteps {
   }
 
   Ended promote(String name, long expectedIndex) {
-    return made("POST", PATH + "/" + name + "/promote", "{}", expectedIndex);
+    return send("POST", PATH + "/" + name + "/promote", "{}", expectedIndex);
   }
 
   static String role(boolean listener) {
@@ -100,7 +100,7 @@ final class MemberSteps {
   }
 
   /**
-   * @param address where the new node is; null if it is a listener already
+   * @param address the new node's Raft address; null if it is already a listener
    */
   Ended replace(String name, String by, @Nullable String address, long expectedIndex) {
     ObjectNode body = new JsonMapper().createObjectNode();
@@ -108,40 +108,40 @@ final class MemberSteps {
     if (address != null) {
       body.put("raft_address", address);
     }
-    return made("POST", PATH + "/" + name + "/replace", body.toString(), expectedIndex);
+    return send("POST", PATH + "/" + name + "/replace", body.toString(), expectedIndex);
   }
 
   Ended remove(String name, long expectedIndex) {
-    return made("DELETE", PATH + "/" + name, null, expectedIndex);
+    return send("DELETE", PATH + "/" + name, null, expectedIndex);
   }
 
-  /** Takes a node off duty. */
+  /** Drains a node. */
   Ended drain(String name) {
-    return made("POST", PATH + "/" + name + "/drain", "{}");
+    return send("POST", PATH + "/" + name + "/drain", "{}");
   }
 
-  private Ended made(String method, String path, @Nullable String body, long expectedIndex) {
-    return made(method, path + "?configuration_index=" + expectedIndex, body);
+  private Ended send(String method, String path, @Nullable String body, long expectedIndex) {
+    return send(method, path + "?configuration_index=" + expectedIndex, body);
   }
 
-  private Ended made(String method, String path, @Nullable String body) {
+  private Ended send(String method, String path, @Nullable String body) {
     ApiCall call = new ApiCall(method, path, body, "application/json", true);
     while (true) {
       ApiResult result = client.call(call);
-      if (!(result instanceof ApiResult.Answered answered)) {
+      if (!(result instanceof ApiResult.Answered response)) {
         return new Ended.Failed(CommandOutput.print(spec, result));
       }
-      JsonNode json = json(answered);
-      if (answered.status() == 200) {
+      JsonNode json = json(response);
+      if (response.status() == 200) {
         return new Ended.Done(json.path("configuration_index").asLong());
       }
-      boolean later =
-          answered.status() == 202
-              || json.path("code").asText("").equals(LATER)
-              || (answered.status() == 503 && json.path("retryable").asBoolean());
-      if (!later || !waited(json.path("detail").asText("it goes on"))) {
+      boolean retry =
+          response.status() == 202
+              || json.path("code").asText("").equals(NOT_READY)
+              || (response.status() == 503 && json.path("retryable").asBoolean());
+      if (!retry || !waited(json.path("detail").asText("still in progress"))) {
         return new Ended.Failed(
-            answered.status() == 202 ? unfinished() : CommandOutput.print(spec, result));
+            response.status() == 202 ? unfinished() : CommandOutput.print(spec, result));
       }
     }
   }
@@ -151,10 +151,11 @@ final class MemberSteps {
         spec,
         Failure.of(
             ExitCode.OUTCOME_UNKNOWN,
-            "it was not through within the wait and goes on; look with: tidemark member list"));
+            "the change did not finish within the wait and goes on; check with: tidemark"
+                + " member list"));
   }
 
-  /** Whether there is time to try again; says once what is waited for. */
+  /** Pauses before a retry and prints the reason if it changed. Returns false if time is up. */
   boolean waited(String reason) {
     boolean isNew = !reason.equals(waitingFor);
     waitingFor = reason;
@@ -175,15 +176,15 @@ final class MemberSteps {
     }
   }
 
-  /** What was waited for last; empty if nothing was. */
+  /** Returns the latest reason for waiting, or an empty string if there was none. */
   String waitingFor() {
     return waitingFor;
   }
 
-  private static JsonNode json(ApiResult.Answered answered) {
+  private static JsonNode json(ApiResult.Answered response) {
     JsonMapper mapper = new JsonMapper();
     try {
-      return mapper.readTree(answered.text());
+      return mapper.readTree(response.text());
     } catch (JsonProcessingException e) {
       return mapper.missingNode();
     }

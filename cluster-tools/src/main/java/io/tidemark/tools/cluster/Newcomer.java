@@ -5,18 +5,18 @@ import io.tidemark.node.config.HostPort;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
-/** A node that is to be added, as somebody typed it. */
+/** Validates the name and address given for a node to be added. */
 final class Newcomer {
 
-  /** Where nodes usually listen for one another. */
+  /** The conventional Raft port. */
   private static final int RAFT_PORT = 7400;
 
   private Newcomer() {}
 
   /**
-   * Looks at name and address before anything is printed or asked for.
+   * Validates the name and address before anything is printed or sent.
    *
-   * @throws ParameterException if no node can be called so, or be reached there
+   * @throws ParameterException if either is invalid, or the address is a wildcard
    */
   static void require(CommandSpec spec, String name, String address) {
     try {
@@ -34,7 +34,7 @@ final class Newcomer {
             .formatted(address, name));
   }
 
-  /** With a port, where nothing else is missing. */
+  /** Returns an example with a port if only the port is missing, or else an empty string. */
   private static String example(String name, String address) {
     return NodeName.isValid(name) && address.matches("[A-Za-z0-9._-]+:?")
         ? "; for example %s %s:%d".formatted(name, address.replace(":", ""), RAFT_PORT)

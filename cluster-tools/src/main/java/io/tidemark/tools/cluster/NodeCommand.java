@@ -2,10 +2,10 @@ package io.tidemark.tools.cluster;
 
 import picocli.CommandLine.Command;
 
-/** Groups the commands about one node. */
+/** Groups the commands that act on one node. */
 @Command(
     name = "node",
-    description = "Take a node off duty, and bring it back.",
+    description = "Drain a node for maintenance, or return it to service.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {NodeDrainCommand.class, NodeUndrainCommand.class},
     footer = {"", "Example:", "  tidemark node drain n2"})

@@ -9,14 +9,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Takes a node off duty. */
+/** Drains a node. */
 @Command(
     name = "drain",
     description = {
-      "Take a node off duty: it finishes the requests that wait, burns what it holds, hands over"
-          + " leadership, and refuses new requests. It stays a member and votes.",
-      "It comes back by 'tidemark node undrain', or when it is restarted. Exit code 6 if no other"
-          + " voter serves."
+      "Take a node out of service. It finishes pending requests, burns its unused IDs,"
+          + " transfers leadership, and rejects new requests. It remains a member and keeps"
+          + " its vote.",
+      "Run 'tidemark node undrain' or restart the node to return it to service. Exits"
+          + " with code 6 if no other voter is serving."
     },
     footer = {
       "",
@@ -33,7 +34,7 @@ final class NodeDrainCommand implements Callable<Integer> {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Also if no other voter serves, so that all issuing stops.")
+      description = "Drain even if no other voter is serving, which stops all issuing.")
   private boolean yes;
 
   @Override

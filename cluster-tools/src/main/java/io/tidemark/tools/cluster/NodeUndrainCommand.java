@@ -8,10 +8,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Brings a drained node back. */
+/** Returns a drained node to service. */
 @Command(
     name = "undrain",
-    description = "Bring a drained node back: it issues again, and may lead.",
+    description = "Return a drained node to service: it issues IDs again and may become leader.",
     footer = {"", "Example:", "  tidemark node undrain n2"})
 final class NodeUndrainCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

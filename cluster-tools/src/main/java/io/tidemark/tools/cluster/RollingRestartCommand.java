@@ -26,11 +26,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "rolling-restart",
     description = {
-      "Restart all nodes, one at a time and the leader last: each is drained, restarted by a"
-          + " command of yours, and awaited until it serves and has caught up, before the next one"
-          + " is touched. Stops at the first that does not come back.",
-      "The command is run by sh, with the variables TIDEMARK_NODE, TIDEMARK_NODE_RAFT and"
-          + " TIDEMARK_NODE_HTTP set; it must end once the restart is under way."
+      "Restart all nodes one at a time, the leader last. Each node is drained and"
+          + " restarted with your command, and must be serving and caught up before the next"
+          + " one starts. Stops at the first node that doesn't come back.",
+      "The command runs in sh with TIDEMARK_NODE, TIDEMARK_NODE_RAFT and"
+          + " TIDEMARK_NODE_HTTP set. It must exit once the restart has begun."
     },
     footer = {
       "",
@@ -49,7 +49,7 @@ final class RollingRestartCommand implements Callable<Integer> {
       names = "--command",
       required = true,
       paramLabel = "COMMAND",
-      description = "Restarts the node that TIDEMARK_NODE names.")
+      description = "The shell command that restarts the node named by TIDEMARK_NODE.")
   private String command = "";
 
   @Override
@@ -72,7 +72,7 @@ final class RollingRestartCommand implements Callable<Integer> {
     return ExitCode.OK.code();
   }
 
-  /** The leader last, so that leadership passes on once. */
+  /** Orders the nodes with the leader last, so that leadership moves only once. */
   static List<String> order(ClusterRoster roster) {
     List<String> names = new ArrayList<>(roster.names());
     names.sort(
@@ -81,10 +81,10 @@ final class RollingRestartCommand implements Callable<Integer> {
     return names;
   }
 
-  /** Restarts one node; returns the exit code. */
+  /** Restarts one node and returns the exit code. */
   private int restart(String name) throws InterruptedException {
     MemberSteps steps = new MemberSteps(spec, client, options.duration(), System::nanoTime);
-    Optional<ClusterRoster.Entry> before = awaitWell(steps, name, -1);
+    Optional<ClusterRoster.Entry> before = awaitHealthy(steps, name, -1);
     if (before.isEmpty()) {
       return failed(
           ExitCode.UNHEALTHY,
@@ -100,7 +100,7 @@ final class RollingRestartCommand implements Callable<Integer> {
     if (broken.isPresent()) {
       return failed(ExitCode.FAILED, "%s: %s".formatted(name, broken.get()));
     }
-    if (awaitWell(steps, name, before.get().incarnation()).isEmpty()) {
+    if (awaitHealthy(steps, name, before.get().incarnation()).isEmpty()) {
       return failed(
           ExitCode.UNHEALTHY,
           "%s did not come back in time (%s); the nodes after it were left alone"
@@ -115,19 +115,18 @@ final class RollingRestartCommand implements Callable<Integer> {
   }
 
   /**
-   * Waits until every member serves and has caught up, and one of them is another process than it
-   * was.
+   * Waits until every member is serving and caught up, and the named one runs a new process.
    *
-   * @param incarnation of the process that must be gone; -1 if any will do
+   * @param incarnation the incarnation that must have been replaced; -1 to accept any
    */
-  private Optional<ClusterRoster.Entry> awaitWell(MemberSteps steps, String name, long incarnation)
-      throws InterruptedException {
+  private Optional<ClusterRoster.Entry> awaitHealthy(
+      MemberSteps steps, String name, long incarnation) throws InterruptedException {
     while (true) {
       Optional<ClusterRoster> roster = roster();
       String trouble =
           roster
               .map(known -> trouble(known, name, incarnation))
-              .orElse("no endpoint tells how the members are");
+              .orElse("no endpoint returns the cluster status");
       if (trouble.isEmpty()) {
         return roster.flatMap(known -> known.member(name));
       }
@@ -137,7 +136,7 @@ final class RollingRestartCommand implements Callable<Integer> {
     }
   }
 
-  /** Who is waited for, and why; empty if nobody is. */
+  /** Describes the members still being waited for, or returns an empty string if there are none. */
   static String trouble(ClusterRoster roster, String name, long incarnation) {
     List<String> troubles = new ArrayList<>();
     for (ClusterRoster.Entry member : roster.members()) {
@@ -154,15 +153,15 @@ final class RollingRestartCommand implements Callable<Integer> {
     return String.join(", ", troubles);
   }
 
-  /** Quiet while an endpoint is being restarted. */
+  /** Fetches the members without printing errors, which are expected while a node restarts. */
   private Optional<ClusterRoster> roster() {
-    return client.call(ApiCall.get("/v1/cluster")) instanceof ApiResult.Answered answered
-            && answered.succeeded()
-        ? Optional.of(ClusterRoster.of(answered.text()))
+    return client.call(ApiCall.get("/v1/cluster")) instanceof ApiResult.Answered response
+            && response.succeeded()
+        ? Optional.of(ClusterRoster.of(response.text()))
         : Optional.empty();
   }
 
-  /** Runs the command; tells why it failed. */
+  /** Runs the restart command and returns the reason if it failed. */
   private Optional<String> run(ClusterRoster.Entry member) throws InterruptedException {
     ProcessBuilder builder = new ProcessBuilder("sh", "-c", command).inheritIO();
     builder.environment().put("TIDEMARK_NODE", member.name());

@@ -3,12 +3,12 @@ package io.tidemark.tools.cluster;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How a node is started that is to join a cluster, for the person who starts it. */
+/** The printed instructions for starting a node that joins a cluster. */
 final class StartInstructions {
 
   private StartInstructions() {}
 
-  /** The value of {@code --peers} with the given address for one node. */
+  /** Returns the value of {@code --peers}, using the given address for the named node. */
   static String peers(ClusterRoster roster, String name, String raftAddress) {
     List<String> peers = new ArrayList<>();
     for (ClusterRoster.Entry member : roster.members()) {
@@ -55,7 +55,10 @@ final class StartInstructions {
             .formatted(name, roster.peerTls());
   }
 
-  /** As the members serve: at the address of their Raft port, or at the same one everywhere. */
+  /**
+   * Suggests an HTTP address that follows the members' pattern: either the host of the node's Raft
+   * address, or one address that all nodes use.
+   */
   private static String httpAddress(ClusterRoster roster, String raftAddress) {
     for (ClusterRoster.Entry member : roster.members()) {
       String http = member.httpAddress();

@@ -35,7 +35,7 @@ final class TransferLeaderCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "NODE",
-      description = "Who is to lead (default: the one that holds most of the log).")
+      description = "The new leader (default: the node with the most up-to-date log).")
   private @Nullable String node;
 
   @Override
@@ -45,7 +45,7 @@ final class TransferLeaderCommand implements Callable<Integer> {
     if (node != null) {
       body.put("to", node);
     }
-    // Whoever leads by then hands over; asked twice without a name, it may pass on twice.
+    // Without a target, a retry could transfer leadership a second time.
     ApiResult result =
         client.call(
             new ApiCall(
@@ -54,14 +54,14 @@ final class TransferLeaderCommand implements Callable<Integer> {
                 body.toString(),
                 "application/json",
                 node != null));
-    if (!(result instanceof ApiResult.Answered answered) || !answered.succeeded()) {
+    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
     }
-    JsonNode transfer = mapper.readTree(answered.text());
+    JsonNode transfer = mapper.readTree(response.text());
     CommandOutput.print(
         spec,
         switch (client.output()) {
-          case JSON -> answered.text();
+          case JSON -> response.text();
           case PLAIN -> transfer.path("leader").asText();
           case TABLE ->
               "%s leads, after %s"

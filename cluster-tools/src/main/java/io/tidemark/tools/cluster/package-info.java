@@ -1,6 +1,6 @@
 /**
- * {@code tidemark cluster}, {@code member} and {@code node}: who belongs to a cluster, and how they
- * are.
+ * {@code tidemark cluster}, {@code member} and {@code node}: cluster status, membership changes and
+ * draining.
  */
 @NullMarked
 package io.tidemark.tools.cluster;

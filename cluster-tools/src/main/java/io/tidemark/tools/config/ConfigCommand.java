@@ -4,10 +4,10 @@ import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** Groups the commands about a node's configuration, which need no node. */
+/** Groups the configuration commands, which need no running node. */
 @Command(
     name = "config",
-    description = "Show or check what a node would be told, without starting it.",
+    description = "Print or validate a node's configuration without starting it.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {"", "Example:", "  tidemark config print --config node.yaml"})
 public final class ConfigCommand {

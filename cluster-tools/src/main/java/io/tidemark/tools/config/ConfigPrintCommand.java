@@ -24,9 +24,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "print",
     description = {
-      "Print every setting of a node, its value, and where that comes from: a flag, a variable, the"
-          + " file, or the default. Secrets are hidden.",
-      "Exit code 2 if a node would refuse the settings; they are printed all the same."
+      "Print every setting with its value and source: a flag, an environment variable,"
+          + " the file, or the default. Secrets are hidden.",
+      "If the settings are invalid, prints them anyway and exits with code 2."
     },
     footer = {
       "",

@@ -12,12 +12,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Checks settings as a node would. */
+/** Validates settings as a starting node would. */
 @Command(
     name = "validate",
     description =
-        "Check the settings of a node as it would at its start. Exit code 2 if it would refuse"
-            + " them, with every fault on a line of standard error.",
+        "Validate a node's settings as it would at startup. If they are invalid, prints"
+            + " each error on standard error and exits with code 2.",
     footer = {"", "Example:", "  tidemark config validate --config /etc/tidemark/node.yaml"})
 final class ConfigValidateCommand implements Callable<Integer> {
   private final Map<String, String> environment;

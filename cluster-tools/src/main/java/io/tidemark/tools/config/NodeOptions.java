@@ -7,68 +7,76 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The settings of a node as flags. */
+/** The command-line flags for a node's settings. */
 public final class NodeOptions {
-  @Option(names = "--config", paramLabel = "FILE", description = "YAML file (TIDEMARK_CONFIG).")
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description = "The YAML configuration file (TIDEMARK_CONFIG).")
   private String config = "";
 
-  @Option(names = "--name", paramLabel = "NAME", description = "This node; one of the peers.")
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      description = "This node's name. It must appear in --peers.")
   private @Nullable String name;
 
   @Option(
       names = "--data-dir",
       paramLabel = "DIR",
-      description = "Where everything durable of this node lives.")
+      description = "The directory for this node's persistent data.")
   private @Nullable String dataDir;
 
   @Option(
       names = "--http",
       paramLabel = "HOST:PORT",
-      description = "Where HTTP is served (default: 127.0.0.1:8080).")
+      description = "The HTTP listen address (default: 127.0.0.1:8080).")
   private @Nullable String http;
 
   @Option(
       names = "--redis",
       paramLabel = "HOST:PORT",
       description =
-          "Also serve programs that get numbers by INCR from Redis, there (default: don't). See"
-              + " docs/guides/redis.md.")
+          "Also serve the Redis protocol at this address, for clients that use INCR"
+              + " (default: off). See docs/guides/redis.md.")
   private @Nullable String redis;
 
   @Option(
       names = "--raft",
       paramLabel = "HOST:PORT",
-      description = "Where this node listens for its peers (default: its entry in --peers).")
+      description = "The Raft listen address (default: this node's entry in --peers).")
   private @Nullable String raft;
 
   @Option(
       names = "--peers",
       paramLabel = "NAME=HOST:PORT,...",
-      description = "All members of a new cluster, or some of the one to join; this one included.")
+      description =
+          "All members of a new cluster, or some members of the cluster to join. Include"
+              + " this node.")
   private @Nullable String peers;
 
   @Option(
       names = "--join",
       paramLabel = "CLUSTER",
       description =
-          "The id of a cluster to join, or 'existing' for the one that the peers belong to"
-              + " (default: form a new one). Without meaning once the directory has data.")
+          "The id of the cluster to join, or 'existing' for the one that the peers belong"
+              + " to (default: form a new cluster). Ignored once the data directory has data.")
   private @Nullable String join;
 
   @Option(
       names = "--root-key-file",
       paramLabel = "FILE",
       description =
-          "Begin a new cluster with this root key, so that it answers only those who show a key;"
-              + " the same for all its nodes. 'tidemark access draw' writes the file. Without"
-              + " meaning once the directory has data.")
+          "Form a new cluster with this root key and with access control enforced. Use the"
+              + " same file on all nodes; 'tidemark access draw' generates it. Ignored once the"
+              + " data directory has data.")
   private @Nullable String rootKeyFile;
 
   @Option(
       names = "--skip-entry",
       paramLabel = "TERM:INDEX",
       description =
-          "Skip an entry of the log that fails on every node; to be given on all of them. See"
+          "Skip a log entry that fails on every node. Set it on all nodes. See"
               + " docs/operations/operations.md first.")
   private @Nullable String skipEntry;
 
@@ -84,8 +92,8 @@ public final class NodeOptions {
       names = "--cors-origins",
       paramLabel = "ORIGIN,...",
       description =
-          "Let web pages of these origins call this node from a browser, such as"
-              + " https://app.example.com; '*' for all (default: none).")
+          "Allow browser requests from these origins, such as https://app.example.com, or"
+              + " '*' for all (default: none).")
   private @Nullable String corsOrigins;
 
   @Option(
@@ -100,8 +108,8 @@ public final class NodeOptions {
       names = "--tls-certificate",
       paramLabel = "FILE",
       description =
-          "Serve HTTPS with this certificate, a PEM file that those who vouch for it may follow in"
-              + " (default: serve in clear text).")
+          "Serve HTTPS with this PEM certificate, optionally followed by its chain"
+              + " (default: plain HTTP).")
   private @Nullable String tlsCertificate;
 
   @Option(
@@ -114,14 +122,16 @@ public final class NodeOptions {
       names = "--peer-tls-mode",
       paramLabel = "MODE",
       description =
-          "How nodes talk to one another: off (clear text, the default), accept, prefer, or"
+          "The TLS mode between nodes: off (plaintext, the default), accept, prefer, or"
               + " required (TLS only).")
   private @Nullable String peerTlsMode;
 
   @Option(
       names = "--peer-tls-certificate",
       paramLabel = "FILE",
-      description = "What peers know this node by, in PEM; 'tidemark certs issue' makes it.")
+      description =
+          "The PEM certificate that identifies this node to its peers; 'tidemark certs"
+              + " issue' creates it.")
   private @Nullable String peerTlsCertificate;
 
   @Option(
@@ -133,45 +143,52 @@ public final class NodeOptions {
   @Option(
       names = "--peer-tls-authority",
       paramLabel = "FILE",
-      description = "Who vouches for the members, in PEM; several while one replaces another.")
+      description =
+          "The PEM file with the CA that signs members' certificates. It may hold several"
+              + " during a CA rotation.")
   private @Nullable String peerTlsAuthority;
 
   @Option(
       names = "--backup-dir",
       paramLabel = "DIR",
-      description = "Save backups there, by itself (default: don't).")
+      description = "Save scheduled backups to this directory (default: off).")
   private @Nullable String backupDir;
 
   @Option(
       names = "--backup-interval",
       paramLabel = "TIME",
-      description = "From one backup to the next, such as 30m or 6h (default: 6h).")
+      description = "The time between backups, such as 30m or 6h (default: 6h).")
   private @Nullable String backupInterval;
 
   @Option(
       names = "--backup-retain",
       paramLabel = "N",
-      description = "How many backups stay (default: 28).")
+      description = "How many backups to keep (default: 28).")
   private @Nullable String backupRetain;
 
   @Option(
       names = "--backup-encrypt-to",
       paramLabel = "KEY_FILE",
-      description = "Encrypt these backups to the key or passphrase in this file (default: don't).")
+      description =
+          "Encrypt scheduled backups with the key or passphrase in this file (default:"
+              + " unencrypted).")
   private @Nullable String backupEncryptTo;
 
   @Option(
       names = "--limit",
       paramLabel = "KEY=VALUE",
-      description = "A bound, such as hold_millis_max=30000; may be repeated.")
+      description = "Set a limit, such as hold_millis_max=30000. Repeatable.")
   private Map<String, String> limits = new LinkedHashMap<>();
 
-  /** These flags over variables over the file; changes nothing. */
+  /**
+   * Resolves the configuration without side effects. Flags override environment variables, which
+   * override the file.
+   */
   public ConfigReport report(Map<String, String> environment) {
     return NodeConfigLoader.report(config, flags(), environment);
   }
 
-  /** What was given on the command line, by its name in the file. */
+  /** Returns the flags that were given, keyed by their names in the configuration file. */
   private Map<String, String> flags() {
     Map<String, String> flags = new LinkedHashMap<>();
     put(flags, "name", name);

@@ -12,7 +12,7 @@ import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/** A compressed tar that is being written, all of it below one directory. */
+/** Writes a tar.gz archive whose entries share one top-level directory. */
 final class DebugArchive implements AutoCloseable {
   private static final String ROOT = "tidemark-debug/";
   private static final int MODE = 0100600;
@@ -26,9 +26,9 @@ final class DebugArchive implements AutoCloseable {
   }
 
   /**
-   * Begins a file.
+   * Creates the archive.
    *
-   * @throws java.nio.file.FileAlreadyExistsException if there is one
+   * @throws java.nio.file.FileAlreadyExistsException if the file exists
    */
   static DebugArchive create(Path file, InstantSource clock) throws IOException {
     return new DebugArchive(

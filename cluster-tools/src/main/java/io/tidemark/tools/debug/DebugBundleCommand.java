@@ -19,13 +19,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Gathers what every node tells of itself in one file. */
+/** Collects diagnostics from every node into one archive. */
 @Command(
     name = "bundle",
     description = {
-      "Gather from every node that answers: status, version, health, configuration without secrets,"
-          + " metrics, a thread dump, and the end of its log.",
-      "A node that does not answer is noted in manifest.json. Exit code 3 if none does."
+      "Collect diagnostics from every reachable node: status, version, health,"
+          + " configuration without secrets, metrics, a thread dump, and recent log lines.",
+      "Unreachable nodes are listed in manifest.json. Exits with code 3 if no node" + " responds."
     },
     footer = {
       "",
@@ -36,7 +36,7 @@ final class DebugBundleCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
 
-  @Parameters(paramLabel = "FILE", description = "A tar.gz that does not exist yet.")
+  @Parameters(paramLabel = "FILE", description = "The tar.gz file to create. It must not exist.")
   private Path file = Path.of("");
 
   @Override

@@ -2,10 +2,10 @@ package io.tidemark.tools.debug;
 
 import picocli.CommandLine.Command;
 
-/** Groups the commands for who looks for a fault. */
+/** Groups the troubleshooting commands. */
 @Command(
     name = "debug",
-    description = "Gather what helps to find a fault.",
+    description = "Collect diagnostics for troubleshooting.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = DebugBundleCommand.class,
     footer = {"", "Example:", "  tidemark debug bundle tidemark.tar.gz"})

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.InstantSource;
 
-/** What a bundle has of which node, and what it could not get. */
+/** Records which files a bundle has from each node, and which could not be fetched. */
 final class DebugManifest {
   private final ObjectNode manifest = new JsonMapper().createObjectNode();
 
@@ -14,7 +14,7 @@ final class DebugManifest {
     manifest.putArray("nodes");
   }
 
-  /** A node, whose files are added to what is returned. */
+  /** Adds a node and returns its entry, to which the caller adds the files. */
   ObjectNode node(String name, String endpoint, boolean reachable, String trouble) {
     ObjectNode node = manifest.withArray("nodes").addObject();
     node.put("name", name);

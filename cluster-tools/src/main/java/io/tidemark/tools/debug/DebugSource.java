@@ -17,15 +17,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that a bundle is gathered from.
+ * A node to collect diagnostics from.
  *
- * @param name its endpoint if its name is not known
- * @param endpoint where to ask it; null if nobody knows
- * @param trouble why it can't be asked; empty if it can
+ * @param name the node's name, or its endpoint if the name is unknown
+ * @param endpoint its HTTP endpoint; null if unknown
+ * @param trouble why it is unreachable; empty if it is reachable
  */
 record DebugSource(String name, @Nullable Endpoint endpoint, String trouble) {
 
-  /** The files of each node, and what they are the answer of. */
+  /** The files collected from each node, with the request that produces each. */
   private static final Map<String, ApiCall> FILES = files();
 
   private static Map<String, ApiCall> files() {
@@ -49,8 +49,8 @@ record DebugSource(String name, @Nullable Endpoint endpoint, String trouble) {
   }
 
   /**
-   * All nodes that the given endpoints lead to. One that answers at an endpoint is asked there; any
-   * other where it serves HTTP as the members say.
+   * Discovers all nodes through the given endpoints. A node that responds at one of them is
+   * contacted there; the others are contacted at the HTTP address in the cluster status.
    */
   static List<DebugSource> all(List<Endpoint> endpoints) {
     Map<String, DebugSource> byName = new LinkedHashMap<>();
@@ -65,37 +65,38 @@ record DebugSource(String name, @Nullable Endpoint endpoint, String trouble) {
       }
     }
     views.forEach(
-        (teller, view) -> {
+        (via, view) -> {
           for (JsonNode member : view.path("members")) {
             byName.computeIfAbsent(
-                member.path("name").asText(), name -> told(teller, name, member));
+                member.path("name").asText(), name -> discovered(via, name, member));
           }
         });
-    // A member behind a silent endpoint is known by its name, once any other answers.
+    // If any node responded, its member list already covers the unreachable endpoints.
     return views.isEmpty() ? silent : List.copyOf(byName.values());
   }
 
   private static DebugSource at(Endpoint endpoint, Map<Endpoint, JsonNode> views) {
     ApiResult result = new ApiClient(List.of(endpoint)).call(ApiCall.get("/v1/cluster"));
-    if (!(result instanceof ApiResult.Answered answered) || !answered.succeeded()) {
+    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
       return new DebugSource(endpoint.toString(), endpoint, result.why());
     }
     try {
-      JsonNode view = new JsonMapper().readTree(answered.text());
+      JsonNode view = new JsonMapper().readTree(response.text());
       views.put(endpoint, view);
       return new DebugSource(view.path("self").asText(endpoint.toString()), endpoint, "");
     } catch (JsonProcessingException e) {
-      return new DebugSource(endpoint.toString(), endpoint, endpoint + " did not answer JSON");
+      return new DebugSource(
+          endpoint.toString(), endpoint, endpoint + " did not respond with JSON");
     }
   }
 
-  private static DebugSource told(Endpoint teller, String name, JsonNode member) {
+  private static DebugSource discovered(Endpoint via, String name, JsonNode member) {
     String address = member.path("http_address").asText("");
     if (address.isEmpty() || member.path("http_address").isNull()) {
-      return new DebugSource(name, null, "it does not answer the other members");
+      return new DebugSource(name, null, "it does not respond to the other members");
     }
     try {
-      Endpoint endpoint = teller.neighbour(address);
+      Endpoint endpoint = via.neighbour(address);
       ApiResult result = new ApiClient(List.of(endpoint)).call(ApiCall.get("/version"));
       return new DebugSource(
           name, endpoint, result instanceof ApiResult.Answered ? "" : result.why());
@@ -104,22 +105,22 @@ record DebugSource(String name, @Nullable Endpoint endpoint, String trouble) {
     }
   }
 
-  /** Adds what this node tells, a file each; what it does not tell is noted. */
+  /** Adds this node's diagnostics to the archive, and records failed requests in the manifest. */
   void copyTo(DebugArchive archive, DebugManifest manifest) throws IOException {
-    Endpoint asked = endpoint;
+    Endpoint target = endpoint;
     ObjectNode node =
-        manifest.node(name, asked == null ? "" : asked.toString(), isReachable(), trouble);
-    if (asked == null || !isReachable()) {
+        manifest.node(name, target == null ? "" : target.toString(), isReachable(), trouble);
+    if (target == null || !isReachable()) {
       return;
     }
     for (Map.Entry<String, ApiCall> file : FILES.entrySet()) {
       ObjectNode noted = node.withArray("files").addObject().put("name", file.getKey());
-      // A health of 503 is an answer, too.
-      ApiResult result = new ApiClient(List.of(asked)).call(file.getValue());
-      if (result instanceof ApiResult.Answered answered) {
-        noted.put("status", answered.status());
+      // Keep error responses too, such as a 503 from /health.
+      ApiResult result = new ApiClient(List.of(target)).call(file.getValue());
+      if (result instanceof ApiResult.Answered response) {
+        noted.put("status", response.status());
         // An older node doesn't redact its log.
-        archive.add(name + "/" + file.getKey(), Redaction.apply(answered.text()));
+        archive.add(name + "/" + file.getKey(), Redaction.apply(response.text()));
       } else {
         noted.put("trouble", result.why());
       }

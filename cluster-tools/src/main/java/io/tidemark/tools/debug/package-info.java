@@ -1,4 +1,4 @@
-/** {@code tidemark debug}: what nodes tell of themselves, for the search for a fault. */
+/** {@code tidemark debug}: collects diagnostics for troubleshooting. */
 @NullMarked
 package io.tidemark.tools.debug;
 

@@ -16,10 +16,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Runs a whole cluster on this machine, for a look. */
+/** Runs a local cluster for trying out Tidemark. */
 @Command(
     name = "demo",
-    description = "Run a cluster on this machine until Ctrl-C: separate processes on loopback.",
+    description = "Run a local cluster of separate processes until Ctrl-C.",
     footer = {
       "",
       "Examples:",
@@ -46,20 +46,20 @@ public final class DemoCommand implements Callable<Integer> {
       names = "--data-dir",
       paramLabel = "DIR",
       description =
-          "Where the nodes keep their files, to go on with them another time (default: a"
-              + " temporary one, removed at the end).")
+          "Keep the nodes' data here for later runs (default: a temporary directory,"
+              + " deleted on exit).")
   private @Nullable Path dataDir;
 
   @Option(
       names = "--http-port",
       paramLabel = "PORT",
-      description = "The first of the row for HTTP (default: ${DEFAULT-VALUE}).")
+      description = "The first of the nodes' consecutive HTTP ports (default: ${DEFAULT-VALUE}).")
   private int httpPort = 8080;
 
   @Option(
       names = "--raft-port",
       paramLabel = "PORT",
-      description = "The first of the row for Raft (default: ${DEFAULT-VALUE}).")
+      description = "The first of the nodes' consecutive Raft ports (default: ${DEFAULT-VALUE}).")
   private int raftPort = 7400;
 
   public DemoCommand(Map<String, String> environment) {
@@ -82,11 +82,12 @@ public final class DemoCommand implements Callable<Integer> {
       return CommandOutput.fail(spec, new Failure(ExitCode.FAILED, taken));
     }
     DemoDirectory directory = DemoDirectory.open(dataDir);
-    List<DemoNode> row = row(directory.path());
-    DemoLauncher launcher = new DemoLauncher(Path.of(home, "tidemark"), row, environment);
+    List<DemoNode> demoNodes = demoNodes(directory.path());
+    DemoLauncher launcher = new DemoLauncher(Path.of(home, "tidemark"), demoNodes, environment);
     DemoScreen screen =
-        new DemoScreen(spec.commandLine().getOut(), spec.commandLine().getErr(), row, launcher);
-    return new DemoRun(row, launcher, screen, System::nanoTime).run(directory).code();
+        new DemoScreen(
+            spec.commandLine().getOut(), spec.commandLine().getErr(), demoNodes, launcher);
+    return new DemoRun(demoNodes, launcher, screen, System::nanoTime).run(directory).code();
   }
 
   private void checkOptions() {
@@ -98,7 +99,7 @@ public final class DemoCommand implements Callable<Integer> {
     if (Math.abs(httpPort - raftPort) < nodes) {
       throw new ParameterException(
           spec.commandLine(),
-          "--http-port %d and --raft-port %d: the rows of %d ports overlap"
+          "--http-port %d and --raft-port %d: the ranges of %d ports overlap"
               .formatted(httpPort, raftPort, nodes));
     }
   }
@@ -107,16 +108,16 @@ public final class DemoCommand implements Callable<Integer> {
     if (port < 1 || port + nodes - 1 > PORT_MAX) {
       throw new ParameterException(
           spec.commandLine(),
-          "%s %d: the row of %d ports must lie within 1 to %d"
+          "%s %d: the range of %d ports must lie within 1 to %d"
               .formatted(option, port, nodes, PORT_MAX));
     }
   }
 
-  private List<DemoNode> row(Path directory) {
-    List<DemoNode> row = new ArrayList<>();
+  private List<DemoNode> demoNodes(Path directory) {
+    List<DemoNode> demoNodes = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {
-      row.add(DemoNode.of(i + 1, httpPort + i, raftPort + i, directory));
+      demoNodes.add(DemoNode.of(i + 1, httpPort + i, raftPort + i, directory));
     }
-    return List.copyOf(row);
+    return List.copyOf(demoNodes);
   }
 }

@@ -10,13 +10,13 @@ import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the demo's nodes keep their files.
+ * The directory for the demo nodes' files.
  *
- * @param temporary whether it is removed at the end
+ * @param temporary whether it is deleted on close
  */
 public record DemoDirectory(Path path, boolean temporary) implements AutoCloseable {
 
-  /** Opens the given directory, created if need be, or a temporary one. */
+  /** Opens the given directory, creating it if necessary, or a temporary one if none is given. */
   public static DemoDirectory open(@Nullable Path given) throws IOException {
     if (given == null) {
       return new DemoDirectory(Files.createTempDirectory("tidemark-demo-"), true);

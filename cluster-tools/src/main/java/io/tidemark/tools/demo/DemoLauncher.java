@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Starts the demo's nodes with the launcher and the Java that this process runs with. */
+/** Starts the demo's nodes with the same launcher and JVM as this process. */
 final class DemoLauncher {
   private static final String PREFIX = "TIDEMARK_";
 
-  /** Of our variables, a node of the demo sees these alone; the rest is about other nodes. */
+  /** The only TIDEMARK_ variables that demo nodes inherit. The rest may be meant for real nodes. */
   private static final Set<String> PASSED_ON =
       Set.of("TIDEMARK_LOG", "TIDEMARK_LOG_REQUESTS", "TIDEMARK_JAVA_OPTS");
 
@@ -35,8 +35,8 @@ final class DemoLauncher {
   }
 
   /**
-   * Starts a node. Its standard input is a pipe from this process and it ends with that, so that it
-   * never outlives us.
+   * Starts a node. It exits when its standard input, a pipe from this process, closes, so it never
+   * outlives the demo.
    */
   Process start(DemoNode node) throws IOException {
     List<String> command = command(node);
@@ -57,7 +57,7 @@ final class DemoLauncher {
     return builder.start();
   }
 
-  /** The command that starts a node by hand. */
+  /** Returns the command line that starts a node manually. */
   List<String> command(DemoNode node) {
     return new ArrayList<>(
         List.of(

@@ -3,7 +3,7 @@ package io.tidemark.tools.demo;
 import io.tidemark.tools.client.Endpoint;
 import java.nio.file.Path;
 
-/** One node of the demo: where it listens and where it keeps its files. */
+/** A demo node's ports and file locations. */
 public record DemoNode(String name, int httpPort, int raftPort, Path dataDir, Path log) {
   public static final String HOST = "127.0.0.1";
 

@@ -7,11 +7,11 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Looks whether the demo's ports are free before anything is started. */
+/** Checks that the demo's ports are free before any node starts. */
 final class DemoPorts {
   private DemoPorts() {}
 
-  /** A line for every port of the two rows that another process has. */
+  /** Returns an error line for each HTTP or Raft port that is in use. */
   static List<String> taken(int nodes, int httpPort, int raftPort) {
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The demo from the first process to the last. The main thread owns all state; signals and the ends
- * of processes reach it through a queue.
+ * Starts, monitors and stops the demo's processes. The main thread owns all state; signals and
+ * process exits reach it through a queue.
  */
 final class DemoRun {
   private static final long READY_MILLIS_MAX = 120_000;
@@ -27,11 +27,11 @@ final class DemoRun {
   private static final long FORCED_MILLIS_MAX = 5_000;
 
   private sealed interface Event {
-    /** A node's process ended. */
+    /** A node's process exited. */
     record Ended(DemoNode node, int exitCode) implements Event {}
 
     /** Ctrl-C or SIGTERM. */
-    record StopAsked() implements Event {}
+    record StopRequested() implements Event {}
   }
 
   private final List<DemoNode> nodes;
@@ -42,7 +42,7 @@ final class DemoRun {
   private final Map<DemoNode, Process> processes = new LinkedHashMap<>();
 
   /**
-   * @param nanos elapsed time
+   * @param nanos a monotonic clock
    */
   DemoRun(List<DemoNode> nodes, DemoLauncher launcher, DemoScreen screen, LongSupplier nanos) {
     this.nodes = List.copyOf(nodes);
@@ -52,9 +52,9 @@ final class DemoRun {
   }
 
   /**
-   * Runs until it is asked to stop, or until no node is left. Returns once every process has ended.
+   * Runs until a stop is requested or no node is left, then waits for all processes to exit.
    *
-   * @param directory closed once all is well and over
+   * @param directory closed after a clean stop, and kept after a failure
    */
   ExitCode run(DemoDirectory directory) throws IOException, InterruptedException {
     CountDownLatch finished = new CountDownLatch(1);
@@ -79,12 +79,12 @@ final class DemoRun {
     }
   }
 
-  /** Exits 0 after a signal: to end the demo is not a failure. */
+  /** Exits with 0 after a signal, which is the normal way to stop the demo. */
   private void onShutdown(CountDownLatch finished) {
     if (finished.getCount() == 0) {
       return;
     }
-    events.add(new Event.StopAsked());
+    events.add(new Event.StopRequested());
     try {
       if (finished.await(GRACEFUL_MILLIS_MAX + 2 * FORCED_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
         Runtime.getRuntime().halt(ExitCode.OK.code());
@@ -108,7 +108,7 @@ final class DemoRun {
     }
   }
 
-  /** Returns whether all nodes became ready; if not, a node has died, or it took too long. */
+  /** Waits for all nodes to become ready. Returns false if one exits or the wait times out. */
   private boolean awaitReady() throws InterruptedException {
     long started = nanos.getAsLong();
     Set<DemoNode> waiting = new LinkedHashSet<>(nodes);
@@ -146,15 +146,15 @@ final class DemoRun {
 
   private static boolean isReady(DemoNode node) {
     return new ApiClient(List.of(node.endpoint())).call(ApiCall.get("/health/readiness"))
-            instanceof ApiResult.Answered answered
-        && answered.succeeded();
+            instanceof ApiResult.Answered response
+        && response.succeeded();
   }
 
   private ExitCode watch() throws InterruptedException {
     int running = nodes.size();
     while (running > 0) {
       switch (events.take()) {
-        case Event.StopAsked() -> {
+        case Event.StopRequested() -> {
           screen.say("stopping");
           return ExitCode.OK;
         }
@@ -170,16 +170,19 @@ final class DemoRun {
     return ExitCode.FAILED;
   }
 
-  /** Ctrl-C reaches the nodes, too, and one may have been faster than we. */
+  /** Returns whether a stop is pending. Nodes also get Ctrl-C, and may exit before we see it. */
   private boolean stopIsNext() throws InterruptedException {
     Event next = events.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
     if (next != null) {
       events.add(next);
     }
-    return events.stream().anyMatch(event -> event instanceof Event.StopAsked);
+    return events.stream().anyMatch(event -> event instanceof Event.StopRequested);
   }
 
-  /** Gracefully first. By handle: {@code Process.destroy} also closes the pipe, which kills. */
+  /**
+   * Stops all nodes, gracefully if possible. Uses process handles because {@code Process.destroy}
+   * also closes the stdin pipe, which would halt the node at once.
+   */
   private void stopAll() throws InterruptedException {
     List<Process> alive = processes.values().stream().filter(Process::isAlive).toList();
     alive.forEach(process -> process.toHandle().destroy());

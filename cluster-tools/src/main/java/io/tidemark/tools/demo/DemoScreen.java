@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What the demo shows: the cluster on standard output, what happens to it on standard error. */
+/** The demo's output: the cluster overview on standard output, progress on standard error. */
 final class DemoScreen {
   private static final int LOG_LINES_MAX = 10;
   private static final int LOG_BYTES_MAX = 8 << 10;
@@ -73,7 +73,7 @@ final class DemoScreen {
         "kill -9 one of the PIDs above, and go on with the others");
   }
 
-  /** A node ended that should not have. */
+  /** Reports a node's unexpected exit. */
   void showEnded(DemoNode node, int exitCode, int running) {
     say(
         "%s ended with exit code %d; the last lines of %s:"

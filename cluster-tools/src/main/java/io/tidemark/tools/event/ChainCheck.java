@@ -16,12 +16,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks files of events: each line holds the hash of the one before, also in the file before, and
- * the last one of a file is signed. Needs no cluster. For one thread.
+ * Verifies event files offline. Each line contains the hash of the previous line, even across
+ * files, and each file ends with a signature. Not thread-safe.
  */
 final class ChainCheck {
 
-  /** Of a file that is no export, nobody reads more. */
+  /** Limits the output for a file that is not an export at all. */
   private static final int FINDINGS_MAX = 100;
 
   private static final String ID = "{\"id\":\"";
@@ -34,7 +34,7 @@ final class ChainCheck {
   private final MessageDigest digest;
   private final String begin;
 
-  /** Where a restored cluster may go on: behind any event that its backup had. */
+  /** Hash prefixes of all events seen. A restored cluster may continue from any of them. */
   private final Set<Long> hashes = new HashSet<>();
 
   private final List<String> findings = new ArrayList<>();
@@ -44,16 +44,17 @@ final class ChainCheck {
   private @Nullable CheckpointLine checkpoint;
 
   /**
-   * A check of one chain.
+   * Creates a check for one chain.
    *
-   * @param after the event behind which the files begin; empty if they have all
+   * @param after the event that precedes the first file; empty if the files start at the first
+   *     event
    */
   ChainCheck(String after) {
     this.begin = after;
     this.digest = Sha256.begin();
   }
 
-  /** An event, as far as the chain goes. */
+  /** The parts of an event that the hash chain needs. */
   private record Line(long place, String id, String before, String hash) {
 
     long number() {
@@ -66,7 +67,7 @@ final class ChainCheck {
     }
   }
 
-  /** Reads the next file. Only a line feed ends a line, or a changed one could go unseen. */
+  /** Reads the next file. Only LF ends a line, so that a changed line ending is detected. */
   void read(InputStream in) throws IOException {
     lines = 0;
     checkpoint = null;
@@ -95,7 +96,7 @@ final class ChainCheck {
     }
   }
 
-  /** What is wrong with the last file, a line each; none if nothing is. */
+  /** Returns and clears the problems found in the last file, one line each. */
   List<String> takeFindings() {
     List<String> taken = List.copyOf(findings);
     findings.clear();
@@ -106,7 +107,7 @@ final class ChainCheck {
     return events;
   }
 
-  /** The signature of the last file; null if there is none that holds. */
+  /** Returns the last file's signature, or null if it has no valid one. */
   @Nullable CheckpointLine checkpoint() {
     return checkpoint;
   }
@@ -128,7 +129,7 @@ final class ChainCheck {
     int hash = text.indexOf(HASH);
     int end = hash + HASH.length() + HASH_LENGTH;
     if (!text.startsWith(ID) || hash < 0 || text.length() <= end || text.charAt(end) != '"') {
-      findings.add("line %d is no event, or was changed".formatted(lines));
+      findings.add("line %d is not an event, or was changed".formatted(lines));
       last = null;
       return;
     }
@@ -167,7 +168,7 @@ final class ChainCheck {
         && hashes.contains(shortened(HexFormat.of().parseHex(hash)));
   }
 
-  /** A changed line is not the one whose hash the next one holds. */
+  /** Returns whether the previous line has this hash. A mismatch means it was changed. */
   private boolean follows(String hash) {
     return last == null || last.hash().equals(hash);
   }
@@ -177,8 +178,7 @@ final class ChainCheck {
     return next.number() > known.number() + 1
         ? "line %d: events are missing between %s and %s, or the first of them was changed"
             .formatted(known.place(), known.id(), next.id())
-        : "line %d: event %s was changed, or the one behind it"
-            .formatted(known.place(), known.id());
+        : "line %d: event %s was changed, or the one after it".formatted(known.place(), known.id());
   }
 
   private void end(String text) {
@@ -188,7 +188,7 @@ final class ChainCheck {
       Line known = last;
       if (known != null && !known.hash().equals(signed.hash())) {
         findings.add(
-            "line %d: event %s was changed, or events behind it are missing"
+            "line %d: event %s was changed, or events after it are missing"
                 .formatted(known.place(), known.id()));
       }
     } catch (IllegalArgumentException e) {

@@ -20,14 +20,13 @@ import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The last line of an export: the cluster's signature for the last event, and the key that it is
- * by.
+ * The last line of an export: the cluster's signature over the last event, and the public key.
  *
  * @param event the id of the last event
- * @param hash of its line
- * @param issuer which cluster signed
- * @param keyId names the key; who has the cluster's published keys can look it up there
- * @param key the public key, as it stands in the file
+ * @param hash the hash of that event's line
+ * @param issuer the cluster that signed
+ * @param keyId the key's id in the cluster's published key set
+ * @param key the public key as written in the file
  */
 public record CheckpointLine(String event, String hash, String issuer, String keyId, JsonNode key) {
 
@@ -36,44 +35,44 @@ public record CheckpointLine(String event, String hash, String issuer, String ke
 
   private static final int NOT_FOUND = 404;
 
-  private static final int ASKED_MAX = 100;
+  private static final int ATTEMPTS_MAX = 100;
   private static final long PAUSE_NANOS = 100_000_000;
 
-  /** Stands for the last event. */
+  /** An alias for the id of the latest event. */
   static final String LATEST = "latest";
 
-  /** How the line begins. */
+  /** The prefix of a checkpoint line. */
   static final String BEGIN = "{\"" + CHECKPOINT + "\":";
 
   /**
-   * Asks a cluster to sign for an event.
+   * Requests a signed checkpoint for an event.
    *
-   * @param event its id; {@code latest} for the last one
-   * @throws NoSuchFileException if it doesn't have the event, or not any more
-   * @throws IOException if it doesn't for another reason
+   * @param event the event's id, or {@code latest}
+   * @throws NoSuchFileException if the cluster doesn't have the event, or no longer has it
+   * @throws IOException if the request fails for another reason
    */
   public static String fetch(ClientOptions client, String event) throws IOException {
     String query = event.equals(LATEST) ? "" : "?event=" + event;
     String signature = json(client, "/v1/events/checkpoint" + query).path("signature").asText();
-    // The node that is asked for the keys may hear of a new one a moment later.
-    for (int asked = 0; asked < ASKED_MAX; asked++) {
+    // The node that serves the key set may learn of a new key slightly later.
+    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       String line = of(signature, json(client, "/.well-known/jwks.json"));
       if (!new JsonMapper().readTree(line).path(KEY).isMissingNode()) {
         return line;
       }
       LockSupport.parkNanos(PAUSE_NANOS);
     }
-    throw new IOException("the node that was asked doesn't know the key of the signature");
+    throw new IOException("the node doesn't know the key of the signature");
   }
 
   private static JsonNode json(ClientOptions client, String path) throws IOException {
     ApiResult result = client.call(ApiCall.get(path));
-    if (!(result instanceof ApiResult.Answered told) || !told.succeeded()) {
+    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
       throw result instanceof ApiResult.Answered refused && refused.status() == NOT_FOUND
           ? new NoSuchFileException(result.why())
           : new IOException(result.why());
     }
-    return new JsonMapper().readTree(told.text());
+    return new JsonMapper().readTree(response.text());
   }
 
   private static String of(String signature, JsonNode keys) throws JsonProcessingException {
@@ -84,12 +83,12 @@ public record CheckpointLine(String event, String hash, String issuer, String ke
         line.set(KEY, key);
       }
     } catch (ParseException e) {
-      throw new IllegalStateException("the node's signature is none", e);
+      throw new IllegalStateException("the node's signature is malformed", e);
     }
     return new JsonMapper().writeValueAsString(line);
   }
 
-  /** The key of a set that has this id; missing if there is none. */
+  /** Returns the key with this id from a key set, or a missing node. */
   static JsonNode keyIn(JsonNode keys, String id) {
     for (JsonNode key : keys.path("keys")) {
       if (key.path("kid").asText().equals(id)) {
@@ -100,9 +99,9 @@ public record CheckpointLine(String event, String hash, String issuer, String ke
   }
 
   /**
-   * Reads a line, and verifies its signature by its own key.
+   * Parses a line and verifies its signature against the embedded key.
    *
-   * @throws IllegalArgumentException if anything of it was changed
+   * @throws IllegalArgumentException if any part of the line was changed
    */
   static CheckpointLine read(String text) {
     try {

@@ -10,12 +10,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 
-/** Reads the events of a cluster page by page. For one thread. */
+/** Reads a cluster's events page by page. Not thread-safe. */
 public final class EventFeed {
 
   private static final String PATH = "/v1/events?limit=5000";
   private static final int WAIT_SECONDS = 30;
-  private static final int ANSWER_MILLIS_MAX = (WAIT_SECONDS + 10) * 1_000;
+  private static final int RESPONSE_MILLIS_MAX = (WAIT_SECONDS + 10) * 1_000;
 
   private final ClientOptions client;
   private final JsonMapper mapper = new JsonMapper();
@@ -23,30 +23,30 @@ public final class EventFeed {
   private String scope = "";
 
   /**
-   * A reader.
+   * Creates a reader.
    *
-   * @param after the id of the last event that is known; empty for none
+   * @param after the id of the event to start after; empty to start at the oldest
    */
   public EventFeed(ClientOptions client, String after) {
     this.client = client;
     this.last = after;
   }
 
-  /** What came of asking for more. */
+  /** The result of requesting a page. */
   public sealed interface Page {
 
     /**
-     * The next events, each as the node told it.
+     * The next events, exactly as the node sent them.
      *
-     * @param gap why they don't follow those before; empty if they do
+     * @param gap why events are missing before this page; empty if none are
      */
     record Lines(String gap, List<String> lines) implements Page {}
 
-    /** There was no answer. */
+    /** The request failed. */
     record Failed(ApiResult result) implements Page {}
   }
 
-  /** The next events; none if there are none, or none came for a while. */
+  /** Fetches the next page. It is empty if there are no new events, or the wait timed out. */
   public Page next(boolean wait) throws JsonProcessingException {
     String path = PATH + (last.isEmpty() ? "" : "&after=" + last);
     ApiCall call =
@@ -56,26 +56,29 @@ public final class EventFeed {
             null,
             "application/x-ndjson",
             true);
-    ApiResult result = client.call(call.answeredWithin(ANSWER_MILLIS_MAX));
-    if (!(result instanceof ApiResult.Answered answered) || !answered.succeeded()) {
+    ApiResult result = client.call(call.answeredWithin(RESPONSE_MILLIS_MAX));
+    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
       return new Page.Failed(result);
     }
-    scope = answered.scope();
-    List<String> lines = answered.text().lines().toList();
+    scope = response.scope();
+    List<String> lines = response.text().lines().toList();
     String gap = "";
     if (!lines.isEmpty() && !mapper.readTree(lines.getFirst()).has("id")) {
       gap = lines.getFirst();
       lines = lines.subList(1, lines.size());
     }
-    String told = lines.isEmpty() ? "" : read(lines.getLast()).path("id").asText();
-    last = !answered.lastEvent().isEmpty() ? answered.lastEvent() : told.isEmpty() ? last : told;
+    String lastInPage = lines.isEmpty() ? "" : read(lines.getLast()).path("id").asText();
+    last =
+        !response.lastEvent().isEmpty()
+            ? response.lastEvent()
+            : lastInPage.isEmpty() ? last : lastInPage;
     return new Page.Lines(gap, lines);
   }
 
   /**
-   * The same.
+   * Works like {@link #next}, but throws on failure.
    *
-   * @throws IOException if there was no answer
+   * @throws IOException if the request failed
    */
   public Page.Lines nextLines(boolean wait) throws IOException {
     return switch (next(wait)) {
@@ -84,17 +87,17 @@ public final class EventFeed {
     };
   }
 
-  /** From where it goes on: the last event, also if the caller may not read it. */
+  /** Returns the id to resume after, which may be an event that the caller can't read. */
   public String last() {
     return last;
   }
 
-  /** The {@link FeedScope} of the last page; empty if the node didn't report one. */
+  /** Returns the {@link FeedScope} of the last page; empty if the node didn't report one. */
   public String scope() {
     return scope;
   }
 
-  /** The number at the end of an event's id; events are numbered without gaps. 0 if it has none. */
+  /** Returns the gapless sequence number at the end of an event id, or 0 if there is none. */
   public static long numberOf(String id) {
     String number = id.substring(id.lastIndexOf('-') + 1);
     return number.matches("[0-9]{1,18}") ? Long.parseLong(number) : 0;

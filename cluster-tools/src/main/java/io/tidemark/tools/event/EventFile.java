@@ -17,7 +17,7 @@ public final class EventFile {
 
   private EventFile() {}
 
-  /** What the file says. */
+  /** Opens the file, decompressing it if it is gzipped. */
   public static InputStream open(Path file) throws IOException {
     InputStream in = new BufferedInputStream(Files.newInputStream(file));
     in.mark(1);
@@ -26,7 +26,7 @@ public final class EventFile {
     return first == GZIP ? new GZIPInputStream(in) : in;
   }
 
-  /** The lines of the file. */
+  /** Opens the file for reading line by line. */
   public static BufferedReader reader(Path file) throws IOException {
     return new BufferedReader(new InputStreamReader(open(file), StandardCharsets.US_ASCII));
   }

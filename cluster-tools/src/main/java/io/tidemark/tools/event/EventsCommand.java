@@ -2,10 +2,10 @@ package io.tidemark.tools.event;
 
 import picocli.CommandLine.Command;
 
-/** Groups the commands about events. */
+/** Groups the event commands. */
 @Command(
     name = "events",
-    description = "See who changed what, and prove that nothing was left out.",
+    description = "List, export and verify audit events.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",

@@ -22,25 +22,25 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Saves events with the proof of them. */
+/** Exports events with a signature. */
 @Command(
     name = "export",
     description = {
       "Save all events to a file, with the cluster's signature.",
-      "'tidemark events verify' checks it, on any machine."
+      "'tidemark events verify' checks the file offline."
     },
     footer = {"", "Example:", "  tidemark events export events.jsonl"})
 final class EventsExportCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
 
-  @Parameters(paramLabel = "FILE", description = "Where the events go.")
+  @Parameters(paramLabel = "FILE", description = "The file to write.")
   private Path file = Path.of("");
 
   @Option(
       names = "--after",
       paramLabel = "ID",
-      description = "Begin after this event, the last one of the file before.")
+      description = "Start after this event, the last one of the previous export.")
   private String after = "";
 
   @Option(names = "--force", description = "Replace FILE if it exists.")

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 /** Prints events. */
 @Command(
     name = "list",
-    description = "Print who changed what, the oldest first.",
+    description = "List audit events, oldest first.",
     footer = {
       "",
       "Examples:",
@@ -40,7 +40,7 @@ final class EventsListCommand implements Callable<Integer> {
       description = "Begin after this event; 'latest' for new ones only (default: the oldest).")
   private String after = "";
 
-  @Option(names = "--follow", description = "Go on with new events as they come.")
+  @Option(names = "--follow", description = "Keep printing new events as they arrive.")
   private boolean follow;
 
   @Override

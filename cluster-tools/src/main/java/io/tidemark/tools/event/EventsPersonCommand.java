@@ -13,11 +13,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Says who somebody is, or forgets it. */
+/** Resolves or erases a pseudonym. */
 @Command(
     name = "person",
-    description =
-        "Print who somebody is whom events call person:..., or make the cluster forget it.",
+    description = "Print the identity behind a person:... pseudonym in events, or erase it.",
     footer = {
       "",
       "Examples:",
@@ -28,10 +27,10 @@ final class EventsPersonCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
 
-  @Parameters(paramLabel = "NAME", description = "The name in the events.")
+  @Parameters(paramLabel = "NAME", description = "The pseudonym, as it appears in events.")
   private String name = "";
 
-  @Option(names = "--erase", description = "Forget who it is, for ever; takes a root key.")
+  @Option(names = "--erase", description = "Erase the identity permanently. Requires a root key.")
   private boolean erase;
 
   @Override

@@ -25,7 +25,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "verify",
     description = {
-      "Verify files of 'tidemark events export' or 'tidemark ship', without a cluster.",
+      "Verify files written by 'tidemark events export' or 'tidemark ship', without a"
+          + " cluster.",
       "Finds every line that was changed, added or removed."
     },
     footer = {
@@ -41,21 +42,23 @@ final class EventsVerifyCommand implements Callable<Integer> {
   @Parameters(
       arity = "1..*",
       paramLabel = "FILE",
-      description = "Exported events, also compressed ones; the oldest first.")
+      description = "The event files, oldest first. They may be gzipped.")
   private List<Path> files = List.of();
 
   @Option(
       names = "--after",
       paramLabel = "ID",
-      description = "The event behind which the first file begins (default: it has all).")
+      description =
+          "The event that precedes the first file (default: the files start at the first"
+              + " event).")
   private String after = "";
 
   @Option(
       names = "--keys",
       paramLabel = "FILE",
       description =
-          "The cluster's public keys, saved from /.well-known/jwks.json at the time of the export:"
-              + " proves who signed.")
+          "The cluster's public keys, saved from /.well-known/jwks.json at the time of the"
+              + " export. Use this to verify that the cluster made the signature.")
   private @Nullable Path keys;
 
   @Override

@@ -1,17 +1,17 @@
 package io.tidemark.tools.event;
 
-/** Whose events a feed has, as nodes report it: {@code cluster} or {@code tenant:NAME}. */
+/** The scope of an event feed, as nodes report it: {@code cluster} or {@code tenant:NAME}. */
 public final class FeedScope {
 
   /** The events of all tenants. */
   public static final String CLUSTER = "cluster";
 
-  /** What precedes the name of the only tenant whose events are read. */
+  /** The prefix of a single tenant's scope. */
   public static final String TENANT = "tenant:";
 
   private FeedScope() {}
 
-  /** A line for users; {@code scope} is empty if the node is too old to report one. */
+  /** Describes a scope for users. {@code scope} is empty if the node is too old to report one. */
   public static String describe(String scope) {
     if (scope.isEmpty()) {
       return "scope unknown: this node is too old to report it, and shows the events of all"

@@ -1,4 +1,4 @@
-/** What was changed in a cluster, and the proof of it. */
+/** {@code tidemark events}: lists, exports and verifies audit events. */
 @NullMarked
 package io.tidemark.tools.event;
 

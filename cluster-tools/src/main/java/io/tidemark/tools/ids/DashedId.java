@@ -12,18 +12,18 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Lets the one ID that a command takes begin with a dash, as one {@code nanoid} in 64 does. What is
- * no option of the command, stands where no other ID does, and doesn't read like a mistyped word is
- * the ID.
+ * Allows a command's single ID argument to begin with a dash, as one {@code nanoid} in 64 does. An
+ * argument is taken as the ID if it is not a known option, doesn't look like a mistyped one, and no
+ * other ID is present.
  */
 final class DashedId implements IParameterPreprocessor {
 
-  /** Ends the options; what follows is taken as it is. */
+  /** Marks the end of the options. */
   private static final String END_OF_OPTIONS = "--";
 
   private static final Pattern OPTION_LIKE = Pattern.compile("--[a-z]+(-[a-z]+)*(=.*)?|-[a-z]");
 
-  /** Puts the ID behind the options; the top of the stack is the next argument. */
+  /** Moves the ID after the options. The top of the stack is the next argument. */
   @Override
   public boolean preprocess(
       Stack<String> arguments,
@@ -49,7 +49,9 @@ final class DashedId implements IParameterPreprocessor {
     return false;
   }
 
-  /** Whether a word is an option and its value in one, as {@code --output=json} and -ojson are. */
+  /**
+   * Returns whether an argument is an option with its value, like {@code --output=json} or -ojson.
+   */
   private static boolean hasValueAttached(CommandSpec command, String word) {
     int equals = word.indexOf('=');
     if (equals > 0 && command.findOption(word.substring(0, equals)) != null) {

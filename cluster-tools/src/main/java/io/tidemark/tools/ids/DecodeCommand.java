@@ -14,10 +14,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints what an ID says. */
+/** Decodes an ID. */
 @Command(
     name = "decode",
-    description = "Print what an ID says, and where it came from as far as the cluster knows.",
+    description = "Decode an ID and show its origin, if known.",
     footer = {
       "",
       "Examples:",
@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
       "  tidemark decode ORD-20261122-00000042-6 --namespace orders",
       "  tidemark decode -GzQz4i42TSQssQ985uA7",
       "",
-      "An ID that is also an option, or reads like one, goes behind --."
+      "If an ID looks like an option, put it after --."
     },
     preprocessor = DashedId.class)
 public final class DecodeCommand implements Callable<Integer> {
@@ -38,7 +38,9 @@ public final class DecodeCommand implements Callable<Integer> {
   @Option(
       names = "--namespace",
       paramLabel = "NAME",
-      description = "Read it by this namespace's rule (default: by its form, listing candidates).")
+      description =
+          "Decode with this namespace's rule (default: detect the format and list the"
+              + " candidates).")
   private @Nullable String namespace;
 
   @Override
@@ -47,7 +49,7 @@ public final class DecodeCommand implements Callable<Integer> {
     if (namespace != null) {
       body.put("namespace", namespace);
     }
-    // A body, because an ID may have characters that no path can carry.
+    // Send the ID in the body, because it may contain characters that a path can't carry.
     return Fields.print(
         spec,
         client,

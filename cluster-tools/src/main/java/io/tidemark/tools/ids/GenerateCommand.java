@@ -17,10 +17,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Prints fresh IDs. */
+/** Generates IDs. */
 @Command(
     name = "generate",
-    description = "Print fresh IDs, one a line.",
+    description = "Generate IDs and print one per line.",
     footer = {
       "",
       "Examples:",
@@ -37,28 +37,29 @@ public final class GenerateCommand implements Callable<Integer> {
   @Option(
       names = {"-n", "--count"},
       paramLabel = "COUNT",
-      description = "How many, 1 to " + IssueRequest.COUNT_MAX + " (default: 1).")
+      description = "The number of IDs, 1 to " + IssueRequest.COUNT_MAX + " (default: 1).")
   private @Nullable Integer count;
 
-  @Option(names = "--namespace", paramLabel = "NAME", description = "By this namespace's rule.")
+  @Option(names = "--namespace", paramLabel = "NAME", description = "The namespace to issue from.")
   private @Nullable String namespace;
 
   @Option(
       names = "--date",
       paramLabel = "DAY",
-      description = "For a document of this day: a number of its period, if that is open.")
+      description =
+          "The document date. The number comes from that date's period, which must be open.")
   private @Nullable String date;
 
   @Option(
       names = "--ref",
       paramLabel = "TEXT",
-      description = "For this document: it gets the same number every time.")
+      description = "A document reference. The same ref always gets the same number.")
   private @Nullable String ref;
 
   @Option(
       names = "--key",
       paramLabel = "TEXT",
-      description = "Names this request: made again within a day, it gets the same IDs.")
+      description = "An idempotency key. Repeating the request within a day returns the same IDs.")
   private @Nullable String key;
 
   @Option(
@@ -71,18 +72,18 @@ public final class GenerateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Integer asked = count;
-    if (asked != null && (asked < 1 || asked > IssueRequest.COUNT_MAX)) {
+    Integer requested = count;
+    if (requested != null && (requested < 1 || requested > IssueRequest.COUNT_MAX)) {
       throw new ParameterException(
           spec.commandLine(),
-          "-n %d is not within 1 to %d".formatted(asked, IssueRequest.COUNT_MAX));
+          "-n %d is not within 1 to %d".formatted(requested, IssueRequest.COUNT_MAX));
     }
     if (namespace != null && format != null) {
       throw new ParameterException(
           spec.commandLine(), "--namespace and --format exclude each other: give one");
     }
     boolean json = client.output() == Output.JSON;
-    // A repeated call burns IDs, which does no harm.
+    // A retry only burns IDs, which is harmless.
     ApiCall call =
         new ApiCall("POST", "/v1/generate", body(), json ? "application/json" : "text/plain", true);
     return CommandOutput.print(

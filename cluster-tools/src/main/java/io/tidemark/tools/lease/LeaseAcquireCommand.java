@@ -14,10 +14,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Takes a lease, or goes on with it. */
+/** Acquires or renews a lease. */
 @Command(
     name = "acquire",
-    description = "Take a lease, or go on with the one that you hold.",
+    description = "Acquire a lease, or renew one that you hold.",
     footer = {"", "Example:", "  tidemark lease acquire nightly-report --holder host-7 --ttl 1m"})
 final class LeaseAcquireCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -30,13 +30,14 @@ final class LeaseAcquireCommand implements Callable<Integer> {
       names = "--holder",
       required = true,
       paramLabel = "TEXT",
-      description = "Who you are; the same again renews the lease.")
+      description =
+          "The holder's name. Repeating the command with the same holder renews the lease.")
   private String holder = "";
 
   @Option(
       names = "--ttl",
       paramLabel = "TIME",
-      description = "For how long, such as 30s (default: 30s).")
+      description = "The lease duration, such as 30s (default: 30s).")
   private @Nullable String ttl;
 
   @Override

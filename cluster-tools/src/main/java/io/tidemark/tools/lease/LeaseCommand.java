@@ -4,10 +4,10 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 
-/** Groups the commands about leases. */
+/** Groups the lease commands. */
 @Command(
     name = "lease",
-    description = "Hold something for a while: a lease, or a worker number for your own generator.",
+    description = "Acquire and release leases and worker numbers.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {"", "Example:", "  tidemark lease acquire nightly-report --holder host-7"},
     subcommands = {
@@ -18,9 +18,7 @@ import picocli.CommandLine.Command;
     })
 public final class LeaseCommand {
 
-  /**
-   * Where a lease lives in the HTTP interface; whether the text is a name is for the node to say.
-   */
+  /** Returns a lease's path. The name is escaped here and validated by the server. */
   static String path(String name) {
     return "/v1/leases/" + encoded(name);
   }

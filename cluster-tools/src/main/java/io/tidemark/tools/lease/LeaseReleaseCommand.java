@@ -10,10 +10,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Gives a lease back. */
+/** Releases a lease. */
 @Command(
     name = "release",
-    description = "Give a lease back before it ends.",
+    description = "Release a lease before it expires.",
     footer = {"", "Example:", "  tidemark lease release nightly-report 1800000000000001"})
 final class LeaseReleaseCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -22,7 +22,10 @@ final class LeaseReleaseCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "NAME", description = "The lease.")
   private String name = "";
 
-  @Parameters(index = "1", paramLabel = "TOKEN", description = "The token that you got with it.")
+  @Parameters(
+      index = "1",
+      paramLabel = "TOKEN",
+      description = "The fencing token returned when the lease was acquired.")
   private long token;
 
   @Override

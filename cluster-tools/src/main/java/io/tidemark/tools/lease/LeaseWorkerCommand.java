@@ -14,10 +14,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Takes a worker number for a generator outside the cluster. */
+/** Leases a worker number for a generator outside the cluster. */
 @Command(
     name = "worker",
-    description = "Take a worker number for a generator of your own, or go on with it.",
+    description = "Acquire or renew a worker number for your own ID generator.",
     footer = {"", "Example:", "  tidemark lease worker orders --holder pod-7-20261221"})
 final class LeaseWorkerCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -30,19 +30,21 @@ final class LeaseWorkerCommand implements Callable<Integer> {
       names = "--holder",
       required = true,
       paramLabel = "TEXT",
-      description = "One run of the generator; the same again renews its window.")
+      description =
+          "A name unique to this run of the generator. Repeating the command with the same"
+              + " holder renews its window.")
   private String holder = "";
 
   @Option(
       names = "--ttl",
       paramLabel = "TIME",
-      description = "For how long, 60s at most (default: 60s).")
+      description = "The lease duration, at most 60s (default: 60s).")
   private @Nullable String ttl;
 
   @Option(
       names = "--bits",
       paramLabel = "N",
-      description = "How many bits the generator has for it, 1 to 12 (default: 10).")
+      description = "The width of the generator's worker field in bits, 1 to 12 (default: 10).")
   private @Nullable Integer bits;
 
   @Override

@@ -1,4 +1,4 @@
-/** What is somebody's for a while. */
+/** {@code tidemark lease}: leases and worker numbers. */
 @NullMarked
 package io.tidemark.tools.lease;
 

@@ -18,10 +18,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints the numbers that no document has. */
+/** Prints the gaps in a sequence. */
 @Command(
     name = "gaps",
-    description = "Print the numbers of a sequence that no document has, and why.",
+    description = "List the gaps in a sequence and their causes.",
     footer = {
       "",
       "Examples:",
@@ -41,10 +41,10 @@ public final class GapsCommand implements Callable<Integer> {
   @Option(
       names = "--period",
       paramLabel = "LABEL",
-      description = "Of this period, such as 2026-12 (default: the present one).")
+      description = "The period to report, such as 2026-12 (default: the current one).")
   private @Nullable String period;
 
-  @Option(names = "--csv", description = "Print a file for spreadsheets.")
+  @Option(names = "--csv", description = "Print CSV.")
   private boolean csv;
 
   @Override

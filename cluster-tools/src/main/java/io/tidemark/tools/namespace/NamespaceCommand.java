@@ -2,10 +2,10 @@ package io.tidemark.tools.namespace;
 
 import picocli.CommandLine.Command;
 
-/** Groups the commands about namespaces. */
+/** Groups the namespace commands. */
 @Command(
     name = "namespace",
-    description = "Look at namespaces, and change their rules.",
+    description = "Create, inspect, change and delete namespaces.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {"", "Example:", "  tidemark namespace list"},
     subcommands = {

@@ -17,7 +17,9 @@ import picocli.CommandLine.Spec;
 /** Deletes a namespace. */
 @Command(
     name = "delete",
-    description = "Delete a namespace. Its marks stay: made again, it goes on above them.",
+    description =
+        "Delete a namespace. Its high-water marks are kept, so a recreated namespace"
+            + " continues above them.",
     footer = {"", "Example:", "  tidemark namespace delete orders --yes"})
 final class NamespaceDeleteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -29,7 +31,8 @@ final class NamespaceDeleteCommand implements Callable<Integer> {
   @Option(
       names = "--generation",
       paramLabel = "N",
-      description = "Only if the namespace is at this generation; exit code 6 if not.")
+      description =
+          "Delete only if the namespace is at this generation; otherwise exit with code 6.")
   private @Nullable Long generation;
 
   @Mixin private Consent consent;

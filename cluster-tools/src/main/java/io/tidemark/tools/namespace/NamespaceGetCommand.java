@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
 /** Prints one namespace. */
 @Command(
     name = "get",
-    description = "Print the rule of a namespace and how far it has been given away.",
+    description = "Print a namespace's rule and high-water mark.",
     footer = {"", "Example:", "  tidemark namespace get orders"})
 final class NamespaceGetCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

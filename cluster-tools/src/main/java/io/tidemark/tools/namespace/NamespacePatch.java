@@ -16,9 +16,9 @@ import java.util.List;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * Sends a change of some fields to the first node that can serve, as {@link ApiClient} does other
- * calls: {@code HttpURLConnection} doesn't know the method PATCH. It is sent once, unless a node
- * says that nothing happened.
+ * Sends a PATCH to the first node that can serve it, with failover like {@link ApiClient}, whose
+ * {@code HttpURLConnection} doesn't support that method. The request is retried only if it is known
+ * to have had no effect.
  */
 final class NamespacePatch {
 
@@ -36,13 +36,13 @@ final class NamespacePatch {
     ApiResult.Answered unavailable = null;
     for (Endpoint endpoint : endpoints) {
       try {
-        ApiResult.Answered answered =
+        ApiResult.Answered response =
             SingleRequest.send(endpoint, call, "application/merge-patch+json");
-        if (answered.status() != HttpURLConnection.HTTP_UNAVAILABLE
-            || !Failure.nothingHappened(answered)) {
-          return new CallOutcome(call).endedBy(answered);
+        if (response.status() != HttpURLConnection.HTTP_UNAVAILABLE
+            || !Failure.nothingHappened(response)) {
+          return new CallOutcome(call).endedBy(response);
         }
-        unavailable = unavailable == null ? answered : unavailable;
+        unavailable = unavailable == null ? response : unavailable;
       } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException e) {
         reasons.add(ApiClient.reason(endpoint, e));
       } catch (IOException e) {

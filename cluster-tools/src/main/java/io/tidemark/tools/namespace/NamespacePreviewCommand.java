@@ -12,13 +12,13 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Shows what coming IDs look like. */
+/** Previews a namespace's IDs. */
 @Command(
     name = "preview",
     description = {
-      "Print what the IDs of a namespace look like, the coming ones if it is a sequence, and warn",
-      "of what may go wrong with them. Nothing is reserved.",
-      "With fields, by that rule instead of the namespace's own, which need not exist."
+      "Print sample IDs of a namespace, or the next ones if it is a sequence.",
+      "Warns about possible problems, and reserves nothing.",
+      "If fields are given, previews that rule instead; the namespace need not exist."
     },
     footer = {
       "",
@@ -38,7 +38,8 @@ final class NamespacePreviewCommand implements Callable<Integer> {
       index = "1..*",
       arity = "0..*",
       paramLabel = "FIELD=TEXT",
-      description = "A field of a rule to go by; FIELD:=JSON for what is no text.")
+      description =
+          "A field of the rule to preview. Use FIELD:=JSON for values other than strings.")
   private List<String> fields = List.of();
 
   @Override

@@ -19,12 +19,37 @@ import picocli.CommandLine.Spec;
 /** Creates a namespace or changes its rule. */
 @Command(
     name = "put",
-    description = "Create a namespace, or replace its rule by the fields that are given.",
+    description = "Create a namespace, or replace its whole rule with the given fields.",
     footer = {
       "",
-      "A field that is not given takes its default; 'tidemark namespace set' changes single"
-          + " fields.",
-      "Fields that decide printed IDs are frozen once IDs may have been issued.",
+      "Fields (defaults in parentheses):",
+      "  kind            uuid7 (default), uuid4, ulid, typeid, ksuid, nanoid,",
+      "                  objectid, snowflake, snowflake53 or sequence",
+      "  description     Free text, up to 256 characters",
+      "  labels          A JSON object with up to 32 string values",
+      "  rendering       For uuid7 and uuid4: canonical (default), no_dashes,",
+      "                  upper_case, base58 or urn",
+      "  prefix          Required for typeid: up to 63 characters of a-z and _",
+      "  layout          For snowflake and snowflake53: a JSON object with a preset",
+      "                  or with the epoch and bit widths",
+      "",
+      "Fields for kind=sequence:",
+      "  mode            range (default), monotonic or gapless",
+      "  start           The first value (1)",
+      "  step            The increment (1)",
+      "  max             The last value, inclusive (the 63-bit limit)",
+      "  range_size_min  The fewest values a busy node reserves at once (100)",
+      "  range_size_max  The most values a node reserves at once (10000000)",
+      "  template        The ID format, such as INV-{seq:6} (a decimal number)",
+      "  reset           When values restart: none (default), hourly, daily, weekly,",
+      "                  monthly, quarterly or yearly",
+      "  zone            The IANA time zone of the periods (UTC)",
+      "  year_starts     The month and day on which years begin (01-01)",
+      "  late            How long a period stays open after its end, such as 5d",
+      "",
+      "Omitted fields take their defaults; use 'tidemark namespace set' to change"
+          + " single fields.",
+      "Once IDs may have been issued, the fields that determine their text are immutable.",
       "",
       "Examples:",
       "  tidemark namespace put orders kind=sequence start=1000",
@@ -44,29 +69,30 @@ final class NamespacePutCommand implements Callable<Integer> {
   @Parameters(
       index = "1..*",
       paramLabel = "FIELD",
-      description = "FIELD=TEXT, or FIELD:=JSON for what is not a text.")
+      description = "FIELD=TEXT for a string, or FIELD:=JSON for any other value.")
   private List<String> fields = List.of();
 
   @Option(
       names = "--never-issued",
       description =
-          "Says that the cluster which this one was restored from never issued under this name; the"
-              + " sequence then begins at its start.")
+          "After a restore, confirm that the old cluster never issued IDs under this name,"
+              + " so that the sequence begins at its start value.")
   private boolean neverIssued;
 
   @ArgGroup private @Nullable Condition condition;
 
-  /** What must hold, or nothing is changed. */
+  /** The precondition of the change. */
   private static final class Condition {
     @Option(
         names = "--create-only",
-        description = "Only if the namespace does not exist; exit code 6 if it does.")
+        description = "Create only; exit with code 6 if the namespace exists.")
     private boolean createOnly;
 
     @Option(
         names = "--generation",
         paramLabel = "N",
-        description = "Only if the namespace is at this generation; exit code 6 if not.")
+        description =
+            "Apply only if the namespace is at this generation; otherwise exit with code 6.")
     private @Nullable Long generation;
   }
 
@@ -74,21 +100,21 @@ final class NamespacePutCommand implements Callable<Integer> {
   public Integer call() {
     String rule;
     try {
-      rule = RuleFields.json(neverIssued ? vouched(fields) : fields);
+      rule = RuleFields.json(neverIssued ? withNeverIssued(fields) : fields);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
     }
     ApiCall call = ApiCall.change("PUT", NamespacePath.of(name), rule);
-    Condition asked = condition;
-    if (asked != null && asked.generation != null) {
-      call = call.withHeader("If-Match", "\"%d\"".formatted(asked.generation));
-    } else if (asked != null && asked.createOnly) {
+    Condition given = condition;
+    if (given != null && given.generation != null) {
+      call = call.withHeader("If-Match", "\"%d\"".formatted(given.generation));
+    } else if (given != null && given.createOnly) {
       call = call.withHeader("If-None-Match", "*");
     }
     return Fields.print(spec, client, client.call(call));
   }
 
-  private static List<String> vouched(List<String> fields) {
+  private static List<String> withNeverIssued(List<String> fields) {
     return Stream.concat(fields.stream(), Stream.of("never_issued:=true")).toList();
   }
 }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 /** Moves a high-water mark forward. */
 @Command(
     name = "raise",
-    description = "Move the high-water mark of a sequence forward; what lies below is not issued.",
+    description = "Raise a sequence's high-water mark, skipping the values below it.",
     footer = {"", "Example:", "  tidemark namespace raise orders 5000"})
 final class NamespaceRaiseCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -35,7 +35,8 @@ final class NamespaceRaiseCommand implements Callable<Integer> {
   @Option(
       names = "--period",
       paramLabel = "LABEL",
-      description = "Whose mark, such as 2026-11-22; for a sequence with reset alone.")
+      description =
+          "The period whose mark to raise, such as 2026-11-22. Only for a sequence with reset.")
   private @Nullable String period;
 
   @Override

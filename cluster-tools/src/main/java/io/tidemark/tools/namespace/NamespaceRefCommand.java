@@ -13,10 +13,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Finds the number of a document, or forgets what the document is called. */
+/** Looks up or erases a document's ref. */
 @Command(
     name = "ref",
-    description = "Print the number that a document got by its ref, or make the cluster forget it.",
+    description = "Print the number issued for a ref, or erase the ref.",
     footer = {
       "",
       "Examples:",
@@ -30,12 +30,12 @@ final class NamespaceRefCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "NAME", description = "The namespace.")
   private String name = "";
 
-  @Parameters(index = "1", paramLabel = "REF", description = "What you call the document.")
+  @Parameters(index = "1", paramLabel = "REF", description = "The document's reference.")
   private String ref = "";
 
   @Option(
       names = "--erase",
-      description = "Forget the ref, for ever. The document keeps its number.")
+      description = "Erase the ref permanently. The document keeps its number.")
   private boolean erase;
 
   @Override

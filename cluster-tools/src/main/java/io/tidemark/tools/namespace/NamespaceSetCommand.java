@@ -17,10 +17,10 @@ import picocli.CommandLine.Spec;
 /** Changes some fields of a namespace's rule. */
 @Command(
     name = "set",
-    description = "Change the given fields of a namespace's rule, and no other.",
+    description = "Change only the given fields of a namespace's rule.",
     footer = {
       "",
-      "FIELD:=null brings a field's default back. Labels are changed one by one.",
+      "FIELD:=null restores a field's default. Labels are merged by key.",
       "",
       "Examples:",
       "  tidemark namespace set orders description='invoices of 2027'",
@@ -38,13 +38,14 @@ final class NamespaceSetCommand implements Callable<Integer> {
       index = "1..*",
       arity = "1..*",
       paramLabel = "FIELD",
-      description = "FIELD=TEXT, or FIELD:=JSON for what is not a text.")
+      description = "FIELD=TEXT for a string, or FIELD:=JSON for any other value.")
   private List<String> fields = List.of();
 
   @Option(
       names = "--generation",
       paramLabel = "N",
-      description = "Only if the namespace is at this generation; exit code 6 if not.")
+      description =
+          "Apply only if the namespace is at this generation; otherwise exit with code 6.")
   private @Nullable Long generation;
 
   @Override

@@ -6,15 +6,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.json.JsonErrors;
 import java.util.List;
 
-/** The fields of a rule as they are typed: {@code field=text} and {@code field:=json}. */
+/** Parses rule fields from arguments of the form {@code field=text} or {@code field:=json}. */
 final class RuleFields {
 
   private RuleFields() {}
 
   /**
-   * The rule as JSON.
+   * Returns the rule as JSON.
    *
-   * @throws IllegalArgumentException if an argument is not a field, or one is given twice
+   * @throws IllegalArgumentException if an argument is not a field, or a field is given twice
    */
   static String json(List<String> arguments) {
     JsonMapper mapper = new JsonMapper();
@@ -36,7 +36,7 @@ final class RuleFields {
           rule.set(field, mapper.readTree(value));
         } catch (JsonProcessingException e) {
           throw new IllegalArgumentException(
-              "the value of %s is not JSON: %s; for a text write %s=TEXT"
+              "the value of %s is not JSON: %s; for a string write %s=TEXT"
                   .formatted(field, JsonErrors.describe(e), field),
               e);
         }

@@ -3,9 +3,9 @@ package io.tidemark.tools.output;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Text in columns, as wide as their widest cell. */
+/** Formats rows as aligned or tab-separated columns. */
 public final class Columns {
-  /** Stands in a cell of which nothing is known. */
+  /** The placeholder for a cell without a value. */
   public static final String NOTHING = "-";
 
   private static final String GAP = "  ";
@@ -13,9 +13,9 @@ public final class Columns {
   private Columns() {}
 
   /**
-   * Lays out rows under a header, a line each; no line ends in blanks.
+   * Aligns rows under a header, without trailing spaces.
    *
-   * @param rows each as long as the header
+   * @param rows each with as many cells as the header
    */
   public static String aligned(List<String> header, List<List<String>> rows) {
     List<List<String>> all = new ArrayList<>();
@@ -33,7 +33,7 @@ public final class Columns {
     return text.toString();
   }
 
-  /** For {@code cut} and {@code awk}: tabs between, no header. */
+  /** Returns tab-separated rows without a header, for {@code cut} and {@code awk}. */
   public static String tabbed(List<List<String>> rows) {
     StringBuilder lines = new StringBuilder();
     rows.forEach(row -> lines.append(String.join("\t", row)).append('\n'));

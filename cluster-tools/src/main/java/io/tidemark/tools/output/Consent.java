@@ -10,7 +10,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Spec.Target;
 
-/** Asks before something is done that can't be undone. */
+/** Prompts for confirmation before an irreversible action. */
 public final class Consent {
 
   @Spec(Target.MIXEE)
@@ -18,27 +18,28 @@ public final class Consent {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Don't ask.")
+      description = "Don't prompt for confirmation.")
   private boolean yes;
 
   /**
-   * Asks, unless told not to.
+   * Prompts for confirmation, unless {@code --yes} was given.
    *
-   * @param consequence what will happen, for people
-   * @param name what has to be typed to agree
-   * @return whether to go on; if not, that has been said
-   * @throws ParameterException if there is nobody to ask
+   * @param consequence describes what will happen
+   * @param name the text that the user must type to confirm
+   * @return whether to proceed; if not, a message has been printed
+   * @throws ParameterException if there is no terminal
    */
-  @SuppressWarnings("SystemConsoleNull") // JDK 25 has none again where nobody sits at a terminal.
+  @SuppressWarnings("SystemConsoleNull") // JDK 25 returns null when there is no terminal.
   public boolean given(String consequence, String name) {
     if (yes) {
       return true;
     }
     @Nullable Console console = System.console();
     if (console == null || !console.isTerminal()) {
-      throw new ParameterException(spec.commandLine(), "there is nobody to ask; give --yes");
+      throw new ParameterException(
+          spec.commandLine(), "there is no terminal to confirm on; give --yes");
     }
-    boolean agreed = name.equals(console.readLine("%s Type %s to go on: ", consequence, name));
+    boolean agreed = name.equals(console.readLine("%s Type %s to continue: ", consequence, name));
     if (!agreed) {
       CommandOutput.fail(spec, Failure.of(ExitCode.FAILED, "nothing was done"));
     }

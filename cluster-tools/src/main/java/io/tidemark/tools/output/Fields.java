@@ -11,35 +11,36 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Prints an answer that is one JSON object, a line per field. */
+/** Prints a JSON object response, one line per field. */
 public final class Fields {
 
   private Fields() {}
 
-  /** Prints the fields of a success, or why there is none; returns the exit code. */
+  /** Prints a successful response's fields, or else the error. Returns the exit code. */
   public static int print(CommandSpec spec, ClientOptions client, ApiResult result) {
-    if (!(result instanceof ApiResult.Answered answered) || !answered.succeeded()) {
+    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
     }
     CommandOutput.print(
         spec,
         switch (client.output()) {
-          case JSON -> answered.text();
-          case TABLE -> Columns.aligned(List.of("FIELD", "VALUE"), rows(answered));
-          case PLAIN -> Columns.tabbed(rows(answered));
+          case JSON -> response.text();
+          case TABLE -> Columns.aligned(List.of("FIELD", "VALUE"), rows(response));
+          case PLAIN -> Columns.tabbed(rows(response));
         });
     return ExitCode.OK.code();
   }
 
-  private static List<List<String>> rows(ApiResult.Answered answered) {
+  private static List<List<String>> rows(ApiResult.Answered response) {
     List<List<String>> rows = new ArrayList<>();
     try {
       for (Map.Entry<String, JsonNode> field :
-          new JsonMapper().readTree(answered.text()).properties()) {
+          new JsonMapper().readTree(response.text()).properties()) {
         rows.add(List.of(field.getKey(), text(field.getValue())));
       }
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("%s did not answer JSON".formatted(answered.endpoint()), e);
+      throw new IllegalStateException(
+          "the response of %s is not JSON".formatted(response.endpoint()), e);
     }
     return rows;
   }

@@ -16,17 +16,18 @@ import java.util.List;
 import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Prints a list that comes page by page. */
+/** Fetches and prints a paginated list. */
 public final class Pages {
 
   private Pages() {}
 
   /**
-   * Prints all of it; returns the exit code. JSON has the further fields of the last page as well.
+   * Prints all pages and returns the exit code. JSON output also includes the other fields of the
+   * last page.
    *
-   * @param path of the list; may have a query
-   * @param name of the array in each page
-   * @param row the cells of an item, as many as the header has
+   * @param path the list's path, optionally with a query
+   * @param name the name of the array in each page
+   * @param row maps an item to its cells, one per header column
    */
   public static int print(
       CommandSpec spec,
@@ -40,9 +41,9 @@ public final class Pages {
   }
 
   /**
-   * Does the same.
+   * Prints all pages, with a summary below the table.
    *
-   * @param sum a line for people below the table, made from the further fields of the last page
+   * @param sum builds the summary from the other fields of the last page
    */
   public static int print(
       CommandSpec spec,
@@ -62,10 +63,10 @@ public final class Pages {
       ApiResult result =
           client.call(
               ApiCall.get(first + (token.isEmpty() ? "" : "&page_token=" + encoded(token))));
-      if (!(result instanceof ApiResult.Answered answered) || !answered.succeeded()) {
+      if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
         return CommandOutput.print(spec, result);
       }
-      page = mapper.readTree(answered.text());
+      page = mapper.readTree(response.text());
       page.path(name).forEach(items::add);
       token = page.path("next_page_token").isTextual() ? page.path("next_page_token").asText() : "";
     } while (!token.isEmpty());
@@ -91,7 +92,7 @@ public final class Pages {
     return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
-  /** A cell; {@link Columns#NOTHING} for what is not there. */
+  /** Returns a value as a cell, or {@link Columns#NOTHING} if it is absent. */
   public static String cell(JsonNode value) {
     return value.isMissingNode() || value.isNull() || value.asText().isEmpty()
         ? Columns.NOTHING

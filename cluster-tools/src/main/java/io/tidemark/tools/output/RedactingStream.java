@@ -7,7 +7,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
-/** Passes text on without credentials, at the end of each line and when it is flushed. */
+/** Redacts credentials from text. Forwards it at the end of each line and on flush. */
 public final class RedactingStream extends OutputStream {
 
   private final OutputStream out;

@@ -3,17 +3,17 @@ package io.tidemark.tools.output;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
-/** Numbers for people and programs: to a tenth, without an exponent or zeros at the end. */
+/** Rounds numbers to one decimal place, without an exponent or trailing zeros. */
 public final class Tenths {
 
   private Tenths() {}
 
-  /** As text, such as {@code 12.5} or {@code 100}. */
+  /** Returns the value as text, such as {@code 12.5} or {@code 100}. */
   public static String plain(double value) {
     return rounded(value).toPlainString();
   }
 
-  /** As a number for JSON. */
+  /** Returns the value as a number for JSON. */
   public static BigDecimal rounded(double value) {
     BigDecimal tenths = BigDecimal.valueOf(value).setScale(1, RoundingMode.HALF_UP);
     return tenths.signum() == 0 ? BigDecimal.ZERO : new BigDecimal(stripped(tenths));

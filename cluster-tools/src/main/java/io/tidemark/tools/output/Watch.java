@@ -9,8 +9,8 @@ import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
- * Shows something again and again until the process is told to end, which then is no failure: in
- * place on a terminal, one after the other elsewhere.
+ * Refreshes a display until the process gets a signal, which is a normal exit. Frames overwrite
+ * each other on a terminal and are appended elsewhere.
  */
 public final class Watch {
   private static final String HOME = "\u001b[H";
@@ -21,7 +21,7 @@ public final class Watch {
 
   private final PrintWriter out;
   private final boolean inPlace;
-  private final CountDownLatch asked = new CountDownLatch(1);
+  private final CountDownLatch stopRequested = new CountDownLatch(1);
   private final CountDownLatch ended = new CountDownLatch(1);
 
   /**
@@ -33,9 +33,9 @@ public final class Watch {
   }
 
   /**
-   * Has a signal end the watch with exit code 0.
+   * Makes a signal stop the watch with exit code 0.
    *
-   * @param halt ends the process at once with the given code
+   * @param halt halts the process with the given code
    */
   public void endOnSignal(IntConsumer halt) {
     Runtime.getRuntime()
@@ -49,12 +49,12 @@ public final class Watch {
                 "tidemark-watch-end"));
   }
 
-  /** Lets {@link #run} end after its frame. */
+  /** Makes {@link #run} return after the current frame. */
   void stop() {
-    asked.countDown();
+    stopRequested.countDown();
   }
 
-  /** Shows frames until told to stop. */
+  /** Shows frames until stopped. */
   public void run(Supplier<String> frames, Duration interval) throws InterruptedException {
     try {
       if (inPlace) {
@@ -62,7 +62,7 @@ public final class Watch {
       }
       do {
         show(frames.get());
-      } while (!asked.await(interval.toMillis(), TimeUnit.MILLISECONDS));
+      } while (!stopRequested.await(interval.toMillis(), TimeUnit.MILLISECONDS));
     } finally {
       ended.countDown();
     }

@@ -1,4 +1,4 @@
-/** How commands print what they found, and how they ask. */
+/** Output formatting and confirmation prompts. */
 @NullMarked
 package io.tidemark.tools.output;
 

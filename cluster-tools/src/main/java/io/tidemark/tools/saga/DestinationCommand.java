@@ -2,10 +2,10 @@ package io.tidemark.tools.saga;
 
 import picocli.CommandLine.Command;
 
-/** Groups the commands about where compensations may go. */
+/** Groups the commands for webhook destinations. */
 @Command(
     name = "destination",
-    description = "Say where the cluster may call to undo steps of transactions.",
+    description = "Manage the URLs that compensation webhooks may call.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {"", "Example:", "  tidemark destination put payments https://pay.example.com/undo"},
     subcommands = {

@@ -10,10 +10,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Allows calls no longer. */
+/** Deletes a destination. */
 @Command(
     name = "delete",
-    description = "Allow calls there no longer. Those that are still to be made become dead.",
+    description = "Delete a destination. Compensations that still have to call it become dead.",
     footer = {"", "Example:", "  tidemark destination delete payments"})
 final class DestinationDeleteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

@@ -10,10 +10,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Prints where calls may go. */
+/** Lists destinations. */
 @Command(
     name = "list",
-    description = "Print where calls may go.",
+    description = "List the allowed webhook destinations.",
     footer = {"", "Example:", "  tidemark destination list"})
 final class DestinationListCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

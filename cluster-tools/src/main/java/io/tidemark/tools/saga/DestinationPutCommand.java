@@ -18,27 +18,28 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Allows calls to an address. */
+/** Creates or updates a destination. */
 @Command(
     name = "put",
     description =
-        "Allow calls to an address and all below it. Prints the secret by which the receiver knows"
-            + " them, once.",
+        "Allow webhooks to a URL and all paths below it. Prints the signing secret once;"
+            + " the receiver uses it to verify requests.",
     footer = {"", "Example:", "  tidemark destination put payments https://pay.example.com/undo"})
 final class DestinationPutCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
 
-  @Parameters(index = "0", paramLabel = "NAME", description = "How you call it.")
+  @Parameters(index = "0", paramLabel = "NAME", description = "A name for the destination.")
   private String name = "";
 
-  @Parameters(index = "1", paramLabel = "URL", description = "Where calls may go.")
+  @Parameters(index = "1", paramLabel = "URL", description = "The allowed URL prefix.")
   private String url = "";
 
   @Option(
       names = "--secret-file",
       paramLabel = "FILE",
-      description = "Has the secret (whsec_...), if the cluster shall not draw one.")
+      description =
+          "A file with the signing secret (whsec_...) (default: the cluster generates one).")
   private @Nullable Path secret;
 
   @Override

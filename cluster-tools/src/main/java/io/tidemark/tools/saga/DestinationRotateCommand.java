@@ -10,10 +10,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Draws another secret. */
+/** Rotates a destination's signing secret. */
 @Command(
     name = "rotate",
-    description = "Draw another secret, and print it. The former signs as well for a day.",
+    description =
+        "Generate and print a new signing secret. For one day, requests are also signed"
+            + " with the old one.",
     footer = {"", "Example:", "  tidemark destination rotate payments"})
 final class DestinationRotateCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

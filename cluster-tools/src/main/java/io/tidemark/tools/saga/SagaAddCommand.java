@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 /** Registers a compensation. */
 @Command(
     name = "add",
-    description = "Say which call undoes the next step of an open transaction.",
+    description = "Register a webhook that undoes the next step of an open transaction.",
     footer = {
       "",
       "Example:",
@@ -30,10 +30,10 @@ final class SagaAddCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "TRANSACTION", description = "The transaction.")
   private String transaction = "";
 
-  @Parameters(index = "1", paramLabel = "URL", description = "Where to post.")
+  @Parameters(index = "1", paramLabel = "URL", description = "The URL to POST to.")
   private String url = "";
 
-  @Option(names = "--body", paramLabel = "TEXT", description = "What to post (default: {}).")
+  @Option(names = "--body", paramLabel = "TEXT", description = "The request body (default: {}).")
   private @Nullable String body;
 
   @Override

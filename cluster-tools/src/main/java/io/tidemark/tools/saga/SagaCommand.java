@@ -5,10 +5,10 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 
-/** Groups the commands about compensations. */
+/** Groups the compensation commands. */
 @Command(
     name = "saga",
-    description = "Undo elsewhere what a transaction did, if it comes to nothing.",
+    description = "Manage compensations, which undo the steps of aborted transactions.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
@@ -27,7 +27,7 @@ public final class SagaCommand {
 
   static final String ALL = "/v1/compensations";
 
-  /** Any text makes a path of one segment; whether it is an id is for the node to say. */
+  /** Returns a compensation's path. The id is escaped here and validated by the server. */
   static String path(String id) {
     return ALL + "/" + segment(id);
   }
@@ -36,7 +36,7 @@ public final class SagaCommand {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  /** A call that can be made again, because the same again is the same. */
+  /** Returns an idempotent request, which is safe to retry. */
   static ApiCall repeatable(String method, String path, String body) {
     return new ApiCall(method, path, body, "application/json", true);
   }

@@ -11,10 +11,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Says that a compensation is not needed. */
+/** Dismisses a compensation. */
 @Command(
     name = "dismiss",
-    description = "Say that a compensation is not needed, or was made by hand.",
+    description = "Dismiss a compensation that is not needed or was done manually.",
     footer = {
       "",
       "Example:",

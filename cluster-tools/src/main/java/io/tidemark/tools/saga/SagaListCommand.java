@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 /** Prints compensations. */
 @Command(
     name = "list",
-    description = "Print the calls that undo steps of transactions.",
+    description = "List compensations.",
     footer = {"", "Example:", "  tidemark saga list --state dead"})
 final class SagaListCommand implements Callable<Integer> {
   private static final List<String> HEADER =
@@ -29,13 +29,13 @@ final class SagaListCommand implements Callable<Integer> {
   @Option(
       names = "--state",
       paramLabel = "STATE",
-      description = "Only those that are registered, pending, done, dead or dismissed.")
+      description = "Filter by state: registered, pending, done, dead or dismissed.")
   private @Nullable String state;
 
   @Option(
       names = "--transaction",
       paramLabel = "ID",
-      description = "Only those of a transaction, in the order in which they were registered.")
+      description = "List only this transaction's compensations, in registration order.")
   private @Nullable String transaction;
 
   @Override

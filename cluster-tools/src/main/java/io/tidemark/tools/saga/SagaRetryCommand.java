@@ -9,10 +9,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Has a compensation called again. */
+/** Retries a compensation. */
 @Command(
     name = "retry",
-    description = "Have a compensation called at once that is dead, or waits after a failure.",
+    description = "Immediately retry a compensation that is dead or is waiting after a failure.",
     footer = {"", "Example:", "  tidemark saga retry cp_5f0c9ae1b2d3c4f5a6978812_1"})
 final class SagaRetryCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
 /** Prints a compensation. */
 @Command(
     name = "show",
-    description = "Print how a compensation stands.",
+    description = "Print the status of a compensation.",
     footer = {"", "Example:", "  tidemark saga show cp_5f0c9ae1b2d3c4f5a6978812_1"})
 final class SagaShowCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

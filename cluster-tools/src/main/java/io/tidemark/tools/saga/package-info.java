@@ -1,4 +1,4 @@
-/** What undoes the steps of transactions elsewhere, and where it may go. */
+/** {@code tidemark saga} and {@code destination}: compensation webhooks and their allowed URLs. */
 @NullMarked
 package io.tidemark.tools.saga;
 

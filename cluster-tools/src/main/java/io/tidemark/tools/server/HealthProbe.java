@@ -13,20 +13,20 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Asks a node on this machine for its health: what a container's health check runs every few
- * seconds. It loads as little as can be, and so is no subcommand.
+ * The container health check, which probes the local node every few seconds. It is a separate main
+ * class rather than a subcommand so that it loads as few classes as possible.
  */
 public final class HealthProbe {
 
   private static final int MILLIS_MAX = 2_000;
-  private static final int ANSWER_BYTES_MAX = 4_096;
+  private static final int RESPONSE_BYTES_MAX = 4_096;
   private static final String HTTP_DEFAULT = "127.0.0.1:8080";
   private static final String SUCCESS = "HTTP/1.1 200 ";
 
   private HealthProbe() {}
 
   /**
-   * Exits with 0 if the node says that it is well, with 1 otherwise, and prints what it said.
+   * Prints the response body, and exits with 0 if the node is healthy or 1 otherwise.
    *
    * @param args {@code liveness} or {@code readiness}
    */
@@ -35,21 +35,21 @@ public final class HealthProbe {
       System.err.println("usage: HealthProbe liveness|readiness");
       System.exit(ExitCode.USAGE.code());
     }
-    boolean well;
+    boolean healthy;
     try {
       Map<String, String> environment = System.getenv();
-      String answer = answer(socket(environment), address(environment), "/health/" + args[0]);
-      well = answer.startsWith(SUCCESS);
-      System.out.println(answer.substring(answer.lastIndexOf('\n') + 1));
+      String response = answer(socket(environment), address(environment), "/health/" + args[0]);
+      healthy = response.startsWith(SUCCESS);
+      System.out.println(response.substring(response.lastIndexOf('\n') + 1));
     } catch (IOException | IllegalArgumentException e) {
-      well = false;
+      healthy = false;
       System.out.println(e.getMessage());
     }
-    // The codes that Docker knows; 2 is reserved there.
-    System.exit(well ? 0 : 1);
+    // Docker's health check codes; it reserves 2.
+    System.exit(healthy ? 0 : 1);
   }
 
-  /** Where the node of this container serves: at its port, on whichever address it listens. */
+  /** Returns the local node's HTTP address, using loopback if it listens on a wildcard. */
   static InetSocketAddress address(Map<String, String> environment) {
     HostPort http = HostPort.parse(environment.getOrDefault("TIDEMARK_HTTP", HTTP_DEFAULT));
     return http.isWildcard()
@@ -57,7 +57,9 @@ public final class HealthProbe {
         : new InetSocketAddress(http.host(), http.port());
   }
 
-  /** Not connected yet; over TLS it trusts the node's own certificate, whatever that names. */
+  /**
+   * Returns an unconnected socket. With TLS it trusts the node's certificate, for any host name.
+   */
   static Socket socket(Map<String, String> environment) throws IOException {
     String certificate = environment.get("TIDEMARK_TLS_CERTIFICATE");
     return certificate == null
@@ -66,9 +68,9 @@ public final class HealthProbe {
   }
 
   /**
-   * The whole answer, header and body.
+   * Sends a GET and returns the raw response, headers and body.
    *
-   * @param unconnected is closed in the end
+   * @param unconnected the socket to use, which this method closes
    */
   public static String answer(Socket unconnected, InetSocketAddress address, String path)
       throws IOException {
@@ -77,8 +79,8 @@ public final class HealthProbe {
       socket.setSoTimeout(MILLIS_MAX);
       String request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
       socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-      InputStream answer = socket.getInputStream();
-      return new String(answer.readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8);
+      InputStream response = socket.getInputStream();
+      return new String(response.readNBytes(RESPONSE_BYTES_MAX), StandardCharsets.UTF_8);
     }
   }
 }

@@ -5,14 +5,14 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Writes an event of the log as a line of JSON in ASCII: what came from outside can neither control
- * a terminal nor turn the direction of writing. Made by logback.xml.
+ * Encodes a log event as one line of ASCII JSON, so that untrusted input can't inject terminal
+ * control sequences or change the text direction. Instantiated by logback.xml.
  */
 public final class JsonLines extends JsonEncoder {
 
   private static final int LAST_ASCII = 0x7e;
 
-  /** Tells what an operator looks for. */
+  /** Selects the fields that are useful to operators. */
   public JsonLines() {
     setWithSequenceNumber(false);
     setWithNanoseconds(false);

@@ -6,24 +6,24 @@ import ch.qos.logback.core.Appender;
 import org.slf4j.LoggerFactory;
 
 /**
- * What stands between a node and its standard error. Whoever reads that may stop doing so, as a
- * terminal or a container's log does; neither the log of the cluster nor a halt may wait for it.
+ * A queue between the node's logging and standard error. The reader, such as a terminal or a
+ * container runtime, may stall, and that must block neither the Raft log nor a halt.
  */
 final class LogQueue {
 
-  /** What logback.xml calls it. */
+  /** The appender's name in logback.xml. */
   private static final String NAME = "queue";
 
   private static final String PROPERTY = "tidemark.log.appender";
 
   private LogQueue() {}
 
-  /** Has this process log through the queue. To be called before anything is logged. */
+  /** Routes this process's logging through the queue. Call before anything is logged. */
   static void use() {
     System.setProperty(PROPERTY, NAME);
   }
 
-  /** Waits a short while until all is written; nothing more is logged after it. */
+  /** Waits briefly for the queue to drain. Later log messages are dropped. */
   static void end() {
     if (LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME) instanceof Logger root) {
       Appender<ILoggingEvent> queue = root.getAppender(NAME);

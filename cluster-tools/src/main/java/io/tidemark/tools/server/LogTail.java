@@ -4,10 +4,10 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import io.tidemark.access.Redaction;
 
-/** Keeps the last part of the log in memory. Made by logback.xml. */
+/** Keeps the most recent log output in memory. Instantiated by logback.xml. */
 public final class LogTail extends OutputStreamAppender<ILoggingEvent> {
 
-  /** Some 5,000 lines. */
+  /** About 5,000 lines. */
   static final int BYTES_MAX = 1 << 20;
 
   private final RingOutput ring = new RingOutput(BYTES_MAX);
@@ -18,7 +18,7 @@ public final class LogTail extends OutputStreamAppender<ILoggingEvent> {
     super.start();
   }
 
-  /** Whole lines, the oldest first. */
+  /** Returns the retained lines, oldest first, with credentials redacted. */
   String text() {
     return Redaction.apply(ring.text());
   }

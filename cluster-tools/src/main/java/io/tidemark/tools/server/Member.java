@@ -7,10 +7,10 @@ import io.tidemark.node.identity.StartRefusedException;
 public interface Member {
 
   /**
-   * Stops gracefully: takes no more requests, seals what it holds, hands over leadership, closes.
-   * Called once. Takes at most the configuration's {@code drainMillisMax}.
+   * Stops gracefully: rejects new requests, seals its reservations, transfers leadership and
+   * closes. Called once, and takes at most the configured {@code drainMillisMax}.
    *
-   * @return whether all of that was done in time
+   * @return whether it finished in time
    */
   boolean drain();
 
@@ -19,9 +19,9 @@ public interface Member {
   interface Start {
 
     /**
-     * Returns once the member runs, which may take as long as its peers do.
+     * Starts a member and returns once it is running. This may wait for its peers to start.
      *
-     * @throws StartRefusedException if it must not run; then nothing was changed on disk
+     * @throws StartRefusedException if it must not run; nothing was changed on disk
      */
     Member start(NodeConfig config) throws StartRefusedException, InterruptedException;
   }

@@ -11,11 +11,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One member from its start to the end of the process.
+ * Runs one member from startup to process exit.
  *
- * <p>A signal starts the JVM's shutdown, whose exit code would be 143. So the shutdown hook waits
- * until the main thread has drained the member, and then halts with the code that we want. A signal
- * that comes while the member still starts ends the process at once: a member may die at any point.
+ * <p>A signal starts the JVM's shutdown, which would exit with code 143. The shutdown hook
+ * therefore waits for the main thread to drain the member, and then halts with our own code. A
+ * signal during startup halts the process immediately, which is safe because a member tolerates a
+ * crash at any point.
  */
 final class MemberRun {
   private static final Logger LOG = LoggerFactory.getLogger(MemberRun.class);
@@ -29,19 +30,19 @@ final class MemberRun {
 
   private final IntConsumer halt;
   private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.STARTING);
-  private final CountDownLatch stopAsked = new CountDownLatch(1);
+  private final CountDownLatch stopRequested = new CountDownLatch(1);
   private final CountDownLatch drained = new CountDownLatch(1);
   private volatile ExitCode result = ExitCode.FAILED;
 
   /**
-   * @param halt ends the process at once with the given code
+   * @param halt halts the process with the given code
    */
   MemberRun(IntConsumer halt) {
     this.halt = halt;
   }
 
   /**
-   * Starts a member, waits for a signal, drains.
+   * Starts a member, waits for a signal, then drains it.
    *
    * @throws StartRefusedException if the member must not run
    */
@@ -58,13 +59,13 @@ final class MemberRun {
       throw e;
     }
     phase.set(Phase.RUNNING);
-    stopAsked.await();
+    stopRequested.await();
     LOG.info("stopping {}: draining for at most {} ms", config.name(), drainMillisMax);
     boolean inTime = member.drain();
     if (inTime) {
       LOG.info("stopped {}", config.name());
     } else {
-      LOG.warn("{} could not drain in time; what it held is burned", config.name());
+      LOG.warn("{} could not drain in time; its unused IDs are burned", config.name());
     }
     result = inTime ? ExitCode.OK : ExitCode.FAILED;
     drained.countDown();
@@ -72,10 +73,10 @@ final class MemberRun {
   }
 
   private void onShutdown(long drainMillisMax) {
-    stopAsked.countDown();
+    stopRequested.countDown();
     switch (phase.get()) {
       case REFUSED -> {
-        // The process ends by itself, with the code of the refusal.
+        // The process is already exiting with the refusal's code.
       }
       case STARTING -> halt.accept(ExitCode.OK.code());
       case RUNNING -> {

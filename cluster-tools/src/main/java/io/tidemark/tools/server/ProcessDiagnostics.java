@@ -11,9 +11,9 @@ import java.util.Map;
 import org.slf4j.LoggerFactory;
 
 /**
- * What this process tells of itself.
+ * This process's configuration, thread dump and recent log.
  *
- * @param configuration secrets are hidden in it
+ * @param configuration the settings, with secrets hidden
  */
 record ProcessDiagnostics(Map<String, String> configuration) implements Diagnostics {
   private static final int THREADS_MAX = 2_000;

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Ends the process at once, with the fault's exit code and one line that says why. */
+/** Logs one line about a fault, then halts the process with the fault's exit code. */
 final class ProcessHalt implements FaultHandler {
 
   private static final Logger LOG = LoggerFactory.getLogger(ProcessHalt.class);

@@ -3,7 +3,7 @@ package io.tidemark.tools.server;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Keeps the last bytes that were written. Safe for use by many threads. */
+/** A ring buffer of the most recently written bytes. Thread-safe. */
 final class RingOutput extends OutputStream {
   private final byte[] ring;
   private long written;
@@ -31,7 +31,7 @@ final class RingOutput extends OutputStream {
     written += kept;
   }
 
-  /** What is kept, as text; if the beginning is gone, from the first whole line on. */
+  /** Returns the buffer as text. After a wraparound, it starts at the first complete line. */
   synchronized String text() {
     if (written <= ring.length) {
       return new String(ring, 0, (int) written, StandardCharsets.UTF_8);

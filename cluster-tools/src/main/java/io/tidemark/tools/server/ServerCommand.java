@@ -23,9 +23,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "server",
     description = {
-      "Run one member of a cluster in the foreground. SIGTERM drains it and exits 0.",
-      "Every setting may also come from a variable (TIDEMARK_DATA_DIR) or a YAML file (data_dir)."
-          + " Flags win over variables over the file."
+      "Run a cluster node in the foreground.",
+      "SIGTERM drains the node, which then exits with code 0. Settings can also come"
+          + " from environment variables (TIDEMARK_DATA_DIR) or a YAML file (data_dir). Flags"
+          + " override variables, which override the file."
     },
     footer = {
       "",
@@ -70,8 +71,8 @@ public final class ServerCommand implements Callable<Integer> {
       paramLabel = "FORMAT",
       defaultValue = "${env:TIDEMARK_LOG_FORMAT:-TEXT}",
       description =
-          "One of ${COMPLETION-CANDIDATES}; JSON is a line an event (TIDEMARK_LOG_FORMAT; default:"
-              + " TEXT).")
+          "One of ${COMPLETION-CANDIDATES}; JSON writes one object per line"
+              + " (TIDEMARK_LOG_FORMAT; default: TEXT).")
   private LogFormat logFormat = LogFormat.TEXT;
 
   @Option(

@@ -23,10 +23,10 @@ import java.security.SecureRandom;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
-/** A node and the servers in front of it. */
+/** A node together with its HTTP and Redis servers. */
 public final class ServingMember implements Member {
 
-  /** How long HTTP requests may go on after the node has drained. */
+  /** How long in-flight HTTP requests may continue after the node has drained. */
   private static final long HTTP_DRAIN_MILLIS_MAX = 1_000;
 
   private final Node node;
@@ -41,7 +41,9 @@ public final class ServingMember implements Member {
     this.gc = gc;
   }
 
-  /** Serves HTTP first, so that a node that waits for its peers can say so. */
+  /**
+   * Starts a member. HTTP starts first, so that the node can report that it is waiting for peers.
+   */
   public static Member start(NodeConfig config) throws StartRefusedException, InterruptedException {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     JvmGcMetrics gc = bindProcess(registry);

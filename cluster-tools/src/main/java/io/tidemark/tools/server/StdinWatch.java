@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Ends this process when its standard input ends. A parent that holds the other end of the pipe so
- * takes its children along however it dies, also by SIGKILL.
+ * Stops this process when its standard input closes. A child therefore exits with the parent that
+ * holds the pipe, even if the parent is killed by SIGKILL.
  */
 final class StdinWatch {
   private StdinWatch() {}
@@ -13,7 +13,7 @@ final class StdinWatch {
   /**
    * Starts watching.
    *
-   * @param onEnd called once, on a thread of its own
+   * @param onEnd called once, on a dedicated thread
    */
   static void start(InputStream stdin, Runnable onEnd) {
     Thread.ofPlatform()
@@ -30,10 +30,10 @@ final class StdinWatch {
     byte[] ignored = new byte[64];
     try {
       while (stdin.read(ignored) >= 0) {
-        // Nothing is expected; only the end matters.
+        // Discard input; only EOF matters.
       }
     } catch (IOException e) {
-      // An input that broke has ended, too.
+      // Treat a read error as EOF.
     }
   }
 }

@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends a span for every answer to a sampled request to an OpenTelemetry collector, as JSON over
- * HTTP (OTLP 1.0). What a collector doesn't take in time is dropped: requests never wait for it.
+ * Exports one span per sampled request to an OpenTelemetry collector, as JSON over HTTP (OTLP 1.0).
+ * Spans are dropped if the collector is too slow, so requests never wait for it.
  */
 final class TraceExport implements AccessLog.Tracing {
 
@@ -39,7 +39,7 @@ final class TraceExport implements AccessLog.Tracing {
   private static final int WAITING_MAX = 10_000;
   private static final int SENT_MAX = 1_000;
   private static final long PAUSE_MILLIS = 1_000;
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
+  private static final Duration RESPONSE_MAX = Duration.ofSeconds(10);
 
   private static final int KIND_SERVER = 2;
   private static final int STATUS_ERROR = 2;
@@ -62,7 +62,7 @@ final class TraceExport implements AccessLog.Tracing {
     this.node = node;
   }
 
-  /** Whether spans can be sent there; a password in it would not be. */
+  /** Returns whether the URL is usable. User info is rejected because it would not be sent. */
   static boolean isCollector(URI address) {
     return address.getHost() != null
         && address.getUserInfo() == null
@@ -71,9 +71,9 @@ final class TraceExport implements AccessLog.Tracing {
   }
 
   /**
-   * Sends from now on, as long as the process lives.
+   * Starts an exporter that runs until the process exits.
    *
-   * @param collector its address; without a path, that of the protocol is meant
+   * @param collector the collector's URL; without a path, OTLP's default path is used
    */
   static TraceExport started(URI collector, String node, OutboundTrust trust) {
     boolean bare = collector.getPath().isEmpty() || collector.getPath().equals("/");
@@ -114,34 +114,34 @@ final class TraceExport implements AccessLog.Tracing {
     try {
       HttpRequest request =
           HttpRequest.newBuilder(collector)
-              .timeout(ANSWER_MAX)
+              .timeout(RESPONSE_MAX)
               .header("Content-Type", "application/json")
               .POST(HttpRequest.BodyPublishers.ofString(json(spans)))
               .build();
       int status = client().send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
-      trouble = status < SUCCESS_END ? "" : "it answered " + status;
+      trouble = status < SUCCESS_END ? "" : "it responded with status " + status;
     } catch (IOException e) {
       trouble = RequestFailure.describe(e);
     }
     if (trouble.isEmpty() && overflown) {
-      trouble = "more than %d waited".formatted(WAITING_MAX);
+      trouble = "more than %d were queued".formatted(WAITING_MAX);
     }
     overflown = false;
     if (!trouble.isEmpty() && !trouble.equals(lastTrouble)) {
-      // Without the path: some collectors want a secret in it.
-      LOG.warn("spans are dropped: {} doesn't take them: {}", collector.getAuthority(), trouble);
+      // Omit the path, in which some collectors expect a secret.
+      LOG.warn("spans are dropped: {} doesn't accept them: {}", collector.getAuthority(), trouble);
     }
     lastTrouble = trouble;
   }
 
-  /** A new one whenever the trusted CAs have changed. */
+  /** Returns the HTTP client, which is recreated whenever the trusted CAs change. */
   private HttpClient client() {
     SSLContext tls = trust.context();
     if (client == null || !client.sslContext().equals(tls)) {
       if (client != null) {
         client.shutdownNow();
       }
-      client = HttpClient.newBuilder().connectTimeout(ANSWER_MAX).sslContext(tls).build();
+      client = HttpClient.newBuilder().connectTimeout(RESPONSE_MAX).sslContext(tls).build();
     }
     return client;
   }
@@ -159,7 +159,7 @@ final class TraceExport implements AccessLog.Tracing {
     return mapper.writeValueAsString(root);
   }
 
-  /** Names are those of OpenTelemetry's conventions for HTTP. */
+  /** Writes a span, using OpenTelemetry's semantic conventions for HTTP. */
   private static void write(ObjectNode json, Span span) {
     String[] parent = span.traceparent().split("-", -1);
     int query = span.uri().indexOf('?');

@@ -26,7 +26,7 @@ public final class Umask {
   }
 
   /** Sets the umask and returns the previous one, or {@code mask} if it can't be set. */
-  @SuppressWarnings("restricted") // The C library's own declaration of umask.
+  @SuppressWarnings("restricted") // The descriptor matches umask in the C library.
   public static int set(int mask) {
     try {
       Linker linker = Linker.nativeLinker();

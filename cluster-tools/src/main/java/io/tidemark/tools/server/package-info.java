@@ -1,4 +1,4 @@
-/** {@code tidemark server}: one node as a process, from its start to its end. */
+/** {@code tidemark server}: runs one node as a process, from startup to shutdown. */
 @NullMarked
 package io.tidemark.tools.server;
 

@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Keeps a file for each day. The present one is plain text that only grows; once its day is over,
- * it gets the cluster's signature at its end, is compressed, and never changes. What comes later
- * with an earlier time, as after a restore, is of the present day.
+ * Writes events to one file per day. The current day's file is append-only plain text. When the day
+ * is over, the file gets the cluster's signature, is compressed, and never changes again. Later
+ * events with an earlier timestamp, as after a restore, go into the current day's file.
  */
 final class DirectoryTarget implements Target {
 
@@ -44,11 +44,11 @@ final class DirectoryTarget implements Target {
   private String presentDay = "";
 
   /**
-   * A directory, which is made if it is missing.
+   * Opens and locks a directory, creating it if necessary.
    *
-   * @param signing gives the signature for an event of this id, as a line; empty if there can be
-   *     none
-   * @throws IOException if somebody else ships to it
+   * @param signing returns the signature line for an event id, or an empty string if the event
+   *     can't be signed
+   * @throws IOException if another shipper holds the lock
    */
   DirectoryTarget(Path directory, UnaryOperator<String> signing) throws IOException {
     this.directory = PrivateFiles.createDirectory(directory);
@@ -58,7 +58,7 @@ final class DirectoryTarget implements Target {
             directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     if (lock.tryLock() == null) {
       lock.close();
-      throw new IOException("somebody else ships to " + directory);
+      throw new IOException("another shipper writes to " + directory);
     }
     recover();
   }
@@ -121,7 +121,7 @@ final class DirectoryTarget implements Target {
       endDaysBefore(day);
       append(directory.resolve(BEGIN + day + PRESENT), text.toString());
       presentDay = day;
-      this.last = events.get(end - 1).id(); // Ending the day may fail, and these are here.
+      this.last = events.get(end - 1).id(); // Record progress now: closing the day may fail.
       begin = end;
     }
     this.last = last;
@@ -131,7 +131,7 @@ final class DirectoryTarget implements Target {
     return day.compareTo(presentDay) < 0 ? presentDay : day;
   }
 
-  /** All of it or nothing: what is not whole is cut off again. */
+  /** Appends and fsyncs the text. A partial write is truncated away. */
   private static void append(Path file, String text) throws IOException {
     try (FileChannel channel =
         PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -183,7 +183,7 @@ final class DirectoryTarget implements Target {
     Files.delete(file);
   }
 
-  /** Whatever was being written when an earlier run ended is undone. */
+  /** Rolls back any write that an earlier run left incomplete, and restores the cursor. */
   private void recover() throws IOException {
     if (Files.exists(directory.resolve(SCOPE))) {
       scope = Files.readString(directory.resolve(SCOPE)).strip();

@@ -4,7 +4,7 @@ import io.tidemark.tools.event.EventFeed;
 import java.time.Instant;
 import java.util.BitSet;
 
-/** Which events a target has, by their numbers, counted back from its cursor. */
+/** The set of events that a target has, indexed by their distance from its cursor. */
 public final class Inventory {
 
   /** Far more events than a cluster keeps. */
@@ -14,12 +14,12 @@ public final class Inventory {
   private final BitSet present = new BitSet();
   private Instant since = Instant.MIN;
 
-  /** An empty inventory of a target whose cursor is the event with this id. */
+  /** Creates an empty inventory for a target whose cursor is the given event id. */
   public Inventory(String cursor) {
     this.cursor = EventFeed.numberOf(cursor);
   }
 
-  /** Notes an event that the target has. */
+  /** Records an event that the target has. */
   public void add(ShippedEvent event) {
     long depth = cursor - EventFeed.numberOf(event.id());
     if (depth >= 0 && depth < DEPTH_MAX) {
@@ -27,12 +27,12 @@ public final class Inventory {
     }
   }
 
-  /** Notes that events before this time may have been shipped and later deleted or archived. */
+  /** Records that events before this time may have been shipped and later deleted or archived. */
   public void prunedBefore(Instant time) {
     since = time.isAfter(since) ? time : since;
   }
 
-  /** Whether an event up to the cursor was never shipped. */
+  /** Returns whether an event at or before the cursor was never shipped. */
   boolean lacks(ShippedEvent event) {
     long depth = cursor - EventFeed.numberOf(event.id());
     return depth >= 0

@@ -23,8 +23,8 @@ final class KafkaOptions {
       names = "--kafka-config",
       paramLabel = "FILE",
       description =
-          "Settings of Kafka's clients, as in --command-config of its own tools: TLS, SASL and"
-              + " others.")
+          "A Kafka client properties file for TLS, SASL and other settings, like"
+              + " --command-config of Kafka's tools.")
   private @Nullable Path config;
 
   @Option(
@@ -37,7 +37,7 @@ final class KafkaOptions {
   private String caCertificate = "";
 
   /**
-   * The client properties that the options describe.
+   * Returns the client properties for these options.
    *
    * @throws IllegalArgumentException if the options contradict each other or a file is malformed
    */

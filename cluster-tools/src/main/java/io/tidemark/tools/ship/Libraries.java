@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds libraries that only this command needs: they lie beside the server's. */
+/** Loads the libraries that only this command needs, which are not on the server's class path. */
 final class Libraries {
 
   private static final String FOLDER = "lib/ship";
@@ -47,7 +47,7 @@ final class Libraries {
     return Postgres.driver().connect(url, properties);
   }
 
-  /** The names of the properties that PostgreSQL's driver reads. */
+  /** Returns the names of the properties that PostgreSQL's driver reads. */
   static Set<String> postgresProperties() {
     try {
       return Stream.of(Postgres.driver().getPropertyInfo(Postgres.ANY_URL, new Properties()))
@@ -59,12 +59,12 @@ final class Libraries {
   }
 
   /**
-   * A topic of Kafka. The rest of this thread's life, the client finds there what its settings
-   * name, such as login modules.
+   * Creates a Kafka target. Also sets this thread's context class loader permanently, so that the
+   * Kafka client can load classes named in its settings, such as login modules.
    *
-   * @param address as typed
-   * @param settings of all its clients
-   * @throws IllegalArgumentException if the address is none
+   * @param address the address from the command line
+   * @param settings the properties for all Kafka clients
+   * @throws IllegalArgumentException if the address is invalid
    */
   static Target kafka(String address, Properties settings) {
     ClassLoader loader = loader();
@@ -78,11 +78,11 @@ final class Libraries {
               .newInstance();
       return maker.make(address, settings);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("the distribution is not whole", e);
+      throw new IllegalStateException("the distribution is incomplete", e);
     }
   }
 
-  /** Lives as long as the process. */
+  /** Creates a class loader for the libraries. It is never closed. */
   private static ClassLoader loader() {
     ClassLoader own = Objects.requireNonNull(Libraries.class.getClassLoader());
     try {
@@ -113,7 +113,7 @@ final class Libraries {
     }
   }
 
-  /** Loads what uses Kafka itself: the loader that has the command doesn't see the library. */
+  /** Loads our Kafka classes child-first, because the parent loader can't see the Kafka library. */
   private static final class Loader extends URLClassLoader {
 
     Loader(URL[] jars, ClassLoader parent) {

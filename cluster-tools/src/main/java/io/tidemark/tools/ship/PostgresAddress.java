@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a database is.
+ * The address of a PostgreSQL database.
  *
- * @param servers one, or several with commas between: the driver takes the first that answers
- * @param url for the driver, which may log it; it has no credentials and no parameters
- * @param properties for the driver, with user and password
+ * @param servers comma-separated servers; the driver uses the first that responds
+ * @param url the JDBC URL, without credentials or parameters because the driver may log it
+ * @param properties the driver's properties, including user and password
  */
 record PostgresAddress(String servers, String url, Map<String, String> properties) {
 
@@ -33,11 +33,11 @@ record PostgresAddress(String servers, String url, Map<String, String> propertie
   }
 
   /**
-   * Reads {@code postgresql://user:password@host:port/database?...}, as libpq takes it.
+   * Parses a libpq URI: {@code postgresql://user:password@host:port/database?...}.
    *
-   * @param environment has defaults, such as {@code PGPASSWORD}
-   * @throws IllegalArgumentException if it is no such address; the message does not repeat it, as
-   *     it may have a password
+   * @param environment supplies defaults, such as {@code PGPASSWORD}
+   * @throws IllegalArgumentException if the URI is invalid; the message doesn't quote it, because
+   *     it may contain a password
    */
   static PostgresAddress of(String text, Map<String, String> environment) {
     URI address;
@@ -79,7 +79,7 @@ record PostgresAddress(String servers, String url, Map<String, String> propertie
         PostgresParameters.translate(parameters, environment));
   }
 
-  /** A plus is a blank here, as it is for the driver. */
+  /** Parses the query. As in the driver, a plus sign means a space. */
   private static void readQuery(String query, Map<String, String> parameters) {
     for (String parameter : query.split("&", -1)) {
       if (parameter.equals("ssl")) {
@@ -129,12 +129,12 @@ record PostgresAddress(String servers, String url, Map<String, String> propertie
             .formatted(reason));
   }
 
-  /** A plus is a plus here, not a blank. */
+  /** Decodes percent escapes, leaving plus signs unchanged. */
   private static String decoded(String text) {
     return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 
-  /** Without the properties, which may have passwords. */
+  /** Omits the properties, which may contain passwords. */
   @Override
   public String toString() {
     return url;

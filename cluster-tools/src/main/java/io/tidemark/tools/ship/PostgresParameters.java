@@ -7,11 +7,11 @@ import java.util.TreeSet;
 
 /**
  * Translates libpq's connection parameters to the JDBC driver's properties. The driver ignores
- * names that it doesn't know, so whatever has no translation is refused.
+ * names that it doesn't know, so a parameter without a translation is rejected.
  */
 final class PostgresParameters {
 
-  /** libpq's variables that protect a connection, and the parameters they are defaults for. */
+  /** libpq's security-related environment variables, and the parameters they set defaults for. */
   private static final Map<String, String> VARIABLES =
       Map.of(
           "PGPASSWORD", "password",
@@ -23,10 +23,11 @@ final class PostgresParameters {
           "PGREQUIREAUTH", "require_auth");
 
   /**
-   * How to write a parameter for the driver.
+   * The driver's equivalent of a libpq parameter.
    *
-   * @param property empty if the driver always behaves as the accepted values say
-   * @param values the accepted ones, with their translations; empty to pass on any value
+   * @param property the driver's property; empty if the driver always behaves as the accepted
+   *     values specify
+   * @param values the accepted values and their translations; empty to pass any value through
    */
   private record Translation(String property, Map<String, String> values) {
 
@@ -63,16 +64,16 @@ final class PostgresParameters {
                   "targetServerType",
                   Map.of("any", "any", "primary", "primary", "read-write", "primary"))));
 
-  /** These name classes of the user's, which may read properties of their own. */
+  /** Properties that name user-supplied classes, which may read properties of their own. */
   private static final Set<String> PLUGINS =
       Set.of("socketFactory", "sslfactory", "authenticationPluginClassName");
 
   private PostgresParameters() {}
 
   /**
-   * The driver's properties for the parameters of an address.
+   * Returns the driver's properties for the parameters of an address.
    *
-   * @throws IllegalArgumentException if one would have no effect; never quotes a value
+   * @throws IllegalArgumentException if a parameter would have no effect; never quotes a value
    */
   static Map<String, String> translate(Map<String, String> given, Map<String, String> environment) {
     Set<String> known = Libraries.postgresProperties();
@@ -123,7 +124,9 @@ final class PostgresParameters {
     }
   }
 
-  /** Given a root certificate, libpq verifies the server in cases in which the driver doesn't. */
+  /**
+   * Matches libpq, which, given a root certificate, verifies the server in more cases than JDBC.
+   */
   private static void verifyAsLibpqDoes(Map<String, String> properties) {
     if (properties.remove("sslrootcert", "system")) {
       if (!properties.computeIfAbsent("sslmode", _ -> "verify-full").equals("verify-full")) {

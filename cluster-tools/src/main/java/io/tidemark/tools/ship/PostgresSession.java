@@ -14,29 +14,30 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to PostgreSQL that is made anew when its server is gone, also if that vanished
- * without a word. Before a transaction the server must give a sign of life soon; within one only a
- * long silence counts, because a statement may take its time.
+ * A PostgreSQL connection that reconnects when the server is gone, even if it disappeared without
+ * closing the socket. The connection is validated with a short timeout before each transaction.
+ * Within a transaction the timeout is long, because a statement may be slow.
  */
 final class PostgresSession implements AutoCloseable {
 
   private static final String SCHEMA = "postgresql.sql";
-  private static final String IS_MADE = "select to_regclass('tidemark.shipped') is not null";
+  private static final String HAS_SCHEMA = "select to_regclass('tidemark.shipped') is not null";
   private static final String HAS_SCOPE =
       "select exists (select from pg_attribute where attrelid = 'tidemark.shipped'::regclass"
           + " and attname = 'scope')";
 
-  /** For a schema that an older version has made. */
+  /** Upgrades a schema created by an older version. */
   private static final String ADD_SCOPE =
       "alter table tidemark.shipped add column if not exists scope text not null default ''";
 
-  private static final int SIGN_OF_LIFE_SECONDS_MAX = 10;
+  private static final int VALIDATION_SECONDS_MAX = 10;
   private static final String LOGIN_SECONDS_MAX = "30";
   private static final String SILENCE_SECONDS_MAX = "300";
 
   /**
-   * The server, too, gives up a shipper that vanished: or else its locks would stay for hours. The
-   * settings end with the transaction, because a pooler lends the session to others afterwards.
+   * Timeouts that let the server drop a dead shipper, whose locks would otherwise stay for hours.
+   * They are local to the transaction, because a pooler gives the session to other clients
+   * afterwards.
    */
   private static final String BOUNDS =
       "set local lock_timeout = '1min'; set local idle_in_transaction_session_timeout = '1min';"
@@ -48,9 +49,9 @@ final class PostgresSession implements AutoCloseable {
   private @Nullable Connection open;
 
   /**
-   * Connects to nobody yet.
+   * Creates a session without connecting.
    *
-   * @param address what it says of the driver's settings wins
+   * @param address its driver properties override the defaults set here
    */
   PostgresSession(PostgresAddress address) {
     this.address = address;
@@ -64,7 +65,7 @@ final class PostgresSession implements AutoCloseable {
     properties.putAll(address.properties());
   }
 
-  /** What is done in a transaction. */
+  /** The body of a transaction. */
   @FunctionalInterface
   interface Work<T> {
     T with(Connection connection) throws SQLException, IOException;
@@ -85,7 +86,7 @@ final class PostgresSession implements AutoCloseable {
       throw explained(e);
     } finally {
       if (!done) {
-        close(); // What it had begun is undone by the server.
+        close(); // The server rolls back the open transaction.
       }
     }
   }
@@ -93,7 +94,7 @@ final class PostgresSession implements AutoCloseable {
   private Connection connection() throws SQLException, IOException {
     Connection known = open;
     if (known != null) {
-      if (known.isValid(SIGN_OF_LIFE_SECONDS_MAX)) {
+      if (known.isValid(VALIDATION_SECONDS_MAX)) {
         return known;
       }
       known.abort(Runnable::run);
@@ -103,7 +104,7 @@ final class PostgresSession implements AutoCloseable {
     made.setAutoCommit(false);
     try (Statement statement = made.createStatement()) {
       statement.execute(BOUNDS);
-      if (!holds(statement, IS_MADE)) {
+      if (!holds(statement, HAS_SCHEMA)) {
         statement.execute(schema());
       }
       if (!holds(statement, HAS_SCOPE)) {
@@ -126,13 +127,13 @@ final class PostgresSession implements AutoCloseable {
     }
   }
 
-  /** The driver's own words name neither the server nor what became of the connection. */
+  /** Adds the server's address and the kind of failure, which the driver's messages omit. */
   private IOException explained(SQLException thrown) {
     Throwable cause = thrown;
     while (cause.getCause() != null && !(cause instanceof IOException)) {
       cause = cause.getCause();
     }
-    String said =
+    String detail =
         switch (cause) {
           case SocketTimeoutException _ -> " doesn't answer";
           case SSLException _ ->
@@ -140,7 +141,7 @@ final class PostgresSession implements AutoCloseable {
           case IOException _ -> " can't be reached: " + cause;
           default -> ": " + thrown.getMessage();
         };
-    return new IOException("PostgreSQL at " + address.servers() + said, thrown);
+    return new IOException("PostgreSQL at " + address.servers() + detail, thrown);
   }
 
   @Override

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Keeps events in PostgreSQL. How far it got is written in the transaction that adds them, so that
- * of two that ship at once only one goes on.
+ * Writes events to PostgreSQL. The cursor is updated in the same transaction as the events, so only
+ * one of two concurrent shippers can proceed.
  */
 final class PostgresTarget implements Target {
 
@@ -49,7 +49,7 @@ final class PostgresTarget implements Target {
     move(cursor, List.of(), new Cursor(cursor, scope));
   }
 
-  /** The primary key keeps out the events that come a second time. */
+  /** Rewinds the cursor. The primary key filters out events that are shipped a second time. */
   @Override
   public boolean rewind(String cursor, String scope) throws IOException {
     move(cursor, List.of(), new Cursor("", scope));
@@ -65,7 +65,7 @@ final class PostgresTarget implements Target {
     session.inTransaction(
         connection -> {
           if (!shipped(connection, true).equals(new Cursor(before, scope))) {
-            throw new RivalException("somebody else ships to this database");
+            throw new RivalException("another shipper writes to this database");
           }
           createMonths(connection, events);
           insert(connection, events);
@@ -108,7 +108,7 @@ final class PostgresTarget implements Target {
         int column = 3;
         for (String field :
             List.of("tenant", "principal", "action", "object", "outcome", "request_id")) {
-          // A NUL is the one character that PostgreSQL has no room for.
+          // PostgreSQL text can't contain NUL.
           insert.setString(column++, event.text(field).replace("\0", ""));
         }
         insert.setString(column, event.line());

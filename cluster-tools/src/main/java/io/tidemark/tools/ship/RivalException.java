@@ -2,12 +2,12 @@ package io.tidemark.tools.ship;
 
 import java.io.IOException;
 
-/** Somebody else ships to the same target, and has got further. */
+/** Another shipper writes to the same target and has advanced the cursor. */
 public final class RivalException extends IOException {
 
   private static final long serialVersionUID = 1L;
 
-  /** Names the target. */
+  /** Creates the exception with a message that names the target. */
   public RivalException(String message) {
     super(message);
   }

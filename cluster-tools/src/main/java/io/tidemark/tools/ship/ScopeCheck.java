@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a change of the key from leaving holes in a target unnoticed. A cursor also passes the
- * events that its key can't read, so it is valid only for the scope that it was written with.
+ * Prevents a change of API key from silently leaving gaps in a target. A cursor also advances past
+ * events that its key can't read, so it is valid only for the scope it was written with.
  */
 final class ScopeCheck {
 
@@ -31,9 +31,9 @@ final class ScopeCheck {
   private @Nullable String stated;
 
   /**
-   * A check for one run of the shipper.
+   * Creates a check for one run of the shipper.
    *
-   * @param accepted the scope that the user accepts despite holes; empty for none
+   * @param accepted the scope that the user accepts despite gaps; empty for none
    */
   ScopeCheck(ClientOptions client, String accepted, Consumer<String> log) {
     this.client = client;
@@ -77,10 +77,11 @@ final class ScopeCheck {
   }
 
   /**
-   * An older node reports no scope, but the numbers of a page show that it left events out.
+   * Rejects a page with filtered events. An older node reports no scope, but the event numbers show
+   * that it left events out.
    *
    * @param from the id after which the page was read
-   * @param count how many events the page has
+   * @param count the number of events in the page
    */
   void requireUnfiltered(Target target, String from, EventFeed feed, int count)
       throws RefusedException {
@@ -96,7 +97,10 @@ final class ScopeCheck {
     }
   }
 
-  /** Files and topics only grow at their end, so what they lack can't be added in order. */
+  /**
+   * Fails if the target lacks earlier events. Files and topics are append-only, so those can't be
+   * added in order.
+   */
   private void requireComplete(Target target, String cursor, long next)
       throws IOException, RefusedException {
     String recorded = target.scope();
@@ -123,7 +127,7 @@ final class ScopeCheck {
             .formatted(history(recorded), missing));
   }
 
-  /** Counts among the events that the cluster keeps before a number. */
+  /** Counts the retained events before {@code next} that match the predicate. */
   private long count(long next, Predicate<ShippedEvent> missing) throws IOException {
     EventFeed feed = new EventFeed(client, "");
     long count = 0;

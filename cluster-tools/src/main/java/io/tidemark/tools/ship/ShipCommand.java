@@ -21,12 +21,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Carries events on as they come. */
+/** Streams events to an external store. */
 @Command(
     name = "ship",
     description = {
-      "Carry events on to a directory, PostgreSQL or Kafka, as they come.",
-      "It goes on where it was when it is started again, and no event is there twice."
+      "Stream audit events to a directory, PostgreSQL or Kafka.",
+      "After a restart it resumes where it stopped, without duplicating events."
     },
     footer = {
       "",
@@ -49,13 +49,13 @@ public final class ShipCommand implements Callable<Integer> {
       required = true,
       paramLabel = "TARGET",
       description =
-          "A directory, which gets a file for each day; postgresql://USER@HOST/DATABASE, with the"
-              + " password in PGPASSWORD; or kafka://HOST:PORT/TOPIC.")
+          "A directory, which gets one file per day; postgresql://USER@HOST/DATABASE, with"
+              + " the password in PGPASSWORD; or kafka://HOST:PORT/TOPIC.")
   private String to = "";
 
   @Mixin private KafkaOptions kafka;
 
-  @Option(names = "--once", description = "End when all events of now are there.")
+  @Option(names = "--once", description = "Exit after shipping all current events.")
   private boolean once;
 
   @Option(
@@ -118,7 +118,8 @@ public final class ShipCommand implements Callable<Integer> {
       case "kafka" -> Libraries.kafka(to, kafka.settings());
       default ->
           throw new IllegalArgumentException(
-              "events can't be carried to %s://; name a directory, or an address that begins with postgresql:// or kafka://"
+              ("events can't be shipped to %s://; name a directory, or an address that begins"
+                      + " with postgresql:// or kafka://")
                   .formatted(to.substring(0, scheme)));
     };
   }
@@ -135,7 +136,7 @@ public final class ShipCommand implements Callable<Integer> {
   }
 
   /**
-   * Goes on from what the target has; returns true when it is done, false to read the cursor again.
+   * Ships from the target's cursor. Returns true when done, or false if the cursor must be reread.
    */
   private boolean ship(Target target, ScopeCheck scopes)
       throws IOException, InterruptedException, ScopeCheck.RefusedException {
@@ -185,7 +186,7 @@ public final class ShipCommand implements Callable<Integer> {
     return events;
   }
 
-  /** Says the same only once. */
+  /** Prints a message unless it repeats the previous one. */
   private void say(String news) {
     if (!news.equals(trouble)) {
       spec.commandLine().getErr().println("tidemark ship: " + news);

@@ -5,23 +5,26 @@ import io.tidemark.tools.event.EventFeed;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** Waits while somebody else ships to the same target: two would only interrupt each other. */
+/**
+ * Waits while another shipper writes to the same target, because two would interrupt each other.
+ */
 final class Standby {
 
   private final ClientOptions client;
   private final long silenceMillisMax;
 
   /**
-   * One who waits.
+   * Creates a standby.
    *
-   * @param silenceMillisMax whoever ships has failed if an event isn't there after so long
+   * @param silenceMillisMax how long an event may stay unshipped before the other shipper is
+   *     considered dead
    */
   Standby(ClientOptions client, long silenceMillisMax) {
     this.client = client;
     this.silenceMillisMax = silenceMillisMax;
   }
 
-  /** Returns once there are events that nobody ships. */
+  /** Returns once there are pending events and the cursor has stopped advancing. */
   void awaitSilence(Target target) throws IOException, InterruptedException {
     String before = target.seen();
     while (true) {

@@ -5,51 +5,50 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where events are carried to. It keeps what it was given together with how far that goes, so that
- * whoever starts again goes on from there. For one thread.
+ * A store that events are shipped to. It saves a cursor together with the events, so that a
+ * restarted shipper can resume. Not thread-safe.
  */
 public interface Target extends AutoCloseable {
 
   /**
-   * How far it got.
+   * Reads the cursor.
    *
-   * @return the id of an event; empty for none
+   * @return an event id, or an empty string if nothing was shipped
    */
   String last() throws IOException;
 
-  /** The same, without disturbing whoever else ships to it. */
+  /** Reads the cursor without fencing another shipper. */
   default String seen() throws IOException {
     return last();
   }
 
-  /** The scope that is recorded with the cursor, once {@link #last} has read it; empty for none. */
+  /** Returns the scope recorded with the cursor, or an empty string. Valid after {@link #last}. */
   String scope();
 
   /** Records the scope of the cursor and of the events that follow. */
   void recordScope(String cursor, String scope) throws IOException;
 
   /**
-   * Moves the cursor to the beginning and records a scope, if the target can take events again
-   * without keeping them twice.
+   * Moves the cursor to the beginning and records a scope, if the target deduplicates events.
    *
-   * @return false if it can't, and nothing was changed
+   * @return false if it doesn't, in which case nothing was changed
    */
   default boolean rewind(String cursor, String scope) throws IOException {
     return false;
   }
 
-  /** Which events it has up to its cursor; empty if that can't be found out. */
+  /** Returns the events stored up to the cursor, or empty if they can't be determined. */
   default Optional<Inventory> inventory(String cursor) throws IOException {
     return Optional.empty();
   }
 
   /**
-   * Keeps events, all or none of them.
+   * Stores events atomically.
    *
-   * @param before how far it had got
-   * @param last how far it gets by them: their last one, or one behind it that nobody may read here
-   * @throws RivalException if they are not kept because somebody else ships, too
-   * @throws IOException if they are not kept
+   * @param before the expected current cursor
+   * @param last the new cursor: the last of these events, or a later one that this key can't read
+   * @throws RivalException if they were not stored because another shipper is active
+   * @throws IOException if they were not stored for another reason
    */
   void put(String before, List<ShippedEvent> events, String last) throws IOException;
 

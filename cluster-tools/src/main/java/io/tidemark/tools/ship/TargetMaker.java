@@ -2,15 +2,15 @@ package io.tidemark.tools.ship;
 
 import java.util.Properties;
 
-/** Makes a target whose library the command itself doesn't see. */
+/** A factory for a target whose library is not on the command's class path. */
 public interface TargetMaker {
 
   /**
-   * Makes it, and connects to nobody yet.
+   * Creates the target without connecting.
    *
-   * @param address as typed
-   * @param settings of the library's own
-   * @throws IllegalArgumentException if the address is none
+   * @param address the address from the command line
+   * @param settings the library's own properties
+   * @throws IllegalArgumentException if the address is invalid
    */
   Target make(String address, Properties settings);
 }

@@ -1,4 +1,4 @@
-/** Carries events on to where others keep them. */
+/** {@code tidemark ship}: streams events to a directory, PostgreSQL or Kafka. */
 @NullMarked
 package io.tidemark.tools.ship;
 

@@ -17,13 +17,13 @@ final class Decryption {
   @Option(
       names = "--decrypt-with",
       paramLabel = "KEY_FILE",
-      description = "The key or passphrase that the backup was encrypted to.")
+      description = "The file with the key or passphrase that the backup was encrypted with.")
   private @Nullable Path keyFile;
 
   /**
-   * The bytes of a backup.
+   * Returns the backup's content, decrypted if necessary.
    *
-   * @throws BrokenSnapshotException if they can't be read with what was given
+   * @throws BrokenSnapshotException if it can't be read with the given options
    * @throws IllegalArgumentException if the key file holds no key
    */
   SnapshotSource of(Path file) {
@@ -44,7 +44,7 @@ final class Decryption {
     return new EncryptedBackup(file, BackupKey.read(key));
   }
 
-  /** The backup as a command line names it. */
+  /** Returns the command-line arguments that identify the backup and its key file. */
   String named(Path file) {
     return keyFile == null ? file.toString() : "%s --decrypt-with %s".formatted(file, keyFile);
   }

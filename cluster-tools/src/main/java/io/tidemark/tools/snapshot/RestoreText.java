@@ -13,31 +13,31 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What a restore did, and how it goes on. */
+/** The output of a restore: what it did, and the next steps. */
 final class RestoreText {
   private final String file;
   private final NodeConfig config;
   private final RestorePlan plan;
   private final SnapshotSummary state;
-  private final @Nullable KeyText drawn;
+  private final @Nullable KeyText newRootKey;
 
   /**
-   * @param drawn the root key by which the new cluster begins, if this run has drawn it
+   * @param newRootKey the new cluster's root key, if this run generated it
    */
   RestoreText(
       String file,
       NodeConfig config,
       RestorePlan plan,
       SnapshotSummary state,
-      @Nullable KeyText drawn) {
+      @Nullable KeyText newRootKey) {
     this.file = file;
     this.config = config;
     this.plan = plan;
     this.state = state;
-    this.drawn = drawn;
+    this.newRootKey = newRootKey;
   }
 
-  /** One object. Numbers that may be large are text, as everywhere. */
+  /** Returns one JSON object. As in the API, numbers that may be large are strings. */
   String json() {
     ObjectNode json = new JsonMapper().createObjectNode();
     json.put("node", config.name().value());
@@ -50,8 +50,8 @@ final class RestoreText {
     json.put("snowflakes_from", plan.snowflakesFrom().toString());
     json.put("periods_from", plan.periodsFrom().toString());
     json.put("sha256", state.checksum());
-    if (drawn != null) {
-      json.put("root_key", drawn.reveal());
+    if (newRootKey != null) {
+      json.put("root_key", newRootKey.reveal());
     }
     ObjectNode commands = json.putObject("commands");
     others().forEach(other -> commands.put(other.value(), command(other)));
@@ -66,10 +66,10 @@ final class RestoreText {
     lines.add("RAISED BY          %d values, every line".formatted(plan.valuesMax()));
     lines.add("SNOWFLAKES FROM    " + plan.snowflakesFrom());
     lines.add("STATE SHA-256      %s, the same on every node".formatted(state.checksum()));
-    if (drawn != null) {
+    if (newRootKey != null) {
       lines.add("");
-      lines.add("All keys of the old cluster have ended. The new root key, shown this once:");
-      lines.add("  " + drawn.reveal());
+      lines.add("All keys of the old cluster are revoked. The new root key, shown this once:");
+      lines.add("  " + newRootKey.reveal());
     }
     if (plan.valuesMax() > 0) {
       lines.add("");
@@ -97,7 +97,7 @@ final class RestoreText {
     return config.peers().keySet().stream().filter(peer -> !peer.equals(config.name())).toList();
   }
 
-  /** Fixes all that the first run decided by the moment. */
+  /** Returns the command for another node, pinning every value that the first run chose. */
   private String command(NodeName other) {
     String peers =
         config.peers().entrySet().stream()

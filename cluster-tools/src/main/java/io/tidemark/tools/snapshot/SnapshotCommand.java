@@ -2,12 +2,10 @@ package io.tidemark.tools.snapshot;
 
 import picocli.CommandLine.Command;
 
-/** Groups the commands about backups. */
+/** Groups the backup and snapshot commands. */
 @Command(
     name = "snapshot",
-    description =
-        "Back a cluster up, look at a backup, restore one as a new cluster; have a node take its"
-            + " own snapshot.",
+    description = "Save, inspect and restore backups, or take a node snapshot.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       SnapshotSaveCommand.class,

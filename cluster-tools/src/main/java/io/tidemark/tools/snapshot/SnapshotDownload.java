@@ -25,11 +25,16 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Fetches a copy of the state from the first node that has one, beside the file that it is for. */
+/**
+ * Downloads a backup from the first node that can serve one, into a temporary file next to the
+ * target.
+ */
 final class SnapshotDownload {
   private static final int CONNECT_MILLIS_MAX = 2_000;
 
-  /** How long the node may be silent: it makes the copy before it sends the first byte. */
+  /**
+   * The read timeout. It is long because the node copies its state before sending the first byte.
+   */
   private static final int SILENCE_MILLIS_MAX = 120_000;
 
   private static final int BUFFER_BYTES = 1 << 16;
@@ -40,9 +45,9 @@ final class SnapshotDownload {
   private final LongConsumer progress;
   private final @Nullable BackupKey key;
 
-  /** What came of it. */
+  /** The result of a download. */
   sealed interface Result {
-    /** All bytes came; nothing about them was checked, and nothing is durable. */
+    /** The download is complete, but not yet verified or fsynced. */
     record Saved(Path temporary) implements Result {}
 
     record Failed(Failure failure) implements Result {}
@@ -50,8 +55,8 @@ final class SnapshotDownload {
 
   /**
    * @param endpoints in the order in which they are tried
-   * @param progress is told how many bytes have come, now and then
-   * @param key what the copy is encrypted to, before it reaches the disk; null for nothing
+   * @param progress periodically receives the number of bytes downloaded
+   * @param key encrypts the backup before it reaches the disk; null for no encryption
    */
   SnapshotDownload(List<Endpoint> endpoints, LongConsumer progress, @Nullable BackupKey key) {
     this.endpoints = List.copyOf(endpoints);
@@ -91,7 +96,7 @@ final class SnapshotDownload {
         refused == null ? Failure.of(new ApiResult.Unreachable(reasons)) : refused);
   }
 
-  /** Gives a checked file its name, durably. */
+  /** Fsyncs a verified file and renames it to its final name. */
   static void publish(Path temporary, Path file) throws IOException {
     try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
       channel.force(true);
@@ -141,12 +146,12 @@ final class SnapshotDownload {
   private void copy(InputStream in, OutputStream out) throws IOException {
     byte[] buffer = new byte[BUFFER_BYTES];
     long bytes = 0;
-    long told = 0;
+    long reported = 0;
     for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
       out.write(buffer, 0, read);
       bytes += read;
-      if (bytes - told >= PROGRESS_BYTES) {
-        told = bytes;
+      if (bytes - reported >= PROGRESS_BYTES) {
+        reported = bytes;
         progress.accept(bytes);
       }
     }

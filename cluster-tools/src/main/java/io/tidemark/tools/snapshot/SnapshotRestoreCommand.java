@@ -37,13 +37,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Makes one node's data directory of a backup, for a new cluster. */
+/** Creates one node's data directory for a new cluster from a backup. */
 @Command(
     name = "restore",
     description = {
-      "Make the data directory of one node of a NEW cluster from a backup; needs no running node.",
-      "The old cluster may have issued more after the backup, so every number line goes on behind"
-          + " all that it can have reserved. How much that is, only you know: give"
+      "Create the data directory for one node of a NEW cluster from a backup. Needs no"
+          + " running node.",
+      "The old cluster may have issued IDs after the backup, so every number line is"
+          + " raised past anything it could have reserved. You must supply that bound with"
           + " --reserved-at-most or --raise-by.",
       "Run it for one node; it prints the command for each other node. Start the nodes when all are"
           + " restored."
@@ -58,8 +59,8 @@ import picocli.CommandLine.Spec;
 final class SnapshotRestoreCommand implements Callable<Integer> {
 
   /**
-   * For how long the commands for other nodes hold. Run again much later, on nodes that have lost
-   * their disks since, they would make members that have forgotten what they did.
+   * How long the printed commands for other nodes stay valid. Rerunning one much later, on a node
+   * that has lost its disk, would create a member that has lost its votes and log.
    */
   private static final Duration RESTORED_AT_HOLDS_MAX = Duration.ofHours(1);
 
@@ -72,10 +73,14 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
 
   @Mixin private Decryption decryption;
 
-  @Option(names = "--data-dir", required = true, paramLabel = "DIR", description = "A new one.")
+  @Option(
+      names = "--data-dir",
+      required = true,
+      paramLabel = "DIR",
+      description = "The data directory to create.")
   private Path dataDir = Path.of("");
 
-  @Option(names = "--name", required = true, paramLabel = "NAME", description = "This node.")
+  @Option(names = "--name", required = true, paramLabel = "NAME", description = "This node's name.")
   private String name = "";
 
   @Option(
@@ -89,48 +94,52 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
       names = "--reserved-at-most",
       paramLabel = "N",
       description =
-          "The most values per second by which any one line can have risen since the backup, raises"
-              + " by hand and restores included.")
+          "An upper bound on how fast any number line has risen since the backup, in values"
+              + " per second, including manual raises and restores.")
   private @Nullable Long reservedPerSecondMax;
 
   @Option(
       names = "--raise-by",
       paramLabel = "N",
-      description = "The most values by which any one line can have risen since the backup.")
+      description = "An upper bound on how far any number line has risen since the backup.")
   private @Nullable Long raiseBy;
 
   @Option(
       names = "--old-cluster-stopped",
-      description = "Says that no node of the old cluster runs, and none will run again.")
+      description =
+          "Confirm that all nodes of the old cluster are stopped and will never run again.")
   private boolean oldClusterStopped;
 
   @Option(
       names = "--restored-at",
       paramLabel = "TIME",
-      description = "When the old cluster had stopped (default: now). The first run prints it.")
+      description =
+          "A time by which the old cluster had stopped (default: now). The first run prints it.")
   private @Nullable String restoredAt;
 
   @Option(
       names = "--incarnations-at-most",
       paramLabel = "N",
       description =
-          "The most node processes that can have been started since the backup, and as many as each"
-              + " earlier restore of it passed over (default: 65536 and 10 for each second of its"
-              + " age).")
+          "An upper bound on node process starts since the backup, plus the incarnations"
+              + " skipped by each earlier restore of it (default: 65536, plus 10 per second of"
+              + " the backup's age).")
   private @Nullable Long incarnationsMax;
 
   @Option(
       names = "--clock-error-at-most",
       paramLabel = "SECONDS",
-      description = "By how much clocks can differ (default: 60). Snowflakes wait for it.")
+      description =
+          "The maximum difference between clocks (default: 60). Snowflake IDs are delayed"
+              + " by this long.")
   private long clockErrorSecondsMax = RestorePlan.CLOCK_ERROR_MILLIS_DEFAULT / 1_000;
 
   @Option(
       names = "--root-key-hash",
       paramLabel = "ID:SHA256",
       description =
-          "By which root key the new cluster begins. The first run draws the key, shows it once,"
-              + " and prints this for the others.")
+          "The hash of the new cluster's root key. The first run generates the key, shows"
+              + " it once, and prints this value for the other nodes.")
   private @Nullable String rootKeyHash;
 
   @Option(
@@ -139,12 +148,12 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
       description = "One of ${COMPLETION-CANDIDATES} (default: table).")
   private ClientOptions.Output output = ClientOptions.Output.TABLE;
 
-  /** The operator must say more, or something else; nothing was done. */
-  private static final class WordMissingException extends RuntimeException {
+  /** A required option is missing or invalid. Nothing was changed. */
+  private static final class UsageException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    WordMissingException(String line) {
+    UsageException(String line) {
       super(line);
     }
   }
@@ -152,9 +161,9 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try {
-      requireWord();
+      requireOperatorInput();
       return restore(config(), restoredMillis());
-    } catch (WordMissingException | IllegalArgumentException e) {
+    } catch (UsageException | IllegalArgumentException e) {
       return fail(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
   }
@@ -163,8 +172,9 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
     try {
       SnapshotSource source = decryption.of(file);
       SnapshotContent backup = SnapshotFile.inspect(source);
-      KeyText drawn = drawn(backup);
-      RootKey root = drawn == null ? told() : new RootKey(drawn.id(), drawn.hash());
+      KeyText newRootKey = newRootKey(backup);
+      RootKey root =
+          newRootKey == null ? givenRootKey() : new RootKey(newRootKey.id(), newRootKey.hash());
       RestorePlan open = plan(backup, config, restoredMillis);
       RestorePlan plan = root == null ? open : open.withRootKey(root);
       String refusal = plan.restoration().refusal(plan.backup().cluster());
@@ -173,7 +183,7 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
       }
       SnapshotSummary state =
           RestoredDirectory.write(source, plan, config.dataDir(), config.name());
-      RestoreText text = new RestoreText(decryption.named(file), config, plan, state, drawn);
+      RestoreText text = new RestoreText(decryption.named(file), config, plan, state, newRootKey);
       CommandOutput.print(spec, output == ClientOptions.Output.JSON ? text.json() : text.table());
       return ExitCode.OK.code();
     } catch (BrokenSnapshotException e) {
@@ -188,11 +198,12 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
     }
   }
 
-  /** The new root key; null if the first run has drawn it, or the backup knows no keys. */
-  private @Nullable KeyText drawn(SnapshotContent backup) {
+  /**
+   * Generates the new root key. Returns null if the first run did that, or the backup has no keys.
+   */
+  private @Nullable KeyText newRootKey(SnapshotContent backup) {
     if (backup.access() == null && rootKeyHash != null) {
-      throw usage(
-          "--root-key-hash: nobody ever made a key in the cluster of the backup; leave it out");
+      throw usage("--root-key-hash: the cluster of the backup never had API keys; leave it out");
     }
     if (backup.access() == null || rootKeyHash != null) {
       return null;
@@ -205,16 +216,16 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
     return KeyDraw.forNewCluster(new SecureRandom());
   }
 
-  private @Nullable RootKey told() {
+  private @Nullable RootKey givenRootKey() {
     try {
       return rootKeyHash == null ? null : RootKey.parse(rootKeyHash);
     } catch (IllegalArgumentException e) {
-      throw new WordMissingException("--root-key-hash: " + e.getMessage());
+      throw new UsageException("--root-key-hash: " + e.getMessage());
     }
   }
 
-  /** What no program can know. */
-  private void requireWord() {
+  /** Requires the facts that only the operator can supply. */
+  private void requireOperatorInput() {
     if (reservedPerSecondMax == null && raiseBy == null) {
       throw usage(
           "how much was reserved after the backup? Give --reserved-at-most N (values per second, of"
@@ -260,8 +271,8 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
     if (given.isBefore(now.minus(RESTORED_AT_HOLDS_MAX))) {
       throw usage(
           ("--restored-at: %s is more than an hour ago. If the restored cluster has run, this node"
-                  + " must not be restored again: remove it and add it as a new member. If it never"
-                  + " ran, begin anew without --restored-at, on all nodes")
+               + " must not be restored again: remove it and add it as a new member. If it never"
+               + " ran, start over without --restored-at, on all nodes")
               .formatted(given));
     }
     return given.toEpochMilli();
@@ -291,8 +302,8 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
     return incarnationsMax == null ? plan : plan.withIncarnations(incarnationsMax);
   }
 
-  private static WordMissingException usage(String line) {
-    return new WordMissingException(line);
+  private static UsageException usage(String line) {
+    return new UsageException(line);
   }
 
   private int fail(ExitCode code, String line) {

@@ -32,8 +32,8 @@ import picocli.CommandLine.Spec;
     name = "save",
     description = {
       "Save a backup of the whole cluster to a file, from any node.",
-      "Everything that was acknowledged before is in it. The file has its name only once it is"
-          + " whole and its checksum was compared."
+      "The backup includes everything acknowledged before the command started. The file"
+          + " appears under its name only once it is complete and its checksum is verified."
     },
     footer = {
       "",
@@ -45,7 +45,7 @@ final class SnapshotSaveCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
 
-  @Parameters(paramLabel = "FILE", description = "Where the backup goes.")
+  @Parameters(paramLabel = "FILE", description = "The file to write.")
   private Path file = Path.of("");
 
   @Option(names = "--force", description = "Replace FILE if it exists.")
@@ -55,8 +55,7 @@ final class SnapshotSaveCommand implements Callable<Integer> {
       names = "--encrypt-to",
       paramLabel = "KEY_FILE",
       description =
-          "Encrypt the backup to the key in this file, 64 hexadecimal digits, or to the passphrase"
-              + " in it.")
+          "Encrypt the backup with the key (64 hexadecimal digits) or passphrase in this file.")
   private @Nullable Path keyFile;
 
   @Override
@@ -109,8 +108,8 @@ final class SnapshotSaveCommand implements Callable<Integer> {
     return ExitCode.OK.code();
   }
 
-  /** A line that is written over, for somebody who sits there. */
-  @SuppressWarnings("SystemConsoleNull") // JDK 25 has none again where nobody sits at a terminal.
+  /** Returns a callback that updates a progress line if there is a terminal. */
+  @SuppressWarnings("SystemConsoleNull") // JDK 25 returns null when there is no terminal.
   private LongConsumer progress() {
     @Nullable Console console = System.console();
     if (console == null || !console.isTerminal()) {

@@ -17,10 +17,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Tells what a backup is, without a cluster. */
+/** Verifies and describes a backup, without a cluster. */
 @Command(
     name = "status",
-    description = "Check all of a backup file and tell what it is; needs no cluster.",
+    description = "Verify a backup file and print its metadata. Needs no cluster.",
     footer = {"", "Example:", "  tidemark snapshot status /backups/tidemark-2026-11-22.snapshot"})
 final class SnapshotStatusCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

@@ -18,20 +18,20 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Has a node take a snapshot. */
+/** Triggers a snapshot on a node. */
 @Command(
     name = "take",
     description = {
-      "Have a node write a snapshot of its state now, in its own directory, as it does by itself"
-          + " from time to time. Its next start then has less of the log to replay.",
-      "This is no backup: for that there is 'tidemark snapshot save'. Exit code 6 if one that was"
-          + " asked for is still being written."
+      "Make a node write a snapshot to its data directory now, as it does periodically."
+          + " This shortens log replay at its next start.",
+      "This is not a backup; use 'tidemark snapshot save' for that. Exits with code 6"
+          + " if a previously requested snapshot is still being written."
     },
     footer = {"", "Examples:", "  tidemark snapshot take", "  tidemark snapshot take n2"})
 final class SnapshotTakeCommand implements Callable<Integer> {
 
-  /** Longer than a node takes to say that it is not through. */
-  private static final int ANSWER_MILLIS_MAX = 75_000;
+  /** Longer than the node's own timeout for the snapshot. */
+  private static final int RESPONSE_MILLIS_MAX = 75_000;
 
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
@@ -39,7 +39,7 @@ final class SnapshotTakeCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "NODE",
       arity = "0..1",
-      description = "The name of a member (default: the one that answers).")
+      description = "The name of a member (default: the one that handles the request).")
   private @Nullable String node;
 
   @Override
@@ -47,10 +47,10 @@ final class SnapshotTakeCommand implements Callable<Integer> {
     String member = node;
     if (member == null) {
       ApiResult cluster = client.call(ApiCall.get("/v1/cluster"));
-      if (!(cluster instanceof ApiResult.Answered answered) || !answered.succeeded()) {
+      if (!(cluster instanceof ApiResult.Answered response) || !response.succeeded()) {
         return CommandOutput.print(spec, cluster);
       }
-      member = json(answered).path("self").asText("");
+      member = json(response).path("self").asText("");
     }
     ApiCall take =
         ApiCall.change(
@@ -58,17 +58,17 @@ final class SnapshotTakeCommand implements Callable<Integer> {
                 "/v1/cluster/members/%s/snapshot"
                     .formatted(URLEncoder.encode(member, StandardCharsets.UTF_8)),
                 "{}")
-            .answeredWithin(ANSWER_MILLIS_MAX);
+            .answeredWithin(RESPONSE_MILLIS_MAX);
     ApiResult result = client.call(take);
-    if (!(result instanceof ApiResult.Answered answered) || !answered.succeeded()) {
+    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
     }
     CommandOutput.print(
         spec,
         switch (client.output()) {
-          case JSON -> answered.text();
-          case PLAIN -> json(answered).path("index").asText();
-          case TABLE -> sentence(json(answered));
+          case JSON -> response.text();
+          case PLAIN -> json(response).path("index").asText();
+          case TABLE -> sentence(json(response));
         });
     return ExitCode.OK.code();
   }
@@ -86,11 +86,12 @@ final class SnapshotTakeCommand implements Callable<Integer> {
         : "%s has applied nothing since its snapshot %s".formatted(name, which);
   }
 
-  private static JsonNode json(ApiResult.Answered answered) {
+  private static JsonNode json(ApiResult.Answered response) {
     try {
-      return new JsonMapper().readTree(answered.text());
+      return new JsonMapper().readTree(response.text());
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("%s did not answer JSON".formatted(answered.endpoint()), e);
+      throw new IllegalStateException(
+          "the response of %s is not JSON".formatted(response.endpoint()), e);
     }
   }
 }

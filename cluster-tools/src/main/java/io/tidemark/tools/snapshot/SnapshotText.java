@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a backup tells of itself, for people and for programs. */
+/** Formats a backup's metadata as a table or JSON. */
 final class SnapshotText {
   private final Path file;
   private final SnapshotContent content;
@@ -24,7 +24,7 @@ final class SnapshotText {
     this.wall = wall;
   }
 
-  /** One object. Numbers that may be large are text, as everywhere. */
+  /** Returns one JSON object. */
   String json() {
     ObjectNode json = new JsonMapper().createObjectNode();
     json.put("file", file.toString());
@@ -41,7 +41,7 @@ final class SnapshotText {
     return json.toString();
   }
 
-  /** A line for each thing. */
+  /** Returns one line per field. */
   String table() {
     List<String> lines = new ArrayList<>();
     lines.add("CLUSTER    " + content.summary().clusterId());
@@ -63,7 +63,7 @@ final class SnapshotText {
     return taken == null ? null : taken.toString();
   }
 
-  /** By replicated time; null if the cluster had none. */
+  /** Returns the backup's replicated time, or null if the cluster had none. */
   private @Nullable Instant taken() {
     long millis = content.cluster().replicatedTimeMillis();
     return millis == 0 ? null : Instant.ofEpochMilli(millis);

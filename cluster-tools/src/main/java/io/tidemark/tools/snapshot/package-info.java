@@ -1,4 +1,4 @@
-/** {@code tidemark snapshot}: backups, and clusters that are made of them. */
+/** {@code tidemark snapshot}: backup, restore and node snapshots. */
 @NullMarked
 package io.tidemark.tools.snapshot;
 

@@ -16,7 +16,7 @@ public final class AttemptOption {
               + " expired and been opened again since.")
   private @Nullable String attempt;
 
-  /** A new request body, with the attempt if one was given. */
+  /** Returns a new request body, with the attempt if one was given. */
   public ObjectNode body() {
     ObjectNode body = JsonNodeFactory.instance.objectNode();
     return attempt == null ? body : body.put("attempt", attempt);

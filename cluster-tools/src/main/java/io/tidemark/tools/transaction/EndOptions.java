@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What the commands take that say why there is no document. */
+/** The options shared by {@code tx void} and {@code tx cancel}. */
 final class EndOptions {
 
   @Parameters(paramLabel = "ID", description = "The transaction.")
@@ -18,10 +18,10 @@ final class EndOptions {
   @Option(
       names = "--reason",
       paramLabel = "TEXT",
-      description = "Why; the report of gaps tells it.")
+      description = "The reason, which appears in the gap report.")
   private @Nullable String reason;
 
-  /** Says so; returns the exit code. */
+  /** Sends the request and returns the exit code. */
   int end(CommandSpec spec, ClientOptions client, String as, ObjectNode body) {
     if (reason != null) {
       body.put("reason", reason);
@@ -30,7 +30,7 @@ final class EndOptions {
         spec,
         client,
         client.call(
-            // Ended once, it stays so.
+            // Ending a transaction is idempotent.
             new ApiCall(
                 "POST",
                 TransactionCommand.path(id) + "/" + as,

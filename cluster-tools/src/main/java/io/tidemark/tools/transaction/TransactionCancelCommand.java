@@ -8,10 +8,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Says that a document is void. */
+/** Cancels a committed transaction. */
 @Command(
     name = "cancel",
-    description = "Say that the document of a committed transaction is void.",
+    description = "Cancel a committed transaction, marking its document as void.",
     footer = {"", "Example:", "  tidemark tx cancel order-8812 --reason 'sent back'"})
 final class TransactionCancelCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

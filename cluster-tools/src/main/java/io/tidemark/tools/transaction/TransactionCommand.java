@@ -4,10 +4,10 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 
-/** Groups the commands about transactions. */
+/** Groups the transaction commands. */
 @Command(
     name = "tx",
-    description = "Reserve numbers for a document, and say whether it came to be.",
+    description = "Reserve document numbers in a transaction, then commit or void it.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
@@ -27,7 +27,7 @@ public final class TransactionCommand {
 
   static final String ALL = "/v1/transactions";
 
-  /** Any text makes a path of one segment; whether it is an id is for the node to say. */
+  /** Returns a transaction's path. The id is escaped here and validated by the server. */
   static String path(String id) {
     return ALL + "/" + URLEncoder.encode(id, StandardCharsets.UTF_8).replace("+", "%20");
   }

@@ -11,10 +11,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Ends a transaction whose document came to be. */
+/** Commits a transaction. */
 @Command(
     name = "commit",
-    description = "Say that the document came to be, and print its numbers.",
+    description = "Commit a transaction and print its numbers.",
     footer = {"", "Example:", "  tidemark tx commit order-8812 --attempt 1797847200000"})
 final class TransactionCommitCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -27,8 +27,8 @@ final class TransactionCommitCommand implements Callable<Integer> {
   @Option(
       names = "--after-restore",
       description = {
-        "It was open when the cluster was restored from a backup, and you have made sure that no"
-            + " document has a number of it."
+        "Commit a transaction that was open when the cluster was restored from a backup."
+            + " First make sure that no document uses any of its numbers."
       })
   private boolean afterRestore;
 

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 /** Prints transactions. */
 @Command(
     name = "list",
-    description = "Print the transactions that are known.",
+    description = "List transactions.",
     footer = {"", "Example:", "  tidemark tx list --state open --namespace invoices"})
 final class TransactionListCommand implements Callable<Integer> {
   private static final List<String> HEADER =
@@ -32,11 +32,14 @@ final class TransactionListCommand implements Callable<Integer> {
       names = "--state",
       paramLabel = "STATE",
       description =
-          "Only those that are open, committed, voided, expired, cancelled or, after a restore,"
-              + " unknown.")
+          "Filter by state: open, committed, voided, expired, cancelled or, after a"
+              + " restore, unknown.")
   private @Nullable String state;
 
-  @Option(names = "--namespace", paramLabel = "NAME", description = "Only those with its numbers.")
+  @Option(
+      names = "--namespace",
+      paramLabel = "NAME",
+      description = "List only transactions with numbers from this namespace.")
   private @Nullable String namespace;
 
   @Override

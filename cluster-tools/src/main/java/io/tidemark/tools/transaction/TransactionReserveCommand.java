@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 /** Opens a transaction. */
 @Command(
     name = "reserve",
-    description = "Open a transaction that is to get numbers.",
+    description = "Open a transaction that reserves numbers.",
     footer = {
       "",
       "Examples:",
@@ -40,13 +40,13 @@ final class TransactionReserveCommand implements Callable<Integer> {
   @Option(
       names = "--id",
       paramLabel = "ID",
-      description = "Name the transaction yourself, so that you can repeat the command.")
+      description = "Choose the transaction id yourself, which makes the command safe to retry.")
   private @Nullable String id;
 
   @Option(
       names = "--ref",
       paramLabel = "TEXT",
-      description = "A note for people, such as the document's name.")
+      description = "A free-text note, such as the document's name.")
   private @Nullable String ref;
 
   @Option(
@@ -55,9 +55,7 @@ final class TransactionReserveCommand implements Callable<Integer> {
       description = "How long it may stay open, such as 1h (default: 15m).")
   private @Nullable String ttl;
 
-  @Option(
-      names = "--early",
-      description = "Tell the numbers now, not when the transaction is committed.")
+  @Option(names = "--early", description = "Assign and print the numbers now instead of at commit.")
   private boolean early;
 
   @Override
@@ -84,7 +82,7 @@ final class TransactionReserveCommand implements Callable<Integer> {
     ApiCall call =
         id == null
             ? ApiCall.change("POST", TransactionCommand.ALL, body.toString())
-            // The same again is the same.
+            // With an id, the request is idempotent.
             : new ApiCall(
                 "PUT", TransactionCommand.path(id), body.toString(), "application/json", true);
     return Fields.print(spec, client, client.call(call));
@@ -94,7 +92,7 @@ final class TransactionReserveCommand implements Callable<Integer> {
     if (!digits.matches("[0-9]{1,9}")) {
       throw new ParameterException(
           spec.commandLine(),
-          "'%s' is no namespace with a count, such as parcels=3".formatted(text));
+          "'%s' is not a namespace with a count, such as parcels=3".formatted(text));
     }
     return Integer.parseInt(digits);
   }

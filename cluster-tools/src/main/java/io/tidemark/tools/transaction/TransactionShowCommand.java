@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
 /** Prints a transaction. */
 @Command(
     name = "show",
-    description = "Print how a transaction stands.",
+    description = "Print the status of a transaction.",
     footer = {"", "Example:", "  tidemark tx show order-8812"})
 final class TransactionShowCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

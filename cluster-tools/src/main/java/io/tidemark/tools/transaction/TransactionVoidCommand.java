@@ -7,10 +7,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Ends a transaction that came to nothing. */
+/** Aborts an open transaction. */
 @Command(
     name = "void",
-    description = "Say that there will be no document.",
+    description = "Abort an open transaction.",
     footer = {"", "Example:", "  tidemark tx void order-8812 --reason 'the card was declined'"})
 final class TransactionVoidCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

@@ -1,4 +1,4 @@
-/** Numbers that belong to transactions. */
+/** {@code tidemark tx}: transactions that reserve document numbers. */
 @NullMarked
 package io.tidemark.tools.transaction;
 

@@ -65,7 +65,7 @@ final class DecodeCommandTest {
     for (String option : List.of("--namspace=orders", "-x")) {
       assertMistaken("Missing required parameter: 'ID'", "decode", option);
     }
-    assertTrue(run("decode", "-h").out().contains("goes behind --"));
+    assertTrue(run("decode", "-h").out().contains("put it after --"));
   }
 
   private static void assertMistaken(String detail, String... arguments) {

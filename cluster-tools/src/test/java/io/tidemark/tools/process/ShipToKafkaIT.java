@@ -135,8 +135,8 @@ final class ShipToKafkaIT {
         RealProcess forbidden = shipper(TOPIC, "bob", "--once");
         RealProcess stranger = shipper(TOPIC, "eve", "--once")) {
       assertSays(missing, "has no topic none");
-      assertSays(forbidden, "doesn't allow it");
-      assertSays(stranger, "refuses who we are");
+      assertSays(forbidden, "denied access");
+      assertSays(stranger, "authentication with Kafka failed");
     }
   }
 

@@ -20,8 +20,8 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
- * How far events were shipped: the last record of a compacted topic. Not the offset of a consumer
- * group, which Kafka forgets after a week of silence.
+ * The shipping cursor, stored as the last record of a compacted topic. A consumer group offset
+ * would not work, because Kafka deletes it after a week of inactivity.
  */
 final class Cursor {
 
@@ -53,21 +53,21 @@ final class Cursor {
     return place;
   }
 
-  /** What moves it to an event. */
+  /** Returns the record that moves the cursor to an event. */
   ProducerRecord<String, String> at(String event, String scope) {
     Header header = new RecordHeader(SCOPE, scope.getBytes(StandardCharsets.UTF_8));
     return new ProducerRecord<>(place.topic(), place.partition(), KEY, event, List.of(header));
   }
 
   /**
-   * Where the cursor stands.
+   * The cursor's position.
    *
    * @param event the id of the last event; empty for none
    * @param scope empty if none was recorded
    */
   record Position(String event, String scope) {}
 
-  /** A consumer of committed records. */
+  /** Creates a consumer of committed records. */
   KafkaConsumer<String, String> consumer() {
     return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
   }
@@ -111,7 +111,7 @@ final class Cursor {
       consumer.poll(POLL).forEach(each);
       empty = consumer.position(place) == before ? empty + 1 : 0;
       if (empty > EMPTY_POLLS_MAX) {
-        throw new TimeoutException("nothing comes of " + place);
+        throw new TimeoutException("no records arrive from " + place);
       }
     }
   }

@@ -4,16 +4,16 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /**
- * Which topic gets the events.
+ * The Kafka topic that receives the events.
  *
- * @param servers some brokers of the cluster: {@code host:port,host:port}
+ * @param servers the bootstrap servers: {@code host:port,host:port}
  */
 record KafkaAddress(String servers, String topic) {
 
   private static final String SCHEME = "kafka://";
   private static final String PORT = ":9092";
 
-  /** Reads {@code kafka://HOST:PORT,HOST:PORT/TOPIC}. */
+  /** Parses {@code kafka://HOST:PORT,HOST:PORT/TOPIC}. */
   static KafkaAddress of(String typed) {
     String rest = typed.substring(SCHEME.length());
     int slash = rest.indexOf('/');
@@ -21,7 +21,7 @@ record KafkaAddress(String servers, String topic) {
     String topic = slash < 0 ? "" : rest.substring(slash + 1);
     if (hosts.contains("@")) {
       throw new IllegalArgumentException(
-          "user and password don't belong into an address of Kafka, but into the file of"
+          "a Kafka address can't contain a user or password; put them in the file of"
               + " --kafka-config");
     }
     if (hosts.isEmpty() || !topic.matches("[a-zA-Z0-9._-]+")) {
@@ -35,12 +35,14 @@ record KafkaAddress(String servers, String topic) {
         topic);
   }
 
-  /** The topic that keeps how far the other one got. */
+  /** Returns the name of the topic that stores the cursor. */
   String cursorTopic() {
     return topic + "-cursor";
   }
 
-  /** Names whoever ships to this topic; Kafka lets only the latest of that name go on. */
+  /**
+   * Returns the id shared by all shippers to this topic, so that Kafka fences all but the latest.
+   */
   String transactionalId() {
     return "tidemark-ship-" + topic;
   }

@@ -20,22 +20,22 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps events in a topic of Kafka, and how far it got in another one, both in one transaction.
+ * Writes events to one Kafka topic and the cursor to another, in a single transaction.
  *
  * <ol>
- *   <li>Whoever reads how far it got has first ended the transactions of all earlier shippers: they
- *       are committed or undone by then, and theirs to come are refused.
- *   <li>So a crash at any point leaves events and cursor together, also where the answer to a
- *       commit was lost.
- *   <li>A broker that dies may leave a transaction undecided for good (KAFKA-20734). If how far it
- *       got can't be read therefore, it is undone and shipped once more. It would be committed with
- *       the next one otherwise, beside its repetition.
+ *   <li>Before reading the cursor, a shipper fences all earlier ones: their transactions are
+ *       committed or aborted by then, and further ones are rejected.
+ *   <li>Events and cursor therefore stay consistent after a crash at any point, even if the
+ *       response to a commit was lost.
+ *   <li>A broker crash can leave a transaction hanging forever (KAFKA-20734). If that blocks the
+ *       cursor, the transaction is aborted and its events are shipped again. Otherwise it would be
+ *       committed with the next transaction, duplicating the events.
  * </ol>
  */
 final class KafkaTarget implements Target {
 
-  /** Who ships tries again anyway, and should say soon that nobody is there. */
-  private static final String ANSWER_MILLIS_MAX = "10000";
+  /** Short, because the shipper retries anyway and should report an unreachable broker quickly. */
+  private static final String RESPONSE_MILLIS_MAX = "10000";
 
   private static final String DELIVERY_MILLIS_MAX = "30000";
 
@@ -46,19 +46,19 @@ final class KafkaTarget implements Target {
   private String scope = "";
 
   /**
-   * A topic.
+   * Creates the target without connecting.
    *
-   * @param given the user's settings; what this needs wins over them
+   * @param given the user's settings; those that shipping requires override them
    */
   KafkaTarget(KafkaAddress address, Properties given) {
     this.address = address;
     this.settings = new Properties();
     settings.put(AdminClientConfig.CLIENT_ID_CONFIG, "tidemark-ship");
-    // Kafka refuses the others if they are below the first, so all are the user's or none.
+    // Kafka rejects other timeouts below the request timeout, so default all or none.
     if (!given.containsKey(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG)
         && !given.containsKey(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG)) {
-      settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, ANSWER_MILLIS_MAX);
-      settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, ANSWER_MILLIS_MAX);
+      settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, RESPONSE_MILLIS_MAX);
+      settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, RESPONSE_MILLIS_MAX);
       settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, DELIVERY_MILLIS_MAX);
     }
     settings.putAll(given);
@@ -84,7 +84,7 @@ final class KafkaTarget implements Target {
       KafkaProducer<String, String> producer = producer();
       open = producer;
       producer.initTransactions();
-      undo(producer, topics);
+      abortHanging(producer, topics);
       Cursor.Position position = cursor.read();
       scope = position.scope();
       return position.event();
@@ -93,8 +93,9 @@ final class KafkaTarget implements Target {
     }
   }
 
-  /** Ends what this producer's predecessors have open, by a transaction that is undone. */
-  private void undo(KafkaProducer<String, String> producer, Topics topics) throws IOException {
+  /** Clears hanging transactions of earlier producers by aborting one on the same partitions. */
+  private void abortHanging(KafkaProducer<String, String> producer, Topics topics)
+      throws IOException {
     List<TopicPartition> undecided = topics.undecided();
     if (!undecided.contains(cursor.place())) {
       return;
@@ -107,7 +108,8 @@ final class KafkaTarget implements Target {
     producer.abortTransaction();
     if (topics.undecided().contains(cursor.place())) {
       throw new IOException(
-          "a transaction in topic %s never ended, so nobody can tell how far events were shipped; end it with kafka-transactions.sh (find-hanging, abort)"
+          ("a transaction in topic %s never ended, so the shipping cursor can't be read; end"
+                  + " it with kafka-transactions.sh (find-hanging, abort)")
               .formatted(address.cursorTopic()));
     }
   }
@@ -151,20 +153,24 @@ final class KafkaTarget implements Target {
         var _ = producer.send(new ProducerRecord<>(address.topic(), key(event), event.line()));
       }
       var _ = producer.send(cursor.at(last, scope));
-      producer.flush(); // A commit has less time.
-      producer.commitTransaction(); // Fails if one of them did.
+      producer.flush(); // The commit has a shorter timeout.
+      producer.commitTransaction(); // Fails if any send failed.
     } catch (KafkaException e) {
       throw KafkaTrouble.explained(address, settings, e);
     }
   }
 
-  /** The namespace, whose events stay in order by it; or else what the event is about. */
+  /**
+   * Returns the record key: the namespace, to keep its events in order, or else the event's object.
+   */
   private static String key(ShippedEvent event) {
     String object = event.text("object");
     return event.fields().path("numbers").path(0).path("namespace").asText(object);
   }
 
-  /** What is not committed is undone by the next one who ships, or by Kafka after a minute. */
+  /**
+   * Closes the producer. The next shipper aborts an open transaction, or Kafka does after a minute.
+   */
   @Override
   public void close() {
     KafkaProducer<String, String> known = open;

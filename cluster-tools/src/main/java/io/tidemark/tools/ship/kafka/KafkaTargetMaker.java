@@ -4,10 +4,10 @@ import io.tidemark.tools.ship.Target;
 import io.tidemark.tools.ship.TargetMaker;
 import java.util.Properties;
 
-/** What the command finds by its name. */
+/** The entry point to this package, loaded by reflection. */
 public final class KafkaTargetMaker implements TargetMaker {
 
-  /** Called by name. */
+  /** Called by reflection. */
   public KafkaTargetMaker() {}
 
   @Override

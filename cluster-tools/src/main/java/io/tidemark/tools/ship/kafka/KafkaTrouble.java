@@ -14,35 +14,38 @@ import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Says what is wrong in a way that tells what to do. */
+/** Translates Kafka exceptions into messages that suggest a fix. */
 final class KafkaTrouble {
 
   private KafkaTrouble() {}
 
   static IOException explained(KafkaAddress address, Properties settings, KafkaException thrown) {
     Throwable cause = thrown;
-    String said = "";
-    while (cause != null && said.isEmpty()) {
+    String message = "";
+    while (cause != null && message.isEmpty()) {
       if (cause instanceof ProducerFencedException
           || cause instanceof InvalidProducerEpochException) {
         return new RivalException(
-            "somebody else ships to topic %s, or this transaction took too long"
+            "another shipper writes to topic %s, or this transaction took too long"
                 .formatted(address.topic()));
       }
-      said = known(address, cause);
+      message = known(address, cause);
       cause = cause.getCause();
     }
     // Without the cause, whose message may quote a password.
-    return new IOException(KafkaSecrets.hidden(said.isEmpty() ? other(thrown) : said, settings));
+    return new IOException(
+        KafkaSecrets.hidden(message.isEmpty() ? other(thrown) : message, settings));
   }
 
-  /** What Kafka says of a login that it can't read has words of it, maybe the password. */
+  /**
+   * Describes any other error. Kafka's JAAS parse errors are replaced: they may quote a password.
+   */
   private static String other(Throwable thrown) {
-    String said = rootMessage(thrown);
-    return said.contains("JAAS")
+    String message = rootMessage(thrown);
+    return message.contains("JAAS")
         ? "sasl.jaas.config in the file of --kafka-config can't be read; it is written: MODULE"
             + " required username=\"...\" password=\"...\";"
-        : "Kafka: " + said;
+        : "Kafka: " + message;
   }
 
   private static String known(KafkaAddress address, @Nullable Throwable thrown) {
@@ -51,9 +54,11 @@ final class KafkaTrouble {
           "the TLS handshake with Kafka at %s failed: %s; --kafka-ca-certificate names the brokers' CA, and ssl.keystore.location in the file of --kafka-config a client certificate"
               .formatted(address.servers(), rootMessage(e));
       case AuthenticationException e ->
-          "Kafka refuses who we are; is the file of --kafka-config right? " + withRoot(e);
+          "authentication with Kafka failed; is the file of --kafka-config right? " + withRoot(e);
       case AuthorizationException e ->
-          "Kafka doesn't allow it: %s Shipping takes the rights to Describe and Write topic %s, to Describe, DescribeConfigs, Read, Write and Create topic %s, and to Describe and Write transactional id %s"
+          ("Kafka denied access: %s Shipping requires permission to Describe and Write topic"
+                  + " %s, to Describe, DescribeConfigs, Read, Write and Create topic %s, and to"
+                  + " Describe and Write transactional id %s")
               .formatted(
                   e.getMessage(),
                   address.topic(),

@@ -10,7 +10,7 @@ import org.apache.kafka.common.config.SaslConfigs;
 /**
  * Kafka's client uses only those OAuth URLs and files that system properties list. That protects
  * servers such as Kafka Connect, which take client settings from remote users. The shipper's
- * settings come from the user who runs it, so what they name is allowed.
+ * settings come from the user who runs it, so the URLs and files in them are allowed.
  */
 final class OAuthAllowList {
 
@@ -19,7 +19,7 @@ final class OAuthAllowList {
 
   private OAuthAllowList() {}
 
-  /** Allows what the settings name. A list that the user gave to the JVM stays as it is. */
+  /** Allows the URLs and files in the settings. A list already set on the JVM is left unchanged. */
   static void allow(Properties settings, Properties system) {
     allow(
         settings,

@@ -18,7 +18,10 @@ final class TopicInventory {
 
   private TopicInventory() {}
 
-  /** Empty if the shipper may not read the topic, or Kafka has deleted too much of it to tell. */
+  /**
+   * Reads the inventory. Returns empty if the shipper may not read the topic, or if retention has
+   * deleted too much of it.
+   */
   static Optional<Inventory> read(
       KafkaConsumer<String, String> consumer, String topic, String cursor) {
     Inventory inventory = new Inventory(cursor);
@@ -57,7 +60,7 @@ final class TopicInventory {
     }
   }
 
-  /** Others may write to the topic too. */
+  /** Parses a record, ignoring those that other producers wrote to the topic. */
   private static Optional<ShippedEvent> event(String value) {
     try {
       return value != null && value.startsWith(ShippedEvent.BEGIN)

@@ -25,12 +25,14 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * Sees to it that both topics are there. The one for events is for its owner to create, with as
- * many partitions and for as long as its readers need.
+ * Ensures that both topics exist. The user must create the events topic, with the partitions and
+ * retention that its consumers need; the cursor topic is created here.
  */
 final class Topics {
 
-  /** Nothing else: hosted brokers restrict or refuse settings such as {@code segment.bytes}. */
+  /**
+   * Sets only compaction, because hosted brokers restrict settings such as {@code segment.bytes}.
+   */
   private static final Map<String, String> CURSOR_SETTINGS =
       Map.of(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT);
 
@@ -42,7 +44,7 @@ final class Topics {
     this.settings = settings;
   }
 
-  /** Fails if one is missing and can't be made. */
+  /** Fails if a topic is missing and can't be created. */
   void require() throws IOException {
     try (Admin admin = Admin.create(settings)) {
       if (!exists(admin, address.topic())) {
@@ -58,8 +60,8 @@ final class Topics {
   }
 
   /**
-   * Where records are neither committed nor undone. Once the transactions of all earlier shippers
-   * have ended there should be none of theirs.
+   * Returns the partitions with records that are neither committed nor aborted. After earlier
+   * shippers have been fenced, none of their records should remain in that state.
    */
   List<TopicPartition> undecided() throws IOException {
     try (Admin admin = Admin.create(settings)) {
@@ -106,11 +108,11 @@ final class Topics {
     try {
       await(admin.createTopics(List.of(cursor)).all());
     } catch (TopicExistsException e) {
-      // Somebody else starts to ship, too.
+      // Another shipper created it first.
     }
   }
 
-  /** What is deleted after a while would have all events shipped again. */
+  /** Requires compaction. If retention deleted the cursor, all events would be shipped again. */
   private void requireCompaction(Admin admin) throws IOException {
     ConfigResource cursor = new ConfigResource(ConfigResource.Type.TOPIC, address.cursorTopic());
     Config config =
@@ -118,14 +120,15 @@ final class Topics {
     String policy = config.get(TopicConfig.CLEANUP_POLICY_CONFIG).value();
     if (!TopicConfig.CLEANUP_POLICY_COMPACT.equals(policy)) {
       throw new IOException(
-          "topic %s has cleanup.policy=%s, so Kafka would forget how far events were shipped; set it to compact"
+          ("topic %s has cleanup.policy=%s, so Kafka would delete the shipping cursor; set"
+                  + " it to compact")
               .formatted(address.cursorTopic(), policy));
     }
   }
 
-  private static <T> T await(KafkaFuture<T> answer) throws IOException {
+  private static <T> T await(KafkaFuture<T> future) throws IOException {
     try {
-      return answer.get();
+      return future.get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);

@@ -1,4 +1,4 @@
-/** Carries events on to Kafka. Loaded with its library, which no other package sees. */
+/** Ships events to Kafka. Loaded together with the Kafka library, which no other package sees. */
 @NullMarked
 package io.tidemark.tools.ship.kafka;
 
