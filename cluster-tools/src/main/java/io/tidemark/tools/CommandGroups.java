@@ -35,7 +35,10 @@ final class CommandGroups implements IHelpSectionRenderer {
   public String render(Help help) {
     // Picocli sizes the name column per list, so pad the names to align all groups.
     Map<String, Help> visible = help.subcommands();
-    int width = visible.keySet().stream().mapToInt(String::length).max().orElse(0);
+    int width = 0;
+    for (String name : visible.keySet()) {
+      width = Math.max(width, name.length());
+    }
     StringBuilder text = new StringBuilder();
     for (Group group : GROUPS) {
       Map<String, Help> commands = new LinkedHashMap<>();

@@ -271,8 +271,8 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
     if (given.isBefore(now.minus(RESTORED_AT_HOLDS_MAX))) {
       throw usage(
           ("--restored-at: %s is more than an hour ago. If the restored cluster has run, this node"
-               + " must not be restored again: remove it and add it as a new member. If it never"
-               + " ran, start over without --restored-at, on all nodes")
+                  + " must not be restored again: remove it and add it as a new member. If it never"
+                  + " ran, start over without --restored-at, on all nodes")
               .formatted(given));
     }
     return given.toEpochMilli();

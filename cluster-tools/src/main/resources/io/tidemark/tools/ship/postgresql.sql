@@ -1,4 +1,4 @@
--- What 'tidemark ship' keeps in PostgreSQL. It may be run again and again.
+-- The schema of 'tidemark ship'. This script is idempotent.
 create schema if not exists tidemark;
 
 create table if not exists tidemark.events (
@@ -16,7 +16,7 @@ create table if not exists tidemark.events (
 
 create index if not exists events_by_object on tidemark.events (tenant, object, time);
 
--- Which event came last: written with the events, so that nothing is missed or taken twice.
+-- The cursor. It is updated in the same transaction as the events, so none is missed or duplicated.
 create table if not exists tidemark.shipped (
   only_row boolean primary key default true check (only_row),
   last text not null,
