@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The calls of {@link TidemarkClient} without waiting. A future fails with a {@link
- * TidemarkException}, and code that continues one may block.
+ * The asynchronous version of {@link TidemarkClient}. Futures fail with a {@link
+ * TidemarkException}. Callbacks on them may block.
  */
 public final class AsyncTidemarkClient {
   private final Transport transport;
@@ -33,30 +33,30 @@ public final class AsyncTidemarkClient {
     return RepeatedCall.send(transport, nodes, call, millisMax, reader);
   }
 
-  /** One ID by the rule of a namespace. */
+  /** Generates one ID from a namespace. */
   public CompletableFuture<String> generate(String namespace) {
     return generate(IdRequest.of(namespace)).thenApply(ids -> ids.get(0));
   }
 
-  /** So many IDs, up to 10,000, by the rule of a namespace. */
+  /** Generates {@code count} IDs, up to 10,000, from a namespace. */
   public CompletableFuture<List<String>> generate(String namespace, int count) {
     return generate(IdRequest.of(namespace).count(count));
   }
 
-  /** The IDs that a request describes, at least one. */
+  /** Generates the requested IDs; the result has at least one. */
   public CompletableFuture<List<String>> generate(IdRequest request) {
     return send(
         request.call(),
-        answer -> {
-          List<String> ids = answer.texts("ids");
-          return ids.isEmpty() ? List.of(answer.requiredText("id")) : ids;
+        response -> {
+          List<String> ids = response.texts("ids");
+          return ids.isEmpty() ? List.of(response.requiredText("id")) : ids;
         });
   }
 
-  /** The number that a document has; empty if it has none. */
+  /** Looks up the number bound to a document's ref; empty if there is none. */
   public CompletableFuture<Optional<String>> find(String namespace, String ref) {
     String path = "/v1/namespaces/%s/refs/%s".formatted(Call.segment(namespace), Call.segment(ref));
-    return orNone(send(Call.get(path), answer -> answer.requiredText("id")), "ref_not_found");
+    return orNone(send(Call.get(path), response -> response.requiredText("id")), "ref_not_found");
   }
 
   private static <T> CompletableFuture<Optional<T>> orNone(
@@ -72,12 +72,12 @@ public final class AsyncTidemarkClient {
             });
   }
 
-  /** What an ID tells. */
+  /** Decodes an ID. */
   public CompletableFuture<DecodedId> decode(String id) {
     return decode(Map.of("id", id));
   }
 
-  /** What an ID of a namespace tells. */
+  /** Decodes an ID of the given namespace. */
   public CompletableFuture<DecodedId> decode(String id, String namespace) {
     return decode(Map.of("id", id, "namespace", namespace));
   }
@@ -86,48 +86,48 @@ public final class AsyncTidemarkClient {
     return send(Call.post("/v1/ids/decode", fields), DecodedId::read);
   }
 
-  /** Opens a transaction, or finds the one that the same request opened. */
+  /** Opens a transaction, or returns the one that the same request already opened. */
   public CompletableFuture<Transaction> reserve(TransactionRequest request) {
     return send(request.call(), Transaction::read);
   }
 
   /**
-   * Gives a transaction its numbers, unless it has expired and been opened again since {@link
-   * #reserve} returned it. In that case the code is {@code transaction_ended}.
+   * Commits a transaction and assigns its numbers. Fails with {@code transaction_ended} if it has
+   * expired and been reopened since {@link #reserve} returned it.
    */
   public CompletableFuture<Transaction> commit(Transaction opened) {
     return commit(opened.id(), opened.attempt());
   }
 
-  /** The same for a stored {@link Transaction#attempt()}; an empty one matches any attempt. */
+  /** Commits a stored {@link Transaction#attempt()}; an empty attempt matches any. */
   public CompletableFuture<Transaction> commit(String id, String attempt) {
     return end(id, "/commit", attempt, "");
   }
 
-  /** Gives a transaction its numbers, whichever attempt is current. */
+  /** Commits the current attempt of a transaction and assigns its numbers. */
   public CompletableFuture<Transaction> commit(String id) {
     return commit(id, "");
   }
 
   /**
-   * Ends a transaction without a document, unless it has expired and been opened again since {@link
-   * #reserve} returned it. In that case the code is {@code transaction_ended}.
+   * Voids a transaction, so that it produces no document. Fails with {@code transaction_ended} if
+   * it has expired and been reopened since {@link #reserve} returned it.
    */
   public CompletableFuture<Transaction> voidTransaction(Transaction opened, String reason) {
     return voidTransaction(opened.id(), opened.attempt(), reason);
   }
 
-  /** The same for a stored {@link Transaction#attempt()}; an empty one matches any attempt. */
+  /** Voids a stored {@link Transaction#attempt()}; an empty attempt matches any. */
   public CompletableFuture<Transaction> voidTransaction(String id, String attempt, String reason) {
     return end(id, "/void", attempt, reason);
   }
 
-  /** Ends a transaction without a document, whichever attempt is current. */
+  /** Voids the current attempt of a transaction. */
   public CompletableFuture<Transaction> voidTransaction(String id, String reason) {
     return voidTransaction(id, "", reason);
   }
 
-  /** Marks the numbers of a committed transaction as those of a document that is void now. */
+  /** Cancels a committed transaction, marking its numbers as belonging to a void document. */
   public CompletableFuture<Transaction> cancel(String id, String reason) {
     return end(id, "/cancel", "", reason);
   }
@@ -144,14 +144,14 @@ public final class AsyncTidemarkClient {
     return send(Call.post(Transaction.path(id, action), body), Transaction::read);
   }
 
-  /** How a transaction stands; empty if nobody knows it. */
+  /** Returns the status of a transaction; empty if it is not found. */
   public CompletableFuture<Optional<Transaction>> transaction(String id) {
     return orNone(
         send(Call.get(Transaction.path(id, "")), Transaction::read), "transaction_not_found");
   }
 
-  /** The rule of a namespace. */
+  /** Returns the rule of a namespace. */
   CompletableFuture<JsonObject> rule(String namespace) {
-    return send(Call.get("/v1/namespaces/" + Call.segment(namespace)), answer -> answer);
+    return send(Call.get("/v1/namespaces/" + Call.segment(namespace)), response -> response);
   }
 }

@@ -5,11 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * A call that comes to the same however often it is made, or burns numbers at most.
+ * An HTTP request that is safe to retry: it is idempotent, or at worst burns numbers.
  *
- * @param path with the query, encoded
+ * @param path the encoded path and query
  * @param body empty if there is none
- * @param idempotencyKey by which nodes know the call if it comes again; empty if they need none
+ * @param idempotencyKey lets nodes recognize a retry; empty if not needed
  */
 record Call(String method, String path, String body, String idempotencyKey) {
 
@@ -25,7 +25,7 @@ record Call(String method, String path, String body, String idempotencyKey) {
     return new Call(method, path, body, key);
   }
 
-  /** Encodes a part of a path. */
+  /** Encodes a path segment. */
   static String segment(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }

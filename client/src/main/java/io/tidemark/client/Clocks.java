@@ -1,12 +1,12 @@
 package io.tidemark.client;
 
-/** Tells the time. */
+/** A source of the current time. */
 interface Clocks {
   Clocks SYSTEM = () -> new Moment(System.nanoTime(), System.currentTimeMillis());
 
   /**
-   * A moment by two clocks. The one stands still while the machine sleeps, the other may be set
-   * back; together they make nothing younger than it is unless both happens.
+   * A reading of two clocks. The monotonic clock stops while the machine sleeps, and the wall clock
+   * may be set back. Using both, an age is only underestimated if both happen.
    */
   record Moment(long nanos, long wallMillis) {}
 

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an ID tells.
+ * The information encoded in an ID.
  *
- * @param id as it was asked about
- * @param readings one, unless it could be an ID of several kinds
+ * @param id the ID as it was submitted
+ * @param readings the possible interpretations; more than one only if the ID matches several kinds
  */
 public record DecodedId(String id, List<Reading> readings) {
 
@@ -21,10 +21,10 @@ public record DecodedId(String id, List<Reading> readings) {
   }
 
   /**
-   * One way to read it.
+   * One interpretation of the ID.
    *
-   * @param fields all that was told, named as in {@code docs/reference/http-api.md}; objects are
-   *     maps
+   * @param fields all fields of the response, named as in {@code docs/reference/http-api.md}; JSON
+   *     objects are maps
    */
   public record Reading(Map<String, Object> fields) {
 
@@ -32,17 +32,17 @@ public record DecodedId(String id, List<Reading> readings) {
       fields = Collections.unmodifiableMap(fields);
     }
 
-    /** A field that is a text. */
+    /** Returns a field if it is a string. */
     public Optional<String> text(String name) {
       return fields.get(name) instanceof String text ? Optional.of(text) : Optional.empty();
     }
 
-    /** Such as {@code uuid7} or {@code sequence}. */
+    /** Returns the kind of ID, such as {@code uuid7} or {@code sequence}. */
     public String kind() {
       return text("kind").orElse("");
     }
 
-    /** When it was stamped or, for a number, reserved. */
+    /** Returns the ID's timestamp or, for a sequence number, the time of its reservation. */
     public Optional<Instant> time() {
       try {
         return text("time").or(() -> text("reserved_at")).map(Instant::parse);
@@ -51,21 +51,21 @@ public record DecodedId(String id, List<Reading> readings) {
       }
     }
 
-    /** The document that has it. */
+    /** Returns the ref of the document that the ID is bound to. */
     public Optional<String> ref() {
       return text("ref");
     }
   }
 
-  static DecodedId read(JsonObject told) throws MalformedAnswerException {
+  static DecodedId read(JsonObject json) throws MalformedAnswerException {
     List<Reading> readings = new ArrayList<>();
-    if (told.flag("ambiguous")) {
-      for (JsonObject candidate : told.objects("candidates")) {
+    if (json.flag("ambiguous")) {
+      for (JsonObject candidate : json.objects("candidates")) {
         readings.add(new Reading(candidate.fields()));
       }
     } else {
-      readings.add(new Reading(told.fields()));
+      readings.add(new Reading(json.fields()));
     }
-    return new DecodedId(told.requiredText("id"), readings);
+    return new DecodedId(json.requiredText("id"), readings);
   }
 }

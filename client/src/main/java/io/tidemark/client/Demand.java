@@ -1,16 +1,19 @@
 package io.tidemark.client;
 
 /**
- * How many IDs are worth holding: as many as would be taken in a while at the highest rate lately.
- * That rises at once, and halves in each {@link #HALF_LIFE_SECONDS} of calm.
+ * Estimates how many IDs to buffer: enough for a short time at the recent peak rate. The estimate
+ * rises immediately, and halves every {@link #HALF_LIFE_SECONDS} when demand drops.
  */
 final class Demand {
-  /** So much demand is held. A burst of twenty times as much still lasts for a tenth of it. */
+  /**
+   * The seconds of demand to buffer. A burst at twenty times the rate is covered for a tenth of a
+   * second.
+   */
   private static final double HELD_SECONDS = 2;
 
   private static final double HALF_LIFE_SECONDS = 10;
 
-  /** Over less time a few IDs look like many a second. */
+  /** A shorter sample would make a few IDs look like a high rate. */
   private static final double SAMPLE_SECONDS_MIN = 0.1;
 
   private static final double NANOS = 1e9;
@@ -32,9 +35,9 @@ final class Demand {
   }
 
   /**
-   * How many to hold from now on.
+   * Returns the new target size of the buffer.
    *
-   * @param taken how many were taken since the start
+   * @param taken the total number of IDs taken so far
    */
   int held(long taken, long nowNanos) {
     double seconds = (nowNanos - sampleNanos) / NANOS;
@@ -49,7 +52,7 @@ final class Demand {
     return (int) now;
   }
 
-  /** Somebody had to wait, so it was too little. */
+  /** Doubles the estimate, because a caller had to wait. */
   void ranDry() {
     held = bounded(2 * held);
   }

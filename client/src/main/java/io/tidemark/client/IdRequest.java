@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * What IDs are asked for. Immutable: each method returns another request.
+ * A request for IDs. Immutable: each method returns a new request.
  *
  * <pre>{@code IdRequest.of("invoices").ref("order-8812")}</pre>
  */
@@ -19,12 +19,12 @@ public final class IdRequest {
     this.idempotencyKey = idempotencyKey;
   }
 
-  /** One ID by the rule of a namespace. */
+  /** Requests one ID from a namespace. */
   public static IdRequest of(String namespace) {
     return new IdRequest(Map.of("namespace", namespace), "");
   }
 
-  /** One ID of a kind that needs no namespace, such as {@code uuid7} or {@code ulid}. */
+  /** Requests one ID in a format that needs no namespace, such as {@code uuid7} or {@code ulid}. */
   public static IdRequest ofFormat(String format) {
     return new IdRequest(Map.of("format", format), "");
   }
@@ -35,36 +35,36 @@ public final class IdRequest {
     return new IdRequest(more, idempotencyKey);
   }
 
-  /** So many IDs, up to 10,000. */
+  /** Sets the number of IDs, up to 10,000. */
   public IdRequest count(int count) {
     return with("count", (long) count);
   }
 
-  /** Numbers of the period that this day lies in. Only for a sequence that starts again. */
+  /** Requests numbers from the period that contains this date. Only for sequences that reset. */
   public IdRequest date(LocalDate date) {
     return with("date", date.toString());
   }
 
   /**
-   * The number of a document. The same document gets the same number for ever, whoever asks. Only
-   * for a sequence, and one number.
+   * Binds the number to a document. The same ref always gets the same number, from any client. Only
+   * for sequences, and only with a count of one.
    */
   public IdRequest ref(String document) {
     return with("ref", document);
   }
 
   /**
-   * IDs that are given once: whoever makes this request again within a day gets the same ones. Each
-   * such request is written to the disks of a majority, which takes longer.
+   * Makes the request idempotent: sending it again within a day returns the same IDs. This is
+   * slower, because each such request is written to disk on a majority of nodes.
    */
   public IdRequest once() {
     return once(UUID.randomUUID().toString());
   }
 
   /**
-   * As {@link #once()}, by a name of your own, so that the request is known after a restart, too.
+   * Like {@link #once()}, with your own key, so that you can also retry after a restart.
    *
-   * @param idempotencyKey 1 to 255 visible ASCII characters; for this request only
+   * @param idempotencyKey 1 to 255 visible ASCII characters; unique to this request
    */
   public IdRequest once(String idempotencyKey) {
     return new IdRequest(fields, idempotencyKey);

@@ -8,12 +8,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The IDs in memory: a chain of blocks, taken from its front without locks.
+ * The buffer of prefetched IDs: a linked list of blocks, consumed from the front without locks.
  *
  * <ol>
- *   <li>An ID is taken by whoever raises its block's counter to it, so by one taker only.
- *   <li>Blocks are appended by one thread at a time.
- *   <li>Nothing is taken out of a block that is too old, but for what a {@link Rush} covers.
+ *   <li>A thread claims an ID by incrementing its block's counter, so only one thread gets it.
+ *   <li>Only one thread at a time appends blocks.
+ *   <li>No ID is taken from an expired block, except those that a {@link Rush} covers.
  * </ol>
  */
 final class IdStock {
@@ -28,29 +28,29 @@ final class IdStock {
   private final AtomicReference<Block> first;
   private Block last;
 
-  /** After how many IDs since the start {@link #low} is to be told; it is told once. */
+  /** The position at which {@link #low} is called, once. */
   private final AtomicLong lowAt = new AtomicLong(NEVER);
 
-  /** How many IDs became too old. */
+  /** The number of IDs that expired. */
   private final AtomicLong spoiled = new AtomicLong();
 
   private static final class Block {
     private final String[] ids;
 
-    /** When they were asked for, which none of them is older than. */
-    private final Moment birth;
+    /** When the IDs were requested; none of them is older. */
+    private final Moment requestedAt;
 
-    /** How many IDs came before. */
+    /** The number of IDs in all earlier blocks. */
     private final long before;
 
-    /** How many of the IDs are taken. It also counts those who came too late, and never wraps. */
+    /** The number of IDs taken. It also counts attempts on an empty block, and never overflows. */
     private final AtomicLong taken = new AtomicLong();
 
     private volatile @Nullable Block next;
 
-    Block(String[] ids, Moment birth, long before) {
+    Block(String[] ids, Moment requestedAt, long before) {
       this.ids = ids;
-      this.birth = birth;
+      this.requestedAt = requestedAt;
       this.before = before;
     }
 
@@ -60,9 +60,9 @@ final class IdStock {
   }
 
   /**
-   * An empty stock.
+   * Creates an empty buffer.
    *
-   * @param low called by a taker when it is time to fetch more
+   * @param low called on a consumer's thread when it is time to fetch more
    */
   IdStock(Clocks clocks, Rush rush, long ageMillisMax, Runnable low) {
     this.clocks = clocks;
@@ -74,14 +74,14 @@ final class IdStock {
     this.first = new AtomicReference<>(last);
   }
 
-  /** An ID that nobody else gets; null if there is none. */
+  /** Takes an ID that no other caller gets; returns null if the buffer is empty. */
   @Nullable String take() {
     Block block = first.get();
     while (true) {
       String[] ids = block.ids;
       long before = block.before;
       long index = block.taken.getAndIncrement();
-      if (index < ids.length && (rush.covers(before + index) || isGood(block, before + index))) {
+      if (index < ids.length && (rush.covers(before + index) || isFresh(block, before + index))) {
         return ids[(int) index];
       }
       Block next = block.next;
@@ -93,10 +93,10 @@ final class IdStock {
     }
   }
 
-  /** Looks whether an ID that was just taken is too old, and whether many are left. */
-  private boolean isGood(Block block, long position) {
+  /** Returns whether the ID just taken is still fresh, and triggers a refill if few are left. */
+  private boolean isFresh(Block block, long position) {
     Moment now = clocks.now();
-    if (isTooOld(block.birth, now)) {
+    if (isTooOld(block.requestedAt, now)) {
       int there = block.ids.length;
       spoiled.addAndGet(1 + Math.max(0, there - block.taken.getAndSet(there)));
       return false;
@@ -109,31 +109,31 @@ final class IdStock {
     return true;
   }
 
-  private boolean isTooOld(Moment birth, Moment now) {
-    return now.nanos() - birth.nanos() > ageNanosMax
-        || now.wallMillis() - birth.wallMillis() > ageMillisMax;
+  private boolean isTooOld(Moment requestedAt, Moment now) {
+    return now.nanos() - requestedAt.nanos() > ageNanosMax
+        || now.wallMillis() - requestedAt.wallMillis() > ageMillisMax;
   }
 
-  /** Adds IDs. For one thread at a time, as everything below. */
-  void append(List<String> ids, Moment birth) {
-    Block block = new Block(ids.toArray(String[]::new), birth, last.end());
+  /** Adds IDs. Only one thread at a time may call this and the methods below. */
+  void append(List<String> ids, Moment requestedAt) {
+    Block block = new Block(ids.toArray(String[]::new), requestedAt, last.end());
     last.next = block;
     last = block;
   }
 
-  /** Throws everything away. */
+  /** Discards all IDs. */
   void clear() {
     for (Block block = first.get(); block != null; block = block.next) {
       block.taken.set(block.ids.length);
     }
   }
 
-  /** How many IDs have come since the start. */
+  /** Returns the total number of IDs appended. */
   long come() {
     return last.end();
   }
 
-  /** How many of them have gone, to a taker or because of their age. */
+  /** Returns the total number of IDs taken or expired. */
   long gone() {
     Block block = first.get();
     return block.before + Math.min(block.taken.get(), block.ids.length);
@@ -143,7 +143,7 @@ final class IdStock {
     return spoiled.get();
   }
 
-  /** Has {@link #low} called when so many IDs are gone. */
+  /** Arranges for {@link #low} to be called once this many IDs have been taken or have expired. */
   void warnAt(long gone) {
     lowAt.set(gone);
     rush.end();

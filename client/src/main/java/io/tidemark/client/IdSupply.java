@@ -11,21 +11,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a stock filled, several blocks at a time if need be, and has those wait for whom there is
- * nothing. It fetches when somebody takes IDs, never for an idle program.
+ * Keeps an {@link IdStock} filled, fetching several blocks concurrently if necessary, and queues
+ * callers while it is empty. Refills are triggered by consumption, so an idle application causes no
+ * requests.
  */
 final class IdSupply {
-  /** Larger blocks would come later. */
+  /** Larger blocks would take longer to arrive. */
   private static final int BLOCK_MAX = 2_000;
 
   private static final int FETCHES_MAX = 4;
   private static final long PAUSE_MILLIS = 200;
   private static final int WAITING_MAX = 100_000;
 
-  /** The codes of problems that a smaller block may not have. */
+  /** The problem codes after which a smaller request may succeed. */
   private static final Set<String> FEWER_LEFT = Set.of("sequence_exhausted", "limit_reached");
 
-  /** Asks a node for so many IDs. */
+  /** Fetches IDs from a node. */
   interface Source {
     CompletableFuture<List<String>> fetch(int count);
   }
@@ -43,7 +44,7 @@ final class IdSupply {
   // Guarded by this.
   private final Demand demand;
   private int fetches;
-  private long underway;
+  private long inFlight;
   private long dryAt = -1;
   private long spoiledBefore;
   private boolean pausing;
@@ -76,7 +77,7 @@ final class IdSupply {
     return stock;
   }
 
-  /** The next ID that comes for somebody who found none. */
+  /** Queues a caller that found the buffer empty, and returns a future of its ID. */
   CompletableFuture<String> next() {
     CompletableFuture<String> waiter = new CompletableFuture<>();
     if (waitingCount.incrementAndGet() > WAITING_MAX) {
@@ -86,20 +87,20 @@ final class IdSupply {
               "too_many_waiting",
               "%d calls wait for IDs of %s already".formatted(WAITING_MAX, namespace)));
     }
-    CompletableFuture<String> answer =
+    CompletableFuture<String> result =
         waiter
             .orTimeout(waitMillisMax, TimeUnit.MILLISECONDS)
             .whenComplete((id, failure) -> waitingCount.decrementAndGet())
-            .handleAsync(this::told, transport.executor());
+            .handleAsync(this::resultOrThrow, transport.executor());
     waiting.add(waiter);
-    serve(); // IDs that came in between.
+    serve(); // IDs may have arrived in the meantime.
     if (!waiter.isDone()) {
       refill();
     }
-    return answer;
+    return result;
   }
 
-  private String told(@Nullable String id, @Nullable Throwable failure) {
+  private String resultOrThrow(@Nullable String id, @Nullable Throwable failure) {
     if (id != null) {
       return id;
     }
@@ -114,14 +115,14 @@ final class IdSupply {
         : TidemarkException.refused(TidemarkException.NO_ANSWER, late);
   }
 
-  /** Gives what there is to those who wait, in their order. */
+  /** Hands buffered IDs to waiting callers, in arrival order. */
   private void serve() {
     while (!waiting.isEmpty()) {
       String id = stock.take();
       if (id == null) {
         return;
       }
-      // Who has given up doesn't take it. If nobody does, it is burned.
+      // Skip callers that timed out. If none is left, the ID is burned.
       CompletableFuture<String> waiter = waiting.poll();
       while (waiter != null && !waiter.complete(id)) {
         waiter = waiting.poll();
@@ -129,7 +130,7 @@ final class IdSupply {
     }
   }
 
-  /** Fetches as many IDs as are missing. */
+  /** Fetches enough IDs to reach the target size. */
   void refill() {
     List<Integer> blocks;
     synchronized (this) {
@@ -137,7 +138,7 @@ final class IdSupply {
     }
     blocks.forEach(this::fetch);
     if (isClosed()) {
-      refuseAll(TidemarkException.refused(TidemarkException.CLOSED, "the client was closed"));
+      failWaiters(TidemarkException.refused(TidemarkException.CLOSED, "the client was closed"));
     }
   }
 
@@ -147,10 +148,10 @@ final class IdSupply {
 
   private List<Integer> missing() {
     List<Integer> blocks = new ArrayList<>();
-    int wanting = waitingCount.get();
+    int waiters = waitingCount.get();
     long spoiled = stock.spoiled();
-    if (wanting > 0 && stock.come() != dryAt) {
-      // What became too old says nothing about demand.
+    if (waiters > 0 && stock.come() != dryAt) {
+      // Running out because IDs expired does not indicate higher demand.
       if (dryAt >= 0 && spoiled == spoiledBefore) {
         demand.ranDry();
       }
@@ -158,30 +159,30 @@ final class IdSupply {
     }
     spoiledBefore = spoiled;
     int held = demand.held(stock.gone() - spoiled, clocks.now().nanos());
-    long left = stock.come() + underway - stock.gone() - wanting;
+    long left = stock.come() + inFlight - stock.gone() - waiters;
     long missing = left <= held / 2 ? held - left : 0;
     while (missing > 0 && fetches < FETCHES_MAX) {
       int block = (int) Math.min(missing, BLOCK_MAX);
       blocks.add(block);
       missing -= block;
-      underway += block;
+      inFlight += block;
       fetches++;
     }
     if (missing <= 0) {
-      stock.warnAt(stock.come() + underway - held / 2);
-    } // Otherwise the next block to come brings us here again.
+      stock.warnAt(stock.come() + inFlight - held / 2);
+    } // Otherwise this runs again when the next block arrives.
     return blocks;
   }
 
   private void fetch(int count) {
-    Clocks.Moment birth = clocks.now();
+    Clocks.Moment requestedAt = clocks.now();
     var unused =
         source
             .fetch(count)
             .handle(
                 (ids, failure) -> {
                   if (ids != null) {
-                    add(count, ids, birth);
+                    add(count, ids, requestedAt);
                   } else {
                     fail(count, failure);
                   }
@@ -189,12 +190,12 @@ final class IdSupply {
                 });
   }
 
-  private void add(int count, List<String> ids, Clocks.Moment birth) {
+  private void add(int count, List<String> ids, Clocks.Moment requestedAt) {
     synchronized (this) {
       fetches--;
-      underway -= count;
+      inFlight -= count;
       if (!closed) {
-        stock.append(ids, birth);
+        stock.append(ids, requestedAt);
       }
     }
     lastProblem = null;
@@ -206,28 +207,28 @@ final class IdSupply {
     TidemarkException problem = TidemarkException.in(failure);
     if (count > 1 && problem != null && FEWER_LEFT.contains(problem.code())) {
       synchronized (this) {
-        underway -= count - count / 2;
+        inFlight -= count - count / 2;
       }
       fetch(count / 2);
       return;
     }
     synchronized (this) {
       fetches--;
-      underway -= count;
+      inFlight -= count;
       pausing = true;
     }
     if (problem != null) {
       lastProblem = problem;
       if (problem.isLasting()) {
-        refuseAll(explained(problem));
+        failWaiters(explained(problem));
       }
     }
     waiting.removeIf(CompletableFuture::isDone);
-    transport.later(PAUSE_MILLIS, this::goOn);
+    transport.later(PAUSE_MILLIS, this::resume);
   }
 
-  /** After a failure: at once for those who wait, otherwise when the next ID is taken. */
-  private void goOn() {
+  /** Resumes after a failure: immediately if callers are waiting, otherwise at the next take. */
+  private void resume() {
     synchronized (this) {
       pausing = false;
       stock.warnAt(stock.gone());
@@ -241,12 +242,12 @@ final class IdSupply {
     return problem.code().equals("idempotency_key_required")
         ? problem.explained(
             ("%s is gapless, so its numbers can't be fetched before there is a document for them:"
-                    + " ask for each by its ref, or in a transaction")
+                    + " request each by its ref, or in a transaction")
                 .formatted(namespace))
         : problem;
   }
 
-  private void refuseAll(TidemarkException problem) {
+  private void failWaiters(TidemarkException problem) {
     CompletableFuture<String> waiter = waiting.poll();
     while (waiter != null) {
       waiter.completeExceptionally(problem);

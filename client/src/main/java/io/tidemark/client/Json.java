@@ -8,21 +8,21 @@ import java.util.Map;
 /**
  * Reads and writes JSON (RFC 8259), so that the client needs no library for it.
  *
- * <p>A value is a {@link String}, a {@link Long} or, if it has a fraction, an exponent or too many
- * digits, a {@link Double}, a {@link Boolean}, a {@link List}, a {@link Map} or, but in a map,
- * {@link #NULL}.
+ * <p>A value is a {@link String}, {@link Boolean}, {@link List}, {@link Map}, {@link Long} or
+ * {@link #NULL}. A number with a fraction, an exponent or too many digits is a {@link Double}. Null
+ * members of an object are omitted.
  */
 final class Json {
   static final Null NULL = Null.NULL;
 
-  /** Has one value, as in JSON. */
+  /** JSON's null. */
   enum Null {
     NULL
   }
 
   private static final int DEPTH_MAX = 64;
 
-  /** So many digits always fit in a {@code long}. */
+  /** This many digits always fit in a {@code long}. */
   private static final int DIGITS_MAX = 18;
 
   private final String text;
@@ -43,7 +43,7 @@ final class Json {
   }
 
   private MalformedAnswerException fault() {
-    return new MalformedAnswerException("no valid JSON at character " + at);
+    return new MalformedAnswerException("invalid JSON at character " + at);
   }
 
   private Object value(int depth) throws MalformedAnswerException {
@@ -79,7 +79,7 @@ final class Json {
       require(':');
       Object value = value(depth + 1);
       if (value == NULL) {
-        members.remove(name); // As if it were left out.
+        members.remove(name); // Treat null as absent.
       } else {
         members.put(name, value);
       }

@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** An object of an answer. Fields that nobody asks for may be there. */
+/** A JSON object in a response. Unknown fields are ignored. */
 record JsonObject(Map<String, Object> fields) {
 
-  /** Reads the body of an answer. */
+  /** Parses a response body. */
   static JsonObject of(byte[] body) throws MalformedAnswerException {
     return of(Json.read(new String(body, StandardCharsets.UTF_8)));
   }
 
   private static JsonObject of(Object value) throws MalformedAnswerException {
     if (!(value instanceof Map<?, ?> members)) {
-      throw new MalformedAnswerException("no JSON object");
+      throw new MalformedAnswerException("not a JSON object");
     }
     Map<String, Object> fields = new LinkedHashMap<>();
     members.forEach((name, member) -> fields.put((String) name, member));
@@ -29,12 +29,12 @@ record JsonObject(Map<String, Object> fields) {
   private <T> Optional<T> optional(String name, Class<T> type) throws MalformedAnswerException {
     Object value = fields.get(name);
     if (value != null && !type.isInstance(value)) {
-      throw new MalformedAnswerException("the field %s is no %s".formatted(name, type));
+      throw new MalformedAnswerException("the field %s is not a %s".formatted(name, type));
     }
     return Optional.ofNullable(type.cast(value));
   }
 
-  /** Empty if it is missing. */
+  /** Returns a string field; empty if it is missing. */
   String text(String name) throws MalformedAnswerException {
     return optional(name, String.class).orElse("");
   }
@@ -56,23 +56,24 @@ record JsonObject(Map<String, Object> fields) {
     try {
       return optional(name, String.class).map(Instant::parse);
     } catch (DateTimeException e) {
-      throw new MalformedAnswerException("the field %s is no time: %s".formatted(name, e));
+      throw new MalformedAnswerException("the field %s is not a timestamp: %s".formatted(name, e));
     }
   }
 
-  /** Empty if it is missing. */
+  /** Returns an array of strings; empty if it is missing. */
   List<String> texts(String name) throws MalformedAnswerException {
     List<String> texts = new ArrayList<>();
     for (Object item : optional(name, List.class).orElse(List.of())) {
       if (!(item instanceof String text)) {
-        throw new MalformedAnswerException("the field %s has more than texts".formatted(name));
+        throw new MalformedAnswerException(
+            "the field %s must contain only strings".formatted(name));
       }
       texts.add(text);
     }
     return texts;
   }
 
-  /** Empty if it is missing. */
+  /** Returns an array of objects; empty if it is missing. */
   List<JsonObject> objects(String name) throws MalformedAnswerException {
     List<JsonObject> objects = new ArrayList<>();
     for (Object item : optional(name, List.class).orElse(List.of())) {

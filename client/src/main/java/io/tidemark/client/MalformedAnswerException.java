@@ -1,6 +1,6 @@
 package io.tidemark.client;
 
-/** An answer that is no answer of a node, or only a part of one. */
+/** Thrown for a response that is truncated or did not come from a Tidemark node. */
 final class MalformedAnswerException extends Exception {
   private static final long serialVersionUID = 1;
 

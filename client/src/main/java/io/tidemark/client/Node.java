@@ -4,7 +4,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** One address, and whether it is left alone for now. */
+/** A node's address, and whether it is currently marked as down. */
 final class Node {
   private final String url;
   private final AtomicBoolean away = new AtomicBoolean();
@@ -13,17 +13,16 @@ final class Node {
     this.url = url;
   }
 
-  /** Reads an address such as {@code http://10.0.0.1:8080}. */
+  /** Parses an address such as {@code http://10.0.0.1:8080}. */
   static Node at(String url) {
     if (!isAddress(url.strip())) {
       throw new IllegalArgumentException(
-          "\"%s\" is no address of a node, such as http://10.0.0.1:8080"
-              .formatted(withoutUser(url)));
+          "\"%s\" is not a node address such as http://10.0.0.1:8080".formatted(withoutUser(url)));
     }
     return new Node(url.strip().replaceFirst("://[^/]*@", "://").replaceAll("/+$", ""));
   }
 
-  /** User and password are never sent, and must not reach a message. */
+  /** Removes the user and password, which are never sent and must not appear in messages. */
   private static String withoutUser(String url) {
     return url.replaceFirst("(?s)^(\\w+://)?.*@", "$1");
   }
@@ -48,7 +47,7 @@ final class Node {
     return away.get();
   }
 
-  /** Returns whether it was not away before. */
+  /** Marks the node as down; returns false if it already was. */
   boolean leave() {
     return away.compareAndSet(false, true);
   }

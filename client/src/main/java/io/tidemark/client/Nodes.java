@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses nodes. Each client has an order of its own, so that clients spread over the nodes, and
- * goes to the first that works. One that failed is left alone until it says that it is ready.
+ * Selects the node for a request. Each client shuffles the nodes once, to spread the load, and uses
+ * the first healthy one. A node that failed is avoided until its readiness probe succeeds.
  */
 final class Nodes {
   private static final Call READINESS = Call.get("/health/readiness");
@@ -27,7 +27,7 @@ final class Nodes {
     this.transport = transport;
   }
 
-  /** The best node that was not tried yet; null if all were. */
+  /** Returns the preferred node among those not tried yet; null if all were tried. */
   @Nullable Node choose(Collection<Node> tried) {
     Node last = null;
     for (Node node : inOrder) {
@@ -41,7 +41,7 @@ final class Nodes {
     return last;
   }
 
-  /** Leaves a node alone until it is ready. */
+  /** Marks a node as down until it is ready again. */
   void leave(Node node) {
     if (node.leave()) {
       probeAfter(PAUSE_MILLIS_MIN, node);
@@ -63,9 +63,9 @@ final class Nodes {
         transport
             .send(node, READINESS, PROBE_MILLIS_MAX)
             .handle(
-                (answer, failure) -> {
-                  // A proxy that doesn't know the path is there, too.
-                  if (answer != null && answer.statusCode() < 500) {
+                (response, failure) -> {
+                  // A 4xx counts as up: it may come from a proxy that doesn't know the path.
+                  if (response != null && response.statusCode() < 500) {
                     node.comeBack();
                   } else {
                     probeAfter(nextPauseMillis, node);
@@ -74,7 +74,7 @@ final class Nodes {
                 });
   }
 
-  /** Asks no node any more. */
+  /** Stops all further requests and probes. */
   void close() {
     closed = true;
   }

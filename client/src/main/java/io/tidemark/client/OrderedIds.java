@@ -1,15 +1,15 @@
 package io.tidemark.client;
 
 /**
- * IDs that rise: one that is asked for after another was received is larger, whichever programs and
- * nodes they came through. Each is a call that a majority of the nodes writes to disk.
+ * Generates strictly increasing IDs: an ID requested after another was received is larger, across
+ * all clients and nodes. Each ID takes a request that a majority of the nodes writes to disk.
  */
 public final class OrderedIds {
   private final String namespace;
   private final TidemarkClient client;
 
-  /** Whether the namespace is one that can't lose its order any more. */
-  private volatile boolean sure;
+  /** Whether the namespace is known to be monotonic and frozen, so it needs no more checks. */
+  private volatile boolean verified;
 
   OrderedIds(String namespace, TidemarkClient client) {
     this.namespace = namespace;
@@ -17,26 +17,26 @@ public final class OrderedIds {
   }
 
   /**
-   * The next ID.
+   * Returns the next ID.
    *
-   * @throws TidemarkException also if the IDs of the namespace don't rise. To see that, the first
-   *     call reads the rule, for which an API key needs the role {@code reader} as well
+   * @throws TidemarkException if the request fails, or the namespace is not monotonic. To check
+   *     that, the first call reads the rule, so the API key also needs the role {@code reader}
    */
   public String next() {
-    if (!sure) {
-      sure = isFrozen();
+    if (!verified) {
+      verified = isFrozen();
     }
     return client.generate(namespace);
   }
 
-  /** Makes sure that the IDs rise, and says whether that is so for ever. */
+  /** Throws unless the namespace is monotonic, and returns whether its rule is frozen. */
   private boolean isFrozen() {
     JsonObject rule = Waiting.await(client.async().rule(namespace));
     Object mode = rule.fields().getOrDefault("mode", "");
     if (!mode.equals("monotonic")) {
       throw TidemarkException.refused(
           "not_ordered",
-          "the IDs of %s don't rise over the cluster: only sequences of mode monotonic do"
+          "the IDs of %s don't increase across the cluster: only sequences in mode monotonic do"
               .formatted(namespace));
     }
     return Boolean.TRUE.equals(rule.fields().get("frozen"));

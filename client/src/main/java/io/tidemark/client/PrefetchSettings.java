@@ -2,7 +2,7 @@ package io.tidemark.client;
 
 import java.time.Duration;
 
-/** How IDs are fetched ahead. Immutable: each method returns other settings. */
+/** Settings for prefetching IDs. Immutable: each method returns new settings. */
 public final class PrefetchSettings {
   private static final PrefetchSettings DEFAULTS =
       new PrefetchSettings(Duration.ofMinutes(1), 10, 100_000);
@@ -14,27 +14,28 @@ public final class PrefetchSettings {
   private PrefetchSettings(Duration ageMax, int heldMin, int heldMax) {
     if (ageMax.toMillis() <= 0 || heldMin < 1 || heldMax < heldMin) {
       throw new IllegalArgumentException(
-          "an age must be a millisecond at least, and the bounds 1 at least and in order");
+          "ageMax must be at least 1 ms, and held(min, max) needs 1 <= min <= max");
     }
     this.ageMax = ageMax;
     this.heldMin = heldMin;
     this.heldMax = heldMax;
   }
 
-  /** No ID older than a minute, and between 10 and 100,000 of them in memory. */
+  /** Returns the defaults: IDs expire after a minute, and between 10 and 100,000 are buffered. */
   public static PrefetchSettings defaults() {
     return DEFAULTS;
   }
 
   /**
-   * Throws away what has been in memory for longer. It matters where an ID tells the time, and for
-   * numbers that start again: with an hour, the first hour of a day may get numbers of the last.
+   * Sets the age at which buffered IDs are discarded. This matters for IDs that contain a
+   * timestamp, and for sequences that reset: with an age of one hour, the first hour of a day may
+   * get the previous day's numbers.
    */
   public PrefetchSettings ageMax(Duration age) {
     return new PrefetchSettings(age, heldMin, heldMax);
   }
 
-  /** How few and how many IDs may be in memory; demand decides between them. */
+  /** Sets the minimum and maximum size of the buffer. Within these bounds it adapts to demand. */
   public PrefetchSettings held(int min, int max) {
     return new PrefetchSettings(ageMax, min, max);
   }

@@ -4,14 +4,15 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * IDs of a namespace that are fetched before they are asked for, so that most come out of memory.
+ * Prefetches the IDs of a namespace, so that most calls are served from memory.
  *
  * <ul>
- *   <li>They are unique and in <b>no order</b>: two programs, or two threads, use up what they
- *       fetched at different speeds. For IDs that rise there is {@link OrderedIds}.
- *   <li>What is in memory when the program ends is never used: a sequence has holes then.
- *   <li>An image of a running program that is started twice has the same IDs in memory twice. Close
- *       the client before you take one.
+ *   <li>The IDs are unique but <b>not ordered</b>: processes and threads consume their IDs at
+ *       different speeds. For increasing IDs, use {@link OrderedIds}.
+ *   <li>IDs still in memory when the application exits are never used, which leaves gaps in a
+ *       sequence.
+ *   <li>If you snapshot a running process and restore it twice, both copies have the same IDs in
+ *       memory. Close the client before taking such a snapshot.
  * </ul>
  */
 public final class PrefetchedIds {
@@ -30,12 +31,12 @@ public final class PrefetchedIds {
       PrefetchSettings settings,
       AsyncTidemarkClient client,
       Transport transport) {
-    // So that it has failed, and says why, before those who wait for it give up.
-    AsyncTidemarkClient hasty = client.within(Math.max(1, client.millisMax() / 2));
+    // Use half the deadline, so that a fetch reports its error before waiting callers time out.
+    AsyncTidemarkClient fetcher = client.within(Math.max(1, client.millisMax() / 2));
     return start(
         namespace,
         settings,
-        count -> hasty.generate(namespace, count),
+        count -> fetcher.generate(namespace, count),
         client.millisMax(),
         transport);
   }
@@ -56,16 +57,13 @@ public final class PrefetchedIds {
     return settings;
   }
 
-  /**
-   * An ID that nobody else gets. If none is in memory, it waits for one until the client's
-   * deadline.
-   */
+  /** Returns a unique ID. If the buffer is empty, waits for one until the client's deadline. */
   public String next() {
     String id = stock.take();
     return id == null ? Waiting.await(supply.next()) : id;
   }
 
-  /** As {@link #next()}, without waiting. */
+  /** Like {@link #next()}, but does not block. */
   public CompletableFuture<String> nextAsync() {
     @Nullable String id = stock.take();
     return id == null ? supply.next() : CompletableFuture.completedFuture(id);

@@ -3,43 +3,43 @@ package io.tidemark.client;
 import java.net.http.HttpResponse;
 import java.util.Map;
 
-/** What an answer that grants nothing says, and what to do about it. */
+/** An error response, and whether and where to retry the request. */
 record Refusal(TidemarkException problem, Advice advice) {
 
-  /** From a node that isn't upgraded yet. The node that returned the attempt does accept it. */
+  /** Sent by a node that isn't upgraded yet. The node that returned the attempt does accept it. */
   private static final String ATTEMPT_UNSUPPORTED = "attempt is not a field of this request";
 
-  /** All calls of the client may be made again; the question is what comes of it. */
+  /** Every request of the client is safe to retry; this says whether a retry can help. */
   enum Advice {
-    /** It is this node that can't. */
+    /** Only this node can't serve the request. */
     ASK_ANOTHER,
-    /** Every node says the same for now. */
+    /** Every node would return the same error for now. */
     ASK_LATER,
     GIVE_UP
   }
 
-  static Refusal of(HttpResponse<byte[]> answer) {
-    int status = answer.statusCode();
-    JsonObject told = told(answer.body());
+  static Refusal of(HttpResponse<byte[]> response) {
+    int status = response.statusCode();
+    JsonObject json = json(response.body());
     String code = "http_" + status;
-    String detail = "an answer that no node gives";
+    String detail = "the response is not from a Tidemark node";
     String outcome = "";
     boolean hasCode = false;
     boolean retryable = false;
     boolean lacksAttempt = false;
     try {
-      outcome = told.text("outcome");
-      hasCode = !told.text("code").isEmpty();
+      outcome = json.text("outcome");
+      hasCode = !json.text("code").isEmpty();
       if (hasCode) {
-        code = told.text("code");
-        detail = told.text("detail");
+        code = json.text("code");
+        detail = json.text("detail");
       }
-      retryable = told.flag("retryable");
+      retryable = json.flag("retryable");
       lacksAttempt = status == 422 && detail.equals(ATTEMPT_UNSUPPORTED);
     } catch (MalformedAnswerException e) {
-      // Not by a node, but by something between.
+      // The response came from a proxy, not from a node.
     }
-    // A proxy can fail after it has passed the request on, and can't know what became of it.
+    // A proxy can fail after forwarding the request, so the outcome is unknown.
     boolean proxyFailed =
         status >= 500 && outcome.isEmpty() && (!hasCode || status == 502 || status == 504);
     TidemarkException problem =
@@ -47,7 +47,7 @@ record Refusal(TidemarkException problem, Advice advice) {
             code,
             status,
             detail,
-            retryAfterSeconds(answer),
+            retryAfterSeconds(response),
             proxyFailed || outcome.equals("unknown"));
     if (proxyFailed || lacksAttempt) {
       return new Refusal(problem, Advice.ASK_ANOTHER);
@@ -58,7 +58,7 @@ record Refusal(TidemarkException problem, Advice advice) {
     };
   }
 
-  private static JsonObject told(byte[] body) {
+  private static JsonObject json(byte[] body) {
     try {
       return JsonObject.of(body);
     } catch (MalformedAnswerException e) {
@@ -66,9 +66,9 @@ record Refusal(TidemarkException problem, Advice advice) {
     }
   }
 
-  /** 0 if it is not told; a date counts as not told. */
-  private static long retryAfterSeconds(HttpResponse<?> answer) {
-    return answer
+  /** Returns the Retry-After header in seconds; 0 if it is absent or a date. */
+  private static long retryAfterSeconds(HttpResponse<?> response) {
+    return response
         .headers()
         .firstValue("Retry-After")
         .filter(value -> value.matches("[0-9]{1,9}"))

@@ -12,19 +12,19 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call on its way from node to node, until one grants it, one refuses it for good, or time is
- * up. Its attempts follow one another, so that one thread at a time is here.
+ * Retries one request across the nodes until it succeeds, fails permanently, or reaches its
+ * deadline. Attempts are sequential, so only one thread at a time uses an instance.
  */
 final class RepeatedCall<T> {
   private static final long PAUSE_MILLIS_MIN = 50;
   private static final long PAUSE_MILLIS_MAX = 1_000;
 
-  /** What part of the time left a single node may use up. */
-  private static final int PATIENCE = 3;
+  /** One attempt may use the remaining time divided by this number. */
+  private static final int ATTEMPT_TIME_DIVISOR = 3;
 
-  /** Reads a granted answer. */
+  /** Parses a successful response. */
   interface Reader<T> {
-    T read(JsonObject answer) throws MalformedAnswerException;
+    T read(JsonObject response) throws MalformedAnswerException;
   }
 
   private final Transport transport;
@@ -38,8 +38,8 @@ final class RepeatedCall<T> {
   private long pauseMillis = PAUSE_MILLIS_MIN;
   private @Nullable TidemarkException problem;
 
-  /** Whether any request so far may have taken effect. A later refusal doesn't change that. */
-  private boolean openEnded;
+  /** Whether any attempt so far may have taken effect. A later rejection doesn't change that. */
+  private boolean outcomeUnknown;
 
   private RepeatedCall(
       Transport transport, Nodes nodes, Call call, long millisMax, Reader<T> reader) {
@@ -63,7 +63,7 @@ final class RepeatedCall<T> {
 
   private void attempt() {
     if (result.isDone()) {
-      return; // Its caller has given up.
+      return; // The caller has cancelled.
     }
     if (nodes.isClosed()) {
       fail(TidemarkException.refused(TidemarkException.CLOSED, "the client was closed"));
@@ -78,10 +78,10 @@ final class RepeatedCall<T> {
     tried.add(node);
     var unused =
         transport
-            .send(node, call, Math.max(1, millisLeft() / PATIENCE))
+            .send(node, call, Math.max(1, millisLeft() / ATTEMPT_TIME_DIVISOR))
             .handle(
-                (answer, failure) -> {
-                  judge(node, answer, failure);
+                (response, failure) -> {
+                  handleResponse(node, response, failure);
                   return node;
                 })
             .exceptionally(
@@ -91,11 +91,12 @@ final class RepeatedCall<T> {
                 });
   }
 
-  /** Begins again with all nodes. */
+  /** Starts a new round over all nodes after a delay. */
   private void attemptAfter(long millisMin) {
     TidemarkException last = problem;
-    long asked = last == null ? 0 : last.retryAfter().map(after -> after.toMillis()).orElse(0L);
-    long millis = Math.max(millisMin, asked);
+    long retryAfterMillis =
+        last == null ? 0 : last.retryAfter().map(after -> after.toMillis()).orElse(0L);
+    long millis = Math.max(millisMin, retryAfterMillis);
     if (last != null && millis >= millisLeft()) {
       fail(last);
       return;
@@ -105,30 +106,30 @@ final class RepeatedCall<T> {
     transport.later(millis, this::attempt);
   }
 
-  private void judge(
-      Node node, @Nullable HttpResponse<byte[]> answer, @Nullable Throwable failure) {
-    if (answer == null) {
+  private void handleResponse(
+      Node node, @Nullable HttpResponse<byte[]> response, @Nullable Throwable failure) {
+    if (response == null) {
       Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-      openEnded |=
+      outcomeUnknown |=
           !(cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException);
-      leave(node, unanswered(node, cause instanceof TimeoutException ? "no answer yet" : cause));
+      leave(node, noResponse(node, cause instanceof TimeoutException ? "timed out" : cause));
       return;
     }
-    int status = answer.statusCode();
+    int status = response.statusCode();
     if (status >= 200 && status < 300) {
       T value;
       try {
-        value = reader.read(JsonObject.of(answer.body()));
+        value = reader.read(JsonObject.of(response.body()));
       } catch (MalformedAnswerException e) {
-        openEnded = true;
-        leave(node, unanswered(node, e.getMessage()));
+        outcomeUnknown = true;
+        leave(node, noResponse(node, e.getMessage()));
         return;
       }
       result.complete(value);
       return;
     }
-    Refusal refusal = Refusal.of(answer);
-    openEnded |= refusal.problem().isOutcomeUnknown();
+    Refusal refusal = Refusal.of(response);
+    outcomeUnknown |= refusal.problem().isOutcomeUnknown();
     switch (refusal.advice()) {
       case ASK_ANOTHER -> leave(node, refusal.problem());
       case ASK_LATER -> {
@@ -139,12 +140,12 @@ final class RepeatedCall<T> {
     }
   }
 
-  private TidemarkException unanswered(Node node, @Nullable Object why) {
+  private TidemarkException noResponse(Node node, @Nullable Object why) {
     return TidemarkException.refused(
         TidemarkException.NO_ANSWER, "%s at %s: %s".formatted(call, node, why));
   }
 
-  /** Goes to the next node. What a node said tells more than silence. */
+  /** Fails over to the next node. For reporting, an error response is preferred to no response. */
   private void leave(Node node, TidemarkException why) {
     nodes.leave(node);
     TidemarkException last = problem;
@@ -160,9 +161,9 @@ final class RepeatedCall<T> {
         && other.retryAfter().map(one.retryAfter().get()::compareTo).orElse(-1) < 0;
   }
 
-  /** On a thread that the caller's code may block. */
+  /** Fails the result on a thread that the caller's callbacks may block. */
   private void fail(TidemarkException why) {
-    TidemarkException told = openEnded ? why.withOutcomeUnknown() : why;
-    transport.executor().execute(() -> result.completeExceptionally(told));
+    TidemarkException reported = outcomeUnknown ? why.withOutcomeUnknown() : why;
+    transport.executor().execute(() -> result.completeExceptionally(reported));
   }
 }

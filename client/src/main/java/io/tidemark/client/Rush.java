@@ -6,35 +6,36 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * While IDs are taken in quick succession, one look at the clocks serves many of them, because it
- * takes far longer than taking an ID.
+ * Lets one clock read cover many IDs during a burst, because reading the clocks is far slower than
+ * taking an ID.
  *
- * <p>A rush ends by itself after a few milliseconds, so that a program that rests begins with a
- * look. A program that is stopped in the middle of one may take some IDs without a look when it
- * goes on, {@link #IDS_MAX} at most.
+ * <p>A burst ends automatically after a few milliseconds, so an application that was idle reads the
+ * clocks first. A process that is suspended during a burst may take up to {@link #IDS_MAX} IDs
+ * without an age check when it resumes.
  */
 final class Rush {
-  /** So many IDs are taken by one look. */
+  /** The maximum number of IDs that one clock read covers. */
   static final int IDS_MAX = 256;
 
   private static final long MILLIS_MAX = 5;
 
-  /** It is a rush if two looks follow each other so soon. */
+  /** Two clock reads within this interval start a burst. */
   private static final long PAUSE_NANOS_MAX = TimeUnit.MICROSECONDS.toNanos(20);
 
   private static final long NONE = 0;
 
   private final Executor later;
 
-  /** The first ID that needs a look. Whoever begins a rush also has it ended. */
+  /**
+   * The first position that needs a new clock read. The thread that starts a burst schedules its
+   * end.
+   */
   private final AtomicLong end = new AtomicLong(NONE);
 
-  private volatile long lookNanos;
+  private volatile long lastReadNanos;
 
   /**
-   * No rush yet.
-   *
-   * @param later runs what it is given after a while
+   * @param later runs a task after a short delay
    */
   Rush(Executor later) {
     this.later = later;
@@ -45,15 +46,15 @@ final class Rush {
         CompletableFuture.delayedExecutor(MILLIS_MAX, TimeUnit.MILLISECONDS, Runnable::run));
   }
 
-  /** Whether somebody looked for this ID, too. */
+  /** Returns whether an earlier clock read covers the ID at this position. */
   boolean covers(long position) {
     return position < end.get();
   }
 
-  /** Has a look count for more IDs, if there is a rush. */
+  /** Records a clock read. During a burst, it covers the positions before {@code endOfSame}. */
   void looked(long nanos, long endOfSame) {
-    boolean quick = nanos - lookNanos < PAUSE_NANOS_MAX;
-    lookNanos = nanos;
+    boolean quick = nanos - lastReadNanos < PAUSE_NANOS_MAX;
+    lastReadNanos = nanos;
     long before = end.get();
     if (before != NONE) {
       end.compareAndSet(before, endOfSame);

@@ -11,10 +11,11 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets IDs from a Tidemark cluster. One client serves all threads of a program.
+ * A client of a Tidemark cluster. It is thread-safe, so an application needs only one.
  *
- * <p>It goes to a node that works and repeats what breaks, until the deadline; no ID ever comes
- * twice, and a document never gets two numbers. Whatever is refused is a {@link TidemarkException}.
+ * <p>It fails over between nodes and retries failed requests until the deadline. Retries never
+ * produce a duplicate ID, or a second number for a document. Failures are thrown as {@link
+ * TidemarkException}.
  *
  * <pre>{@code
  * try (TidemarkClient client = TidemarkClient.of("http://10.0.0.1:8080", "http://10.0.0.2:8080")) {
@@ -39,7 +40,7 @@ public final class TidemarkClient implements AutoCloseable {
     this.prefetched = prefetched;
   }
 
-  /** A client of a cluster that answers anybody, by the addresses of some of its nodes. */
+  /** Creates a client without credentials, from the addresses of some of the cluster's nodes. */
   public static TidemarkClient of(String... urls) {
     return builder().urls(urls).build();
   }
@@ -48,7 +49,7 @@ public final class TidemarkClient implements AutoCloseable {
     return new Builder();
   }
 
-  /** Says where the cluster is, and who asks. */
+  /** Configures the addresses, credentials and deadline of a client. */
   public static final class Builder {
     private List<Node> nodes = List.of();
     private String apiKey = "";
@@ -57,25 +58,26 @@ public final class TidemarkClient implements AutoCloseable {
 
     private Builder() {}
 
-    /** The addresses of nodes, such as {@code http://10.0.0.1:8080}. Best all of them. */
+    /** Sets the node addresses, such as {@code http://10.0.0.1:8080}. Preferably list all nodes. */
     public Builder urls(String... urls) {
       return urls(Arrays.asList(urls));
     }
 
-    /** The addresses of nodes, such as {@code http://10.0.0.1:8080}. Best all of them. */
+    /** Sets the node addresses, such as {@code http://10.0.0.1:8080}. Preferably list all nodes. */
     public Builder urls(Collection<String> urls) {
       nodes = urls.stream().map(Node::at).toList();
       return this;
     }
 
     /**
-     * The key to show, such as {@code tmk_...}, or a token.
+     * Sets the API key, such as {@code tmk_...}, or a token.
      *
-     * @throws IllegalArgumentException if it has a character that no key has, such as a line break
+     * @throws IllegalArgumentException if it contains an invalid character, such as a line break
      */
     public Builder apiKey(String key) {
-      String stripped = key.strip(); // Files end in a newline.
-      // The JDK would refuse it later, with a message that quotes it.
+      String stripped =
+          key.strip(); // A key read from a file ends in a newline. The JDK would reject an invalid
+      // character later, with a message that quotes the key.
       if (!stripped.chars().allMatch(c -> c >= ' ' && c <= '~')) {
         throw new IllegalArgumentException(
             "the API key has a line break or another character that no key has; give the key only");
@@ -84,13 +86,13 @@ public final class TidemarkClient implements AutoCloseable {
       return this;
     }
 
-    /** Whom to trust, if it isn't those whom the JDK trusts. */
+    /** Sets the TLS context, for example to trust other CAs than the JDK's defaults. */
     public Builder sslContext(SSLContext context) {
       tls = context;
       return this;
     }
 
-    /** How long a call may take, with all that it repeats; 10 s if nothing is said. */
+    /** Sets how long a call may take, including retries. The default is 10 s. */
     public Builder deadline(Duration duration) {
       deadline = positive(duration);
       return this;
@@ -112,114 +114,114 @@ public final class TidemarkClient implements AutoCloseable {
 
   private static Duration positive(Duration duration) {
     if (duration.toMillis() <= 0) {
-      throw new IllegalArgumentException("a deadline must be a millisecond at least");
+      throw new IllegalArgumentException("the deadline must be at least 1 ms");
     }
     return duration;
   }
 
-  /** The same client with another deadline for each call. */
+  /** Returns a view of this client with a different deadline per call. */
   public TidemarkClient within(Duration deadline) {
     return new TidemarkClient(
         transport, nodes, async.within(positive(deadline).toMillis()), prefetched);
   }
 
-  /** The same calls without waiting. */
+  /** Returns the asynchronous API. */
   public AsyncTidemarkClient async() {
     return async;
   }
 
-  /** One ID by the rule of a namespace. */
+  /** Generates one ID from a namespace. */
   public String generate(String namespace) {
     return Waiting.await(async.generate(namespace));
   }
 
-  /** So many IDs, up to 10,000, by the rule of a namespace. */
+  /** Generates {@code count} IDs, up to 10,000, from a namespace. */
   public List<String> generate(String namespace, int count) {
     return Waiting.await(async.generate(namespace, count));
   }
 
-  /** The IDs that a request describes, at least one. */
+  /** Generates the requested IDs; the result has at least one. */
   public List<String> generate(IdRequest request) {
     return Waiting.await(async.generate(request));
   }
 
   /**
-   * The number of a document. The same document gets the same number for ever, whoever asks, and
-   * whatever broke in between.
+   * Returns the number of a document, assigning one if necessary. The same ref always gets the same
+   * number, from any client and after any failure.
    */
   public String generateFor(String namespace, String ref) {
     return generate(IdRequest.of(namespace).ref(ref)).get(0);
   }
 
-  /** The number that a document has; empty if it has none. */
+  /** Looks up the number bound to a document's ref; empty if there is none. */
   public Optional<String> find(String namespace, String ref) {
     return Waiting.await(async.find(namespace, ref));
   }
 
-  /** What an ID tells. */
+  /** Decodes an ID. */
   public DecodedId decode(String id) {
     return Waiting.await(async.decode(id));
   }
 
-  /** What an ID of a namespace tells. */
+  /** Decodes an ID of the given namespace. */
   public DecodedId decode(String id, String namespace) {
     return Waiting.await(async.decode(id, namespace));
   }
 
-  /** Opens a transaction, or finds the one that the same request opened. */
+  /** Opens a transaction, or returns the one that the same request already opened. */
   public Transaction reserve(TransactionRequest request) {
     return Waiting.await(async.reserve(request));
   }
 
   /**
-   * Gives a transaction its numbers, unless it has expired and been opened again since {@link
-   * #reserve} returned it. In that case the code is {@code transaction_ended}.
+   * Commits a transaction and assigns its numbers. Fails with {@code transaction_ended} if it has
+   * expired and been reopened since {@link #reserve} returned it.
    */
   public Transaction commit(Transaction opened) {
     return commit(opened.id(), opened.attempt());
   }
 
-  /** The same for a stored {@link Transaction#attempt()}; an empty one matches any attempt. */
+  /** Commits a stored {@link Transaction#attempt()}; an empty attempt matches any. */
   public Transaction commit(String id, String attempt) {
     return Waiting.await(async.commit(id, attempt));
   }
 
-  /** Gives a transaction its numbers, whichever attempt is current. */
+  /** Commits the current attempt of a transaction and assigns its numbers. */
   public Transaction commit(String id) {
     return Waiting.await(async.commit(id));
   }
 
   /**
-   * Ends a transaction without a document, unless it has expired and been opened again since {@link
-   * #reserve} returned it. In that case the code is {@code transaction_ended}.
+   * Voids a transaction, so that it produces no document. Fails with {@code transaction_ended} if
+   * it has expired and been reopened since {@link #reserve} returned it.
    */
   public Transaction voidTransaction(Transaction opened, String reason) {
     return voidTransaction(opened.id(), opened.attempt(), reason);
   }
 
-  /** The same for a stored {@link Transaction#attempt()}; an empty one matches any attempt. */
+  /** Voids a stored {@link Transaction#attempt()}; an empty attempt matches any. */
   public Transaction voidTransaction(String id, String attempt, String reason) {
     return Waiting.await(async.voidTransaction(id, attempt, reason));
   }
 
-  /** Ends a transaction without a document, whichever attempt is current. */
+  /** Voids the current attempt of a transaction. */
   public Transaction voidTransaction(String id, String reason) {
     return Waiting.await(async.voidTransaction(id, reason));
   }
 
-  /** Marks the numbers of a committed transaction as those of a document that is void now. */
+  /** Cancels a committed transaction, marking its numbers as belonging to a void document. */
   public Transaction cancel(String id, String reason) {
     return Waiting.await(async.cancel(id, reason));
   }
 
-  /** How a transaction stands; empty if nobody knows it. */
+  /** Returns the status of a transaction; empty if it is not found. */
   public Optional<Transaction> transaction(String id) {
     return Waiting.await(async.transaction(id));
   }
 
   /**
-   * IDs out of memory, fetched before they are asked for. They are in no order, and those left when
-   * the program ends are never used.
+   * Returns a source of prefetched IDs, served from memory. They are not ordered, and those left
+   * when the application exits are never used.
    */
   public PrefetchedIds ids(String namespace) {
     return prefetched.computeIfAbsent(
@@ -227,8 +229,8 @@ public final class TidemarkClient implements AutoCloseable {
   }
 
   /**
-   * As {@link #ids(String)}, but not as usual. All who ask for a namespace share its IDs, so they
-   * must ask for the same settings.
+   * Like {@link #ids(String)}, with custom settings. All callers share one buffer per namespace, so
+   * they must pass the same settings.
    */
   public PrefetchedIds ids(String namespace, PrefetchSettings settings) {
     PrefetchedIds ids = prefetched.computeIfAbsent(namespace, name -> prefetch(name, settings));
@@ -245,14 +247,14 @@ public final class TidemarkClient implements AutoCloseable {
   }
 
   /**
-   * IDs that rise over the whole cluster, each asked for when it is needed. Only for sequences of
-   * mode {@code monotonic}.
+   * Returns a source of IDs that increase across the whole cluster, each fetched on demand. Only
+   * for sequences in mode {@code monotonic}.
    */
   public OrderedIds orderedIds(String namespace) {
     return new OrderedIds(namespace, this);
   }
 
-  /** Ends all calls. IDs that were fetched ahead are never used. */
+  /** Stops retries, rejects new calls and discards prefetched IDs. */
   @Override
   public void close() {
     nodes.close();

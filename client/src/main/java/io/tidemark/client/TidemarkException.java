@@ -7,15 +7,15 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a call was not granted.
+ * Thrown when a call fails.
  *
- * <p>The client has repeated the call already wherever that could help. What it got no answer to
- * may have taken effect: see {@link #isOutcomeUnknown()}.
+ * <p>The client has already retried wherever that could help. A request that got no response may
+ * have taken effect: see {@link #isOutcomeUnknown()}.
  */
 public final class TidemarkException extends RuntimeException {
   @Serial private static final long serialVersionUID = 1;
 
-  /** The code if no node answered in time. */
+  /** The code if no node responded in time. */
   public static final String NO_ANSWER = "no_answer";
 
   /** The code if the client was closed. */
@@ -40,18 +40,18 @@ public final class TidemarkException extends RuntimeException {
     this.outcomeUnknown = outcomeUnknown;
   }
 
-  /** A refusal by the client itself: nothing happened. */
+  /** Creates an error that originates in the client, for a request that had no effect. */
   static TidemarkException refused(String code, String detail) {
     return new TidemarkException(code, 0, detail, 0, false);
   }
 
-  /** The one that a future failed with; null if it is of another kind. */
+  /** Unwraps a future's failure; returns null if it is another type of exception. */
   static @Nullable TidemarkException in(@Nullable Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return cause instanceof TidemarkException problem ? problem : null;
   }
 
-  /** The same with another detail, and the stack of the thread that asks now. */
+  /** Returns a copy with another detail and the current thread's stack trace. */
   TidemarkException explained(String explanation) {
     TidemarkException explained =
         new TidemarkException(code, status, explanation, retryAfterSeconds, outcomeUnknown);
@@ -59,42 +59,42 @@ public final class TidemarkException extends RuntimeException {
     return explained;
   }
 
-  /** The same, but something may have happened. */
+  /** Returns a copy that says that the request may have taken effect. */
   TidemarkException withOutcomeUnknown() {
     return new TidemarkException(code, status, detail, retryAfterSeconds, true);
   }
 
   /**
-   * What a program should look at, such as {@code namespace_not_found}. The codes of nodes are
-   * listed in {@code docs/reference/http-api.md}.
+   * Returns the machine-readable error code, such as {@code namespace_not_found}. The server's
+   * codes are listed in {@code docs/reference/http-api.md}.
    */
   public String code() {
     return code;
   }
 
-  /** The HTTP status; 0 if the problem is none that a node told. */
+  /** Returns the HTTP status; 0 if the error did not come from a response. */
   public int status() {
     return status;
   }
 
-  /** What is wrong, for people. */
+  /** Returns a human-readable description. */
   public String detail() {
     return detail;
   }
 
-  /** When the same call may succeed, if a node said so. */
+  /** Returns how long to wait before retrying, if the response specified it. */
   public Optional<Duration> retryAfter() {
     return retryAfterSeconds == 0
         ? Optional.empty()
         : Optional.of(Duration.ofSeconds(retryAfterSeconds));
   }
 
-  /** Whether a later call would be refused as well. */
+  /** Returns whether the error is permanent, so that a retry would fail too. */
   boolean isLasting() {
     return (status >= 400 && status < 500 && status != 429) || status == 507;
   }
 
-  /** Whether the call may have taken effect all the same. */
+  /** Returns whether the call may have taken effect despite the error. */
   public boolean isOutcomeUnknown() {
     return outcomeUnknown;
   }

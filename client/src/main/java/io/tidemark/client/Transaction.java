@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** How a transaction stands. */
+/** The status of a transaction. */
 public final class Transaction {
   static final String PATH = "/v1/transactions";
 
@@ -19,22 +19,25 @@ public final class Transaction {
   private final Optional<Instant> expiresAt;
   private final List<Numbers> numbers;
 
-  /** A transaction ends once. */
+  /** The state of a transaction. An open transaction ends exactly once. */
   public enum State {
     OPEN,
     COMMITTED,
     VOIDED,
     EXPIRED,
-    /** Committed, but its document is void now. */
+    /** Committed, but its document was voided afterwards. */
     CANCELLED,
-    /** Open in a backup that was restored: a person has to say. Or a state of later versions. */
+    /**
+     * Was open in a restored backup, so a person must resolve it. Also used for states added by
+     * later versions.
+     */
     UNKNOWN
   }
 
   /**
-   * What it has of one namespace.
+   * The transaction's numbers in one namespace.
    *
-   * @param ids empty as long as the numbers are not given
+   * @param ids empty until the numbers are assigned
    */
   public record Numbers(String namespace, int count, List<String> ids) {
     public Numbers {
@@ -42,15 +45,15 @@ public final class Transaction {
     }
   }
 
-  private Transaction(JsonObject told) throws MalformedAnswerException {
-    this.id = told.requiredText("id");
-    this.attempt = told.text("attempt");
-    this.state = state(told.requiredText("state"));
-    this.ref = told.text("ref");
-    this.reason = told.text("reason");
-    this.expiresAt = told.time("expires_at");
+  private Transaction(JsonObject json) throws MalformedAnswerException {
+    this.id = json.requiredText("id");
+    this.attempt = json.text("attempt");
+    this.state = state(json.requiredText("state"));
+    this.ref = json.text("ref");
+    this.reason = json.text("reason");
+    this.expiresAt = json.time("expires_at");
     List<Numbers> reserved = new ArrayList<>();
-    for (JsonObject item : told.objects("reserved")) {
+    for (JsonObject item : json.objects("reserved")) {
       reserved.add(
           new Numbers(
               item.requiredText("namespace"), (int) item.number("count"), item.texts("ids")));
@@ -58,8 +61,8 @@ public final class Transaction {
     this.numbers = List.copyOf(reserved);
   }
 
-  static Transaction read(JsonObject told) throws MalformedAnswerException {
-    return new Transaction(told);
+  static Transaction read(JsonObject json) throws MalformedAnswerException {
+    return new Transaction(json);
   }
 
   private static State state(String word) {
@@ -69,7 +72,7 @@ public final class Transaction {
         .orElse(State.UNKNOWN);
   }
 
-  /** The path of a transaction, or of what is done to it. */
+  /** Returns the path of a transaction, or of an action on it. */
   static String path(String id, String action) {
     return PATH + "/" + Call.segment(id) + action;
   }
@@ -90,27 +93,27 @@ public final class Transaction {
     return state;
   }
 
-  /** What its document is called; empty if nobody said. */
+  /** Returns the document's ref; empty if none was given. */
   public String ref() {
     return ref;
   }
 
-  /** Why it was voided or cancelled; empty if nobody said. */
+  /** Returns why it was voided or cancelled; empty if no reason was given. */
   public String reason() {
     return reason;
   }
 
-  /** When it expires if nobody ends it. */
+  /** Returns when it expires unless it is committed or voided first. */
   public Optional<Instant> expiresAt() {
     return expiresAt;
   }
 
-  /** What it reserves, item by item. */
+  /** Returns the reserved items. */
   public List<Numbers> numbers() {
     return numbers;
   }
 
-  /** Its numbers of a namespace; none as long as they are not given. */
+  /** Returns its numbers in a namespace; empty until they are assigned. */
   public List<String> ids(String namespace) {
     return numbers.stream()
         .filter(item -> item.namespace().equals(namespace))

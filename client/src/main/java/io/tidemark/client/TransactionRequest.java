@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Numbers that are to be given together, or not at all. Immutable: each method returns another
- * request.
+ * A request for numbers that are assigned atomically: all or none. Immutable: each method returns a
+ * new request.
  *
  * <pre>{@code TransactionRequest.named("order-8812").numbers("invoices", 1)}</pre>
  */
@@ -28,7 +28,7 @@ public final class TransactionRequest {
   }
 
   /**
-   * A transaction under an id of your own, by which you find it again after a crash.
+   * Creates a request with your own transaction id, so that you can find it again after a crash.
    *
    * @param id 1 to 64 letters, digits, dots, dashes or underscores
    */
@@ -36,17 +36,19 @@ public final class TransactionRequest {
     return new TransactionRequest(id, "", List.of(), Map.of());
   }
 
-  /** A transaction whose id the cluster makes up. The same request opens the same transaction. */
+  /**
+   * Creates a request whose id the cluster generates. Resending it returns the same transaction.
+   */
   public static TransactionRequest unnamed() {
     return new TransactionRequest("", UUID.randomUUID().toString(), List.of(), Map.of());
   }
 
-  /** Numbers that are given with the commit: if there is none, there is no hole. */
+  /** Adds numbers that are assigned at commit, so an uncommitted transaction leaves no gap. */
   public TransactionRequest numbers(String namespace, int count) {
     return with(Map.of("namespace", namespace, "count", (long) count));
   }
 
-  /** Numbers that are told at once, to print them before the commit. */
+  /** Adds numbers that are assigned immediately, so that you can print them before the commit. */
   public TransactionRequest numbersAtOnce(String namespace, int count) {
     return with(Map.of("namespace", namespace, "count", (long) count, "number_at", "reserve"));
   }
@@ -57,12 +59,12 @@ public final class TransactionRequest {
     return new TransactionRequest(id, idempotencyKey, more, others);
   }
 
-  /** A note for people, such as the document's name. It has no part in which number is given. */
+  /** Sets an informational note, such as the document's name. It does not affect the numbers. */
   public TransactionRequest ref(String document) {
     return with("ref", document);
   }
 
-  /** How long the transaction may stay open, in whole seconds; 15 minutes if nothing is said. */
+  /** Sets how long the transaction may stay open, in whole seconds. The default is 15 minutes. */
   public TransactionRequest timeToLive(Duration timeToLive) {
     return with("ttl", timeToLive.toSeconds() + "s");
   }

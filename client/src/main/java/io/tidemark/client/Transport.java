@@ -23,10 +23,10 @@ final class Transport {
   private final ExecutorService executor;
 
   /**
-   * A transport without connections.
+   * Creates a transport; connections are opened on demand.
    *
    * @param apiKey empty if there is none
-   * @param tls null for the JDK's own
+   * @param tls null for the JDK's default
    */
   Transport(String apiKey, @Nullable SSLContext tls) {
     this.apiKey = apiKey;
@@ -38,7 +38,7 @@ final class Transport {
               thread.setDaemon(true);
               return thread;
             });
-    // HTTP/2 would put all calls on one connection, whose loss they would share.
+    // HTTP/2 would put all requests on one connection, so that they would all fail together.
     HttpClient.Builder builder =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -50,17 +50,17 @@ final class Transport {
     this.http = builder.build();
   }
 
-  /** Threads on which callers' code may run, and block. */
+  /** Returns the executor for callers' callbacks, which may block. */
   ExecutorService executor() {
     return executor;
   }
 
-  /** Runs a task on such a thread, after a pause. */
+  /** Runs a task on that executor after a delay. */
   void later(long millis, Runnable task) {
     CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, executor).execute(task);
   }
 
-  /** Sends a call to a node, and gives up on the whole answer after a while. */
+  /** Sends a request to a node. The timeout covers the whole response, including its body. */
   CompletableFuture<HttpResponse<byte[]>> send(Node node, Call call, long millisMax) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(node.at(call))
@@ -81,9 +81,9 @@ final class Transport {
     }
     CompletableFuture<HttpResponse<byte[]>> sent =
         http.sendAsync(request.build(), BodyHandlers.ofByteArray());
-    // The time-out of HttpRequest ends with the headers of the answer.
+    // HttpRequest's own timeout only covers the response headers.
     return sent.copy()
         .orTimeout(millisMax, TimeUnit.MILLISECONDS)
-        .whenComplete((answer, failure) -> sent.cancel(true));
+        .whenComplete((response, failure) -> sent.cancel(true));
   }
 }

@@ -3,7 +3,7 @@ package io.tidemark.client;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** Waits for futures of the client, which end in time by themselves. */
+/** Blocks on the client's futures, which enforce their own deadlines. */
 final class Waiting {
 
   private Waiting() {}
@@ -15,10 +15,10 @@ final class Waiting {
       future.cancel(true);
       Thread.currentThread().interrupt();
       throw new TidemarkException(
-          TidemarkException.INTERRUPTED, 0, "the thread was interrupted as it waited", 0, true);
+          TidemarkException.INTERRUPTED, 0, "the thread was interrupted while waiting", 0, true);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof TidemarkException problem) {
-        throw problem.explained(problem.detail()); // With the stack of this thread.
+        throw problem.explained(problem.detail()); // Adds this thread's stack trace.
       }
       throw new IllegalStateException(e.getCause());
     }

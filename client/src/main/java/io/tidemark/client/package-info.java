@@ -1,7 +1,7 @@
 /**
- * A client of Tidemark clusters. Start at {@link io.tidemark.client.TidemarkClient}.
+ * The Java client for Tidemark. Start with {@link io.tidemark.client.TidemarkClient}.
  *
- * <p>Beside the JDK it needs nothing at run time.
+ * <p>It has no runtime dependencies other than the JDK.
  */
 @NullMarked
 package io.tidemark.client;

@@ -54,7 +54,7 @@ final class TidemarkClientTest {
     TidemarkClient.Builder builder = TidemarkClient.builder();
 
     assertEquals(
-        "\"" + url + "\" is no address of a node, such as http://10.0.0.1:8080",
+        "\"" + url + "\" is not a node address such as http://10.0.0.1:8080",
         assertThrows(IllegalArgumentException.class, () -> builder.urls(url)).getMessage());
   }
 
@@ -66,7 +66,7 @@ final class TidemarkClientTest {
         "the API key has a line break or another character that no key has; give the key only",
         assertThrows(IllegalArgumentException.class, () -> builder.apiKey("a\nb")).getMessage());
     assertEquals(
-        "\"ftp://node\" is no address of a node, such as http://10.0.0.1:8080",
+        "\"ftp://node\" is not a node address such as http://10.0.0.1:8080",
         assertThrows(IllegalArgumentException.class, () -> builder.urls("ftp://ann:secret@node"))
             .getMessage());
     assertEquals("http://node:8080", Node.at("http://ann:secret@node:8080/").toString());

@@ -7,19 +7,19 @@ import java.lang.annotation.Target;
 import org.hibernate.annotations.IdGeneratorType;
 
 /**
- * Gives new entities an ID of a Tidemark namespace, out of those that were fetched ahead.
+ * Assigns new entities a prefetched ID from a Tidemark namespace.
  *
  * <pre>{@code @Id @TidemarkId("orders") private Long id;}</pre>
  *
- * <p>The field may be a {@code String}, a {@code Long}, an {@code Integer} or a {@code UUID}, if
- * the namespace has such IDs.
+ * <p>The field may be a {@code String}, {@code Long}, {@code Integer} or {@code UUID}, provided
+ * that the namespace's IDs fit that type.
  */
 @IdGeneratorType(TidemarkIdGenerator.class)
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.FIELD, ElementType.METHOD})
 public @interface TidemarkId {
 
-  /** The setting of Hibernate that holds the {@code TidemarkClient}. The starter sets it. */
+  /** The Hibernate setting that holds the {@code TidemarkClient}. The starter sets it. */
   String CLIENT = "tidemark.client";
 
   /** The namespace. */

@@ -19,7 +19,7 @@ import org.hibernate.generator.EventTypeSets;
 import org.hibernate.generator.GeneratorCreationContext;
 import org.jspecify.annotations.Nullable;
 
-/** What {@link TidemarkId} stands for. */
+/** The Hibernate generator behind {@link TidemarkId}. */
 public final class TidemarkIdGenerator
     implements BeforeExecutionGenerator, AnnotationBasedGenerator<TidemarkId> {
   private static final long serialVersionUID = 1;
@@ -36,7 +36,7 @@ public final class TidemarkIdGenerator
   private transient @Nullable Supplier<String> ids;
   private transient @Nullable Function<String, Object> reader;
 
-  /** Newer versions of Hibernate call it by way of a method that older ones lack. */
+  /** Newer versions of Hibernate call this through an overload that older versions lack. */
   @Override
   @SuppressWarnings("removal")
   public void initialize(TidemarkId annotation, Member member, GeneratorCreationContext context) {

@@ -1,4 +1,4 @@
-/** IDs of Hibernate's entities, with or without Spring. */
+/** Generates IDs for Hibernate entities, with or without Spring. */
 @NullMarked
 package io.tidemark.hibernate;
 

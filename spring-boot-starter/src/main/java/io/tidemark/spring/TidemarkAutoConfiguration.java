@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 
-/** A client for the application, unless it has one of its own, and for its entities. */
+/** Creates a client bean unless the application defines one, and uses it for entity IDs. */
 @AutoConfiguration
 @EnableConfigurationProperties({TidemarkProperties.class, TidemarkSslProperties.class})
 public class TidemarkAutoConfiguration {
@@ -34,7 +34,7 @@ public class TidemarkAutoConfiguration {
     return builder.build();
   }
 
-  /** Only where there are entities. */
+  /** Only applies if Hibernate and Spring's JPA support are on the classpath. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(
       name = {
@@ -43,7 +43,7 @@ public class TidemarkAutoConfiguration {
       })
   static class OfEntities {
 
-    /** Boot's own way to do this has another name in Boot 4 than in Boot 3. */
+    /** Avoids Boot's own customizer interface, whose name differs between Boot 3 and Boot 4. */
     @Bean
     static BeanPostProcessor tidemarkIds(
         ObjectProvider<TidemarkClient> client, ObjectProvider<InMemoryIds> inMemory) {

@@ -6,11 +6,11 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Where the cluster is, and who asks.
+ * The connection settings of the client.
  *
- * @param urls the addresses of nodes, best all of them
- * @param apiKey the key to show; empty if there is none
- * @param deadline how long a call may take, with all that it repeats
+ * @param urls the node addresses, preferably all of them
+ * @param apiKey the API key; empty if there is none
+ * @param deadline how long a call may take, including retries
  */
 @ConfigurationProperties("tidemark")
 public record TidemarkProperties(
@@ -22,7 +22,7 @@ public record TidemarkProperties(
     urls = List.copyOf(urls);
   }
 
-  /** Without the key and passwords in URLs, because logs may have it. */
+  /** Omits the API key and any passwords in URLs, because the result may be logged. */
   @Override
   public String toString() {
     return "urls %s, deadline %s"

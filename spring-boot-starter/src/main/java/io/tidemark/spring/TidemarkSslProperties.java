@@ -27,7 +27,7 @@ public record TidemarkSslProperties(
     }
   }
 
-  /** Empty if the JDK's default applies. */
+  /** Returns the TLS context; empty if the JDK's default applies. */
   Optional<SSLContext> sslContext(Supplier<SslBundles> bundles) {
     if (!bundle.isEmpty()) {
       return Optional.of(bundles.get().getBundle(bundle).createSslContext());

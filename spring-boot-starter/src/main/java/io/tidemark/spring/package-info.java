@@ -1,4 +1,4 @@
-/** Makes a Tidemark client a bean of Spring Boot applications. */
+/** Spring Boot auto-configuration for the Tidemark client. */
 @NullMarked
 package io.tidemark.spring;
 

@@ -2,16 +2,16 @@ package io.tidemark.access;
 
 import java.util.Locale;
 
-/** What becomes of a request that nobody granted. */
+/** How the cluster treats a request that no grant allows. */
 public enum AccessMode {
-  /** It passes. */
+  /** The request is allowed. */
   OFF,
-  /** It passes, and is logged and counted. */
+  /** The request is allowed, but logged and counted. */
   REPORT,
-  /** It is refused. */
+  /** The request is rejected. */
   ENFORCE;
 
-  /** As people write it. */
+  /** Returns the name used in the API and the CLI. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -4,14 +4,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A role for some namespaces of a tenant.
+ * Grants a role on some namespaces of a tenant.
  *
- * @param namespaces 1 to {@link #NAMESPACES_MAX} patterns; {@link NamePattern#ANY} for a role that
- *     is about more than namespaces
+ * @param namespaces 1 to {@link #NAMESPACES_MAX} patterns; must be {@link NamePattern#ANY} for a
+ *     role with cluster-wide permissions
  */
 public record Grant(Role role, List<NamePattern> namespaces) {
 
-  /** The most patterns of a grant. */
+  /** The maximum number of patterns in a grant. */
   public static final int NAMESPACES_MAX = 32;
 
   public Grant {
@@ -22,20 +22,20 @@ public record Grant(Role role, List<NamePattern> namespaces) {
     }
     if (role.isWhole() && !namespaces.equals(List.of(NamePattern.ANY))) {
       throw new IllegalArgumentException(
-          "role %s is about the whole cluster and can't be had for some namespaces"
+          "role %s applies to the whole cluster and can't be limited to namespaces"
               .formatted(role.word()));
     }
   }
 
-  /** The role for all namespaces. */
+  /** Grants the role on all namespaces. */
   public Grant(Role role) {
     this(role, List.of(NamePattern.ANY));
   }
 
   /**
-   * Whether the permission is granted.
+   * Returns whether the permission is granted.
    *
-   * @param namespace which one it is wanted for; null if any will do
+   * @param namespace the namespace to check; null to accept any namespace
    */
   public boolean allows(Permission permission, @Nullable String namespace) {
     if (!role.permissions().contains(permission)) {
@@ -47,7 +47,9 @@ public record Grant(Role role, List<NamePattern> namespaces) {
     return namespace == null || matches(namespace);
   }
 
-  /** Whether one who has this may give the permission away for these names. */
+  /**
+   * Returns whether the holder may delegate the permission for all names that match the pattern.
+   */
   boolean allows(Permission permission, NamePattern wanted) {
     return role.permissions().contains(permission)
         && namespaces.stream().anyMatch(pattern -> pattern.covers(wanted));

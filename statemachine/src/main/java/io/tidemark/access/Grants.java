@@ -5,19 +5,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that one principal may do within its tenant; with role {@link Role#ROOT}, in every tenant.
+ * The grants of one principal. They apply within its tenant; {@link Role#ROOT} applies in every
+ * tenant.
  *
- * @param list at most {@link #COUNT_MAX}; none allows nothing
+ * @param list at most {@link #COUNT_MAX} grants; an empty list allows nothing
  */
 public record Grants(List<Grant> list) {
 
-  /** The most grants of a principal. */
+  /** The maximum number of grants of a principal. */
   public static final int COUNT_MAX = 16;
 
-  /** What allows nothing. */
+  /** Allows nothing. */
   public static final Grants NONE = new Grants(List.of());
 
-  /** What allows everything. */
+  /** Allows everything. */
   public static final Grants ROOT = new Grants(List.of(new Grant(Role.ROOT)));
 
   public Grants {
@@ -29,9 +30,9 @@ public record Grants(List<Grant> list) {
   }
 
   /**
-   * Whether the permission is granted.
+   * Returns whether the permission is granted.
    *
-   * @param namespace which one it is wanted for; null if any will do, as for a list of them
+   * @param namespace the namespace to check; null to accept any namespace, as when listing them
    */
   public boolean allow(Permission permission, @Nullable String namespace) {
     for (Grant grant : list) {
@@ -42,17 +43,20 @@ public record Grants(List<Grant> list) {
     return false;
   }
 
-  /** The first grant that allows it. */
+  /** Returns the first grant that allows the permission. */
   public Optional<Grant> by(Permission permission, @Nullable String namespace) {
     return list.stream().filter(grant -> grant.allows(permission, namespace)).findFirst();
   }
 
-  /** Whether one who has these may do all that the others allow, and so may give them away. */
+  /**
+   * Returns whether these grants include all that the others allow, so the holder may delegate
+   * them.
+   */
   public boolean cover(Grants others) {
     return others.list.stream().allMatch(this::covers);
   }
 
-  /** Whether this is everything, in every tenant. */
+  /** Returns whether these grants allow everything in every tenant. */
   public boolean isRoot() {
     return allow(Permission.ROOT, null);
   }

@@ -1,13 +1,13 @@
 package io.tidemark.access;
 
 /**
- * Names a key. No secret: it stands in lists and logs.
+ * Identifies an API key. It is not secret, and appears in listings and logs.
  *
  * @param value {@value #LENGTH} characters of {@code a-z} and {@code 0-9}
  */
 public record KeyId(String value) implements Comparable<KeyId> {
 
-  /** How many characters there are. */
+  /** The length in characters. */
   public static final int LENGTH = 16;
 
   /**
@@ -16,11 +16,11 @@ public record KeyId(String value) implements Comparable<KeyId> {
   public KeyId {
     if (!isValid(value)) {
       throw new IllegalArgumentException(
-          "'%s' is no id of a key: it has %d characters of a-z and 0-9".formatted(value, LENGTH));
+          "'%s' is not a key id, which has %d characters of a-z and 0-9".formatted(value, LENGTH));
     }
   }
 
-  /** Whether the text can be the id of a key. */
+  /** Returns whether the text is a valid key id. */
   public static boolean isValid(String text) {
     return text.length() == LENGTH
         && text.chars().allMatch(c -> (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'));

@@ -8,21 +8,21 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
- * An API key as its owner holds it: {@code tmk_<id>_<secret>_<check>}. The prefix lets scanners
- * find keys that leaked, the check lets them be sure, and tells a mistyped key from a wrong one.
- * What is secret are the 256 random bits in the middle.
+ * The full text of an API key: {@code tmk_<id>_<secret>_<check>}. The prefix lets secret scanners
+ * find leaked keys. The checksum lets them rule out false positives, and distinguishes a mistyped
+ * key from a wrong one. Only the 256 random bits in the middle are secret.
  *
  * @param secret {@value #SECRET_LENGTH} digits of base 62
  */
 public record KeyText(KeyId id, String secret) {
 
-  /** What every key begins with. */
+  /** The prefix of every key. */
   public static final String PREFIX = "tmk_";
 
-  /** Finds keys in other text; {@link #parse} then says whether it is one. */
+  /** Finds candidate keys in other text; {@link #parse} validates them. */
   public static final String REGEX = "tmk_[a-z0-9]{16}_[0-9A-Za-z]{43}_[0-9A-Za-z]{6}";
 
-  /** How many random bytes a secret is made of. */
+  /** The number of random bytes in a secret. */
   public static final int SECRET_BYTES = 32;
 
   private static final int SECRET_LENGTH = 43;
@@ -33,7 +33,7 @@ public record KeyText(KeyId id, String secret) {
   private static final Pattern FORM =
       Pattern.compile("tmk_([a-z0-9]{16})_([0-9A-Za-z]{43})_([0-9A-Za-z]{6})");
 
-  /** The key of random bytes. */
+  /** Creates a key from random bytes. */
   public static KeyText of(KeyId id, byte[] random) {
     if (random.length != SECRET_BYTES) {
       throw new IllegalArgumentException(
@@ -42,7 +42,7 @@ public record KeyText(KeyId id, String secret) {
     return new KeyText(id, digits(new BigInteger(1, random), SECRET_LENGTH));
   }
 
-  /** Reads a key; empty for anything else, and for one with a letter wrong. */
+  /** Parses a key; returns empty if the text is malformed or its checksum does not match. */
   public static Optional<KeyText> parse(String text) {
     Matcher form = FORM.matcher(text);
     if (!form.matches()) {
@@ -52,12 +52,12 @@ public record KeyText(KeyId id, String secret) {
     return key.check().equals(form.group(3)) ? Optional.of(key) : Optional.empty();
   }
 
-  /** What is kept of the secret. */
+  /** Returns the hash that is stored instead of the secret. */
   public SecretHash hash() {
     return SecretHash.of(secret);
   }
 
-  /** The key as its owner holds it. To be told once, and never to be logged. */
+  /** Returns the full key, including the secret. Show it to its owner once, and never log it. */
   public String reveal() {
     return uncheckedText() + "_" + check();
   }
@@ -83,7 +83,7 @@ public record KeyText(KeyId id, String secret) {
     return new String(text);
   }
 
-  /** Without the secret. */
+  /** Omits the secret. */
   @Override
   public String toString() {
     return "%s%s_...".formatted(PREFIX, id);

@@ -1,12 +1,9 @@
 package io.tidemark.access;
 
-/**
- * Names of namespaces: one name, or all names that begin alike, written with a {@code *} at the
- * end.
- */
+/** Matches namespace names: either one exact name, or a prefix followed by {@code *}. */
 public record NamePattern(String text) implements Comparable<NamePattern> {
 
-  /** Every name. */
+  /** Matches every name. */
   public static final NamePattern ANY = new NamePattern("*");
 
   private static final String GRAMMAR =
@@ -17,21 +14,20 @@ public record NamePattern(String text) implements Comparable<NamePattern> {
    */
   public NamePattern {
     if (!isValid(text)) {
-      throw new IllegalArgumentException("'%s' is no pattern of names".formatted(text));
+      throw new IllegalArgumentException("'%s' is not a valid name pattern".formatted(text));
     }
   }
 
-  /** Whether the text is a name, the beginning of one with a {@code *} behind it, or that alone. */
+  /** Returns whether the text is a name, a prefix followed by {@code *}, or just {@code *}. */
   public static boolean isValid(String text) {
     return text.matches(GRAMMAR);
   }
 
-  /** Whether the name is one of these. */
   public boolean matches(String name) {
     return isOpen() ? name.startsWith(beginning()) : text.equals(name);
   }
 
-  /** Whether all names of the other pattern are among these. */
+  /** Returns whether this pattern matches every name that the other one matches. */
   public boolean covers(NamePattern other) {
     return isOpen() ? other.beginning().startsWith(beginning()) : equals(other);
   }

@@ -2,34 +2,34 @@ package io.tidemark.access;
 
 import java.util.Locale;
 
-/** What somebody may do. Every operation needs exactly one. */
+/** An action that a principal may be allowed to perform. Every operation requires exactly one. */
 public enum Permission {
-  /** Get IDs, by the rule of a namespace or of a kind. */
+  /** Generate IDs, from a namespace or by format. */
   ISSUE(Reach.NAMESPACE),
-  /** See the rules of namespaces, and what an ID tells. */
+  /** Read namespace rules and decode IDs. */
   READ(Reach.NAMESPACE),
-  /** Change the rules of namespaces, and move their marks. */
+  /** Change namespace rules and raise high-water marks. */
   MANAGE(Reach.NAMESPACE),
-  /** See a tenant's keys, and all that is reported of it. */
+  /** Read a tenant's keys and reports. */
   AUDIT(Reach.TENANT),
-  /** Make, rotate and revoke the keys of a tenant. */
+  /** Create, rotate and revoke a tenant's keys. */
   KEYS(Reach.TENANT),
-  /** See how the cluster and its nodes are. */
+  /** Read the status of the cluster and its nodes. */
   MONITOR(Reach.CLUSTER),
-  /** Change the members and their duties, and look into nodes. */
+  /** Change the membership, drain nodes and inspect them. */
   OPERATE(Reach.CLUSTER),
   /** Read the events of all tenants, wherever {@link #AUDIT} reads those of one. */
   CLUSTER_AUDIT(Reach.CLUSTER),
   /** Download a copy of the whole state. */
   BACKUP(Reach.CLUSTER),
-  /** Decide who has access at all. */
+  /** Manage access control for the whole cluster. */
   ROOT(Reach.CLUSTER);
 
-  /** What a permission is about. */
+  /** The scope of a permission. */
   public enum Reach {
-    /** Those namespaces that a grant names. */
+    /** The namespaces that a grant names. */
     NAMESPACE,
-    /** All that a tenant has. */
+    /** The whole tenant. */
     TENANT,
     /** All tenants. */
     CLUSTER
@@ -45,7 +45,7 @@ public enum Permission {
     return reach;
   }
 
-  /** As people write it. */
+  /** Returns the name used in the API and the CLI. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

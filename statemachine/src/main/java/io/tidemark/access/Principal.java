@@ -3,43 +3,43 @@ package io.tidemark.access;
 import java.util.Optional;
 
 /**
- * Who acts, as the log and reports tell it.
+ * The identity behind a request, as recorded in the log and in reports.
  *
- * @param text a sort of principal, a colon and a name; empty for a node itself, and for anybody
- *     while nobody has to say who he is
+ * @param text the type of principal, a colon and a name; empty for the node itself, and for
+ *     unauthenticated callers while authentication is not required
  */
 public record Principal(String text) {
 
-  /** Nobody in particular. */
+  /** An unauthenticated caller. */
   public static final Principal ANONYMOUS = new Principal("");
 
   private static final String KEY = "key:";
   private static final String DISK = "disk:";
   private static final String TOKEN = "token:";
 
-  /** Whoever holds a key, or a token that was made for it. Rotating the key changes nothing. */
+  /** Returns the principal of an API key and of tokens issued for it. It survives key rotation. */
   public static Principal of(KeyId key) {
     return new Principal(KEY + key);
   }
 
-  /** Whoever can read a node's directory. */
+  /** Returns the principal of a caller that can read a node's data directory. */
   public static Principal ofDisk(String node) {
     return new Principal(DISK + node);
   }
 
-  /** Whoever an outside issuer vouches for. */
+  /** Returns the principal of a token from an external issuer. */
   public static Principal ofToken(String issuer, String subject) {
     return new Principal(TOKEN + issuer + ":" + subject);
   }
 
-  /** The key by which the principal is known; empty if there is none. */
+  /** Returns the principal's API key id; empty if it has none. */
   public Optional<KeyId> key() {
     return text.startsWith(KEY) && KeyId.isValid(text.substring(KEY.length()))
         ? Optional.of(new KeyId(text.substring(KEY.length())))
         : Optional.empty();
   }
 
-  /** Whether somebody proved to be able to read the directory of this node. */
+  /** Returns whether the caller proved that it can read this node's data directory. */
   public boolean isDiskOf(String node) {
     return text.equals(DISK + node);
   }

@@ -39,7 +39,7 @@ public final class Redaction {
 
   private Redaction() {}
 
-  /** The text with {@code (hidden)} in place of everything that looks like a credential. */
+  /** Replaces everything that looks like a credential with {@code (hidden)}. */
   public static String apply(String text) {
     String redacted = text;
     for (Pattern credential : CREDENTIALS) {

@@ -14,44 +14,46 @@ import java.util.Set;
 
 /** A fixed set of permissions. */
 public enum Role {
-  /** All there is, in every tenant. */
+  /** Has all permissions in every tenant. */
   ROOT(EnumSet.allOf(Permission.class)),
-  /** Looks after nodes and members. */
+  /** Manages nodes and membership. */
   OPERATOR(EnumSet.of(OPERATE, Permission.MONITOR)),
-  /** Looks after a tenant: its namespaces, keys and reports. */
+  /** Manages a tenant: its namespaces, keys and reports. */
   ADMIN(EnumSet.of(ISSUE, READ, MANAGE, AUDIT, KEYS)),
-  /** A program that needs IDs. */
+  /** An application that generates IDs. */
   ISSUER(EnumSet.of(ISSUE)),
-  /** Sees rules and what IDs tell. */
+  /** Reads rules and decodes IDs. */
   READER(EnumSet.of(READ)),
-  /** Sees who did what, and changes nothing. */
+  /** Reads the audit trail, and changes nothing. */
   AUDITOR(EnumSet.of(READ, AUDIT)),
-  /** A program that watches the cluster. */
+  /** A monitoring system. */
   MONITOR(EnumSet.of(Permission.MONITOR)),
   /** An auditor of the default tenant that also reads the events of all other tenants. */
   CLUSTER_AUDITOR(EnumSet.of(READ, AUDIT, Permission.CLUSTER_AUDIT)),
   /** A job that saves backups. */
   BACKUP(EnumSet.of(Permission.BACKUP));
 
-  @SuppressWarnings("ImmutableEnumChecker") // Nobody can change it.
+  @SuppressWarnings("ImmutableEnumChecker") // The set is unmodifiable.
   private final Set<Permission> permissions;
 
   Role(EnumSet<Permission> permissions) {
     this.permissions = Collections.unmodifiableSet(permissions);
   }
 
-  /** In the order of {@link Permission}. */
+  /** Returns the permissions in declaration order. */
   public Set<Permission> permissions() {
     return permissions;
   }
 
-  /** Whether some permission of the role can't be had for chosen namespaces only. */
+  /**
+   * Returns whether the role has a cluster-wide permission, so it can't be limited to namespaces.
+   */
   public boolean isWhole() {
     return permissions.stream()
         .anyMatch(permission -> permission.reach() == Permission.Reach.CLUSTER);
   }
 
-  /** As people write it. */
+  /** Returns the name used in the API and the CLI. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -6,14 +6,14 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * What is kept of a secret, by which it is known again. One round of SHA-256 is enough for a secret
- * of 256 random bits, which nobody can try out.
+ * The stored hash of a secret. One round of SHA-256 is enough, because a secret of 256 random bits
+ * can't be brute-forced.
  *
- * @param hex {@value #BYTES} bytes in lower case
+ * @param hex {@value #BYTES} bytes in lower-case hex
  */
 public record SecretHash(String hex) {
 
-  /** How many bytes there are. */
+  /** The length of the hash in bytes. */
   public static final int BYTES = 32;
 
   private static final String ALGORITHM = "SHA-256";
@@ -27,7 +27,7 @@ public record SecretHash(String hex) {
     }
   }
 
-  /** The hash of a secret. */
+  /** Hashes a secret. */
   public static SecretHash of(String secret) {
     try {
       byte[] digest =
@@ -38,7 +38,7 @@ public record SecretHash(String hex) {
     }
   }
 
-  /** Whether both are of one secret; takes the same time whatever differs. */
+  /** Compares two hashes in constant time. */
   public boolean isSame(SecretHash other) {
     return MessageDigest.isEqual(
         hex.getBytes(StandardCharsets.US_ASCII), other.hex.getBytes(StandardCharsets.US_ASCII));

@@ -1,6 +1,6 @@
 /**
- * Who may do what, as pure values: permissions, roles, grants, and the text of keys. Nothing here
- * reads a clock, a random source or the environment.
+ * Value types for access control: permissions, roles, grants and API keys. Nothing here reads a
+ * clock, a random source or the environment.
  */
 @NullMarked
 package io.tidemark.access;

@@ -18,7 +18,7 @@ import io.tidemark.core.TenantRecord;
 import io.tidemark.core.TokenCommand;
 import io.tidemark.core.TokenOutcome;
 
-/** The bytes of what is about access: commands, outcomes and records. */
+/** Encodes the commands, outcomes and records of access control. */
 final class AccessEncoding {
 
   static final TableEncoding<OneRow, AccessRecord> ACCESS =
@@ -95,7 +95,7 @@ final class AccessEncoding {
     }
   }
 
-  /** The command of this type, whose items follow. */
+  /** Reads the fields of a command of the given type. */
   static Command readCommand(String type, CborReader in) {
     return switch (type) {
       case "create_key" ->
@@ -142,7 +142,7 @@ final class AccessEncoding {
     }
   }
 
-  /** The outcome of this type, whose items follow. */
+  /** Reads the fields of an outcome of the given type. */
   static Outcome readOutcome(String type, CborReader in) {
     return switch (type) {
       case "key" -> new AccessOutcome.KeyStored(readKey(in));

@@ -12,9 +12,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what {@link CborWriter} writes, from bytes that nobody vouches for. Needs memory in
- * proportion to the bytes that are there, never to a length that they claim. Used by one thread,
- * for one value.
+ * Reads what {@link CborWriter} writes, treating the input as untrusted. Memory use is proportional
+ * to the actual input, never to a length that it declares. An instance reads one value and is not
+ * thread-safe.
  */
 final class CborReader {
 
@@ -22,7 +22,7 @@ final class CborReader {
 
   private static final CBORFactory FACTORY =
       CBORFactory.builder()
-          // By default each thread has buffers of its own, and each call has a new virtual thread.
+          // The default is a buffer per thread, but every request runs on a new virtual thread.
           .recyclerPool(JsonRecyclerPools.sharedConcurrentDequePool())
           .streamReadConstraints(
               StreamReadConstraints.builder()
@@ -42,10 +42,10 @@ final class CborReader {
   }
 
   /**
-   * The value that the function reads from the bytes, all of them.
+   * Decodes one value, which must use all the bytes.
    *
-   * @param what names the value in messages
-   * @throws EncodingException if the bytes are anything else
+   * @param what names the value in error messages
+   * @throws EncodingException if the bytes are not such a value
    */
   static <T> T decode(String what, byte[] bytes, Function<CborReader, T> content) {
     try (JsonParser parser = FACTORY.createParser(bytes)) {
@@ -58,8 +58,8 @@ final class CborReader {
     } catch (EncodingException e) {
       throw e;
     } catch (IOException | RuntimeException e) {
-      // Reading has no effects, so whatever goes wrong here, in the parser or in the constructor of
-      // a value, is the fault of the bytes.
+      // Decoding has no side effects, so any failure in the parser or in a value's constructor
+      // means that the input is malformed.
       throw new MalformedEncodingException(
           "%s of %s bytes is malformed: %s"
               .formatted(what, Integer.toString(bytes.length), e.getMessage()),
@@ -73,7 +73,7 @@ final class CborReader {
             .formatted(what, Long.toString(parser.currentTokenLocation().getByteOffset()), detail));
   }
 
-  /** Reads the format version that stands first in every stored value. */
+  /** Reads the format version, the first item of every stored value. */
   int version(int known) {
     long found = number();
     if (found > known) {
@@ -91,7 +91,7 @@ final class CborReader {
     return this;
   }
 
-  /** Leaves an array; fields that a later version appended are passed over. */
+  /** Leaves an array, skipping any fields that a later version appended. */
   void close() {
     while (hasMore()) {
       skip();
@@ -99,12 +99,12 @@ final class CborReader {
     expect(JsonToken.END_ARRAY, "the end of an array");
   }
 
-  /** Leaves an array that never gets more items. */
+  /** Leaves an array whose length is the same in all versions. */
   void closeExactly() {
     expect(JsonToken.END_ARRAY, "the end of an array");
   }
 
-  /** Whether the array has another item. */
+  /** Returns whether the array has another item. */
   boolean hasMore() {
     return peek() != JsonToken.END_ARRAY;
   }
@@ -118,7 +118,7 @@ final class CborReader {
     }
   }
 
-  /** A number within the 32 bits of an int. */
+  /** Reads a number that must fit in an {@code int}. */
   int smallNumber() {
     long number = number();
     if (number != (int) number) {
@@ -144,7 +144,7 @@ final class CborReader {
     return token == JsonToken.VALUE_TRUE;
   }
 
-  /** A value, or null where null stands. */
+  /** Reads a nullable value. */
   <T> @Nullable T optional(Function<CborReader, T> content) {
     if (peek() == JsonToken.VALUE_NULL) {
       next();

@@ -12,9 +12,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Writes the deterministic part of CBOR (RFC 8949, section 4.2) that the encodings use: arrays of
- * definite length, integers in their shortest form, text, booleans and null. Used by one thread,
- * for one value.
+ * Writes the subset of deterministic CBOR (RFC 8949, section 4.2) that the encodings use:
+ * definite-length arrays, integers in their shortest form, text, booleans and null. An instance
+ * writes one value and is not thread-safe.
  */
 final class CborWriter {
 
@@ -33,7 +33,7 @@ final class CborWriter {
     }
   }
 
-  /** The bytes of what the function writes: one item. */
+  /** Returns the bytes of the single item that the function writes. */
   static byte[] encode(Consumer<CborWriter> content) {
     CborWriter writer = new CborWriter();
     try (CBORGenerator open = writer.generator) {
@@ -45,7 +45,7 @@ final class CborWriter {
     return writer.bytes.toByteArray();
   }
 
-  /** Begins an array of exactly so many items; they follow. */
+  /** Begins an array; exactly this many items must follow. */
   CborWriter array(int items) {
     try {
       generator.writeStartArray(null, items);
@@ -74,7 +74,7 @@ final class CborWriter {
     return this;
   }
 
-  /** Text; an unpaired surrogate, which UTF-8 can't carry, becomes a question mark. */
+  /** Writes text. An unpaired surrogate, which UTF-8 can't represent, becomes a question mark. */
   CborWriter text(String text) {
     byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
     try {

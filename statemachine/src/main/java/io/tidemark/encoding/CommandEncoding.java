@@ -11,7 +11,7 @@ import io.tidemark.core.OnceCommand;
 import io.tidemark.core.PeriodLabel;
 import io.tidemark.core.TransactionCommand;
 
-/** A command is an array of its type's word and its fields, in fixed order. */
+/** Encodes a command as an array of its type name and its fields, in fixed order. */
 final class CommandEncoding {
 
   private CommandEncoding() {}
@@ -94,7 +94,7 @@ final class CommandEncoding {
     out.end();
   }
 
-  /** A late reservation says so behind its period; every other one has the bytes that it had. */
+  /** Appends a flag after the period only for a late reservation, so others keep their encoding. */
   private static void writePeriod(CborWriter out, Command.ReserveRange command) {
     if (command.late()) {
       ValueEncoding.writeWindow(out, command.period());

@@ -16,7 +16,7 @@ import io.tidemark.core.TenantId;
 import io.tidemark.core.TransactionAttempts;
 import io.tidemark.core.WebhookSecret;
 
-/** The bytes of compensations, and of where they may go: commands, outcomes and records. */
+/** Encodes the commands, outcomes and records of compensations and their destinations. */
 final class CompensationEncoding {
 
   private static final int VERSION = 1;
@@ -106,7 +106,7 @@ final class CompensationEncoding {
     }
   }
 
-  /** The command of this type, whose items follow. */
+  /** Reads the fields of a command of the given type. */
   static Command readCommand(String type, CborReader in) {
     return switch (type) {
       case "saga_register" ->
@@ -159,7 +159,7 @@ final class CompensationEncoding {
     }
   }
 
-  /** The outcome of this type, whose items follow. */
+  /** Reads the fields of an outcome of the given type. */
   static Outcome readOutcome(String type, CborReader in) {
     return switch (type) {
       case "saga_stands" ->

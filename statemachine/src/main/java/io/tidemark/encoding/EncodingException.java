@@ -1,6 +1,6 @@
 package io.tidemark.encoding;
 
-/** Bytes that this version can't turn into a value. Nothing of them was believed. */
+/** Thrown when this version can't decode some bytes. No part of them has been used. */
 public abstract sealed class EncodingException extends RuntimeException
     permits MalformedEncodingException, UnsupportedVersionException {
 

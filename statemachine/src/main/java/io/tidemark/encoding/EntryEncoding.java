@@ -7,24 +7,24 @@ import io.tidemark.core.TenantId;
 import java.util.List;
 
 /**
- * The bytes of an entry of the log: {@code [version, [envelope, ...], ? clocks]}. Everything that
- * {@link #encode} writes, {@link #decode} reads.
+ * Encodes a log entry as {@code [version, [envelope, ...], ? clocks]}. {@link #decode} accepts
+ * everything that {@link #encode} writes.
  */
 public final class EntryEncoding {
 
   /** The format version that this node writes, and the highest that it reads. */
   public static final int VERSION = 1;
 
-  /** The most envelopes of an entry. */
+  /** The maximum number of envelopes in an entry. */
   public static final int ENVELOPES_MAX = 10_000;
 
-  /** The most bytes of an entry. */
+  /** The maximum size of an entry. */
   public static final int ENTRY_BYTES_MAX = 4 << 20;
 
   private EntryEncoding() {}
 
   /**
-   * The entry's bytes; the same for the same entry, always.
+   * Encodes an entry deterministically.
    *
    * @throws IllegalArgumentException if the entry has more than {@link #ENVELOPES_MAX} envelopes,
    *     more than {@link #ENTRY_BYTES_MAX} bytes, or a command that this version doesn't know
@@ -44,7 +44,7 @@ public final class EntryEncoding {
   }
 
   /**
-   * The entry of the bytes. A command of an unknown type becomes {@link
+   * Decodes an entry. A command of an unknown type becomes {@link
    * io.tidemark.core.Command.Unrecognized}.
    *
    * @throws MalformedEncodingException if the bytes are not an entry

@@ -11,7 +11,7 @@ import io.tidemark.core.ReservedKey;
 import io.tidemark.core.ReservedRecord;
 import io.tidemark.core.TenantId;
 
-/** The bytes of events, and of what belongs to them. */
+/** Encodes events and their related commands and records. */
 final class EventEncoding {
 
   private static final int VERSION = 1;
@@ -115,7 +115,7 @@ final class EventEncoding {
     }
   }
 
-  /** The command of this type, whose items follow. */
+  /** Reads the fields of a command of the given type. */
   static Command readCommand(String type, CborReader in) {
     return switch (type) {
       case "tell_backup" -> new EventCommand.TellBackup();

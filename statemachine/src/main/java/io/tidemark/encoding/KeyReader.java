@@ -3,7 +3,7 @@ package io.tidemark.encoding;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 
-/** Reads what {@link KeyWriter} writes. Used by one thread, for one key. */
+/** Reads what {@link KeyWriter} writes. An instance reads one key and is not thread-safe. */
 final class KeyReader {
 
   private final byte[] bytes;
@@ -14,10 +14,10 @@ final class KeyReader {
   }
 
   /**
-   * The key of the bytes, all of them.
+   * Decodes one key, which must use all the bytes.
    *
-   * @param what names the key in messages
-   * @throws MalformedEncodingException if the bytes are anything else
+   * @param what names the key in error messages
+   * @throws MalformedEncodingException if the bytes are not such a key
    */
   static <K> K decode(String what, byte[] bytes, Function<KeyReader, K> content) {
     KeyReader reader = new KeyReader(bytes);
@@ -42,7 +42,7 @@ final class KeyReader {
     return new String(bytes, start, position++ - start, StandardCharsets.US_ASCII);
   }
 
-  /** The reserved, empty tenant. */
+  /** Reads the reserved empty tenant of cluster-wide tables. */
   KeyReader cluster() {
     String tenant = text();
     if (!tenant.isEmpty()) {

@@ -4,29 +4,31 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Writes keys whose byte order, each byte unsigned, is the order of the values. Used by one thread,
- * for one key.
+ * Writes keys so that their unsigned byte order matches the order of the values. An instance writes
+ * one key and is not thread-safe.
  */
 final class KeyWriter {
 
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(64);
 
-  /** ASCII text without NUL, then a NUL, so that a prefix sorts before what it begins. */
+  /**
+   * Writes NUL-terminated ASCII text, so that a prefix sorts first. The text must not contain NUL.
+   */
   KeyWriter text(String text) {
     bytes.writeBytes(text.getBytes(StandardCharsets.US_ASCII));
     bytes.write(0);
     return this;
   }
 
-  /** The reserved, empty tenant of tables that belong to the whole cluster. */
+  /** Writes the reserved empty tenant of cluster-wide tables. */
   KeyWriter cluster() {
     return text("");
   }
 
   /**
-   * A number that is not negative, big-endian.
+   * Writes a non-negative number, big-endian.
    *
-   * @param width bytes
+   * @param width in bytes
    */
   KeyWriter number(long number, int width) {
     for (int shift = 8 * (width - 1); shift >= 0; shift -= 8) {

@@ -13,7 +13,7 @@ import io.tidemark.core.PoolNumberKey;
 import io.tidemark.core.PoolNumberRecord;
 import io.tidemark.core.PoolRecord;
 
-/** The bytes of leases: commands, outcomes and records. */
+/** Encodes the commands, outcomes and records of leases. */
 final class LeaseEncoding {
 
   private static final int VERSION = 1;
@@ -96,7 +96,7 @@ final class LeaseEncoding {
     }
   }
 
-  /** The command of this type, whose items follow. */
+  /** Reads the fields of a command of the given type. */
   static Command readCommand(String type, CborReader in) {
     return switch (type) {
       case "lease" ->
@@ -128,7 +128,7 @@ final class LeaseEncoding {
     }
   }
 
-  /** The outcome of this type, whose items follow. */
+  /** Reads the fields of an outcome of the given type. */
   static Outcome readOutcome(String type, CborReader in) {
     return switch (type) {
       case "leased" -> new LeaseOutcome.Leased(readLease(in), in.flag(), in.number());

@@ -1,6 +1,6 @@
 package io.tidemark.encoding;
 
-/** The bytes are no encoding of what they should be: torn, flipped or foreign. */
+/** Thrown when bytes are truncated, corrupt or in a different format. */
 public final class MalformedEncodingException extends EncodingException {
 
   private static final long serialVersionUID = 1L;

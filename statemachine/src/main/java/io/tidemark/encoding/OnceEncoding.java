@@ -18,7 +18,7 @@ import io.tidemark.core.RefRecord;
 import io.tidemark.core.RequestHash;
 import io.tidemark.core.TenantId;
 
-/** The bytes of what takes effect once: commands, outcomes and records. */
+/** Encodes the commands, outcomes and records of idempotent requests and refs. */
 final class OnceEncoding {
 
   private static final int VERSION = 1;
@@ -124,7 +124,7 @@ final class OnceEncoding {
     }
   }
 
-  /** The command of this type, whose items follow. */
+  /** Reads the fields of a command of the given type. */
   static Command readCommand(String type, CborReader in) {
     return switch (type) {
       case "once" -> new OnceCommand.Once(readHash(in), readHash(in), CommandEncoding.read(in));
@@ -164,7 +164,7 @@ final class OnceEncoding {
     }
   }
 
-  /** The outcome of this type, whose items follow. */
+  /** Reads the fields of an outcome of the given type. */
   static Outcome readOutcome(String type, CborReader in) {
     return switch (type) {
       case "answered" -> new OnceOutcome.Answered(readAnswer(in), in.flag(), in.number());

@@ -7,7 +7,7 @@ import io.tidemark.core.OnceOutcome;
 import io.tidemark.core.Outcome;
 import io.tidemark.core.TransactionOutcome;
 
-/** An outcome is an array of its type's word and its fields, in fixed order. */
+/** Encodes an outcome as an array of its type name and its fields, in fixed order. */
 final class OutcomeEncoding {
 
   private OutcomeEncoding() {}

@@ -22,14 +22,13 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * The bytes of the stored records: {@code [version, field, ...]}, each record with a version of its
- * own.
+ * Encodes stored records as {@code [version, field, ...]}. Each record type has its own version.
  */
 public final class RecordEncoding {
 
   /**
-   * A cluster's record has version 2 if its floor is exact: a version of Tidemark that doesn't know
-   * what that means must not apply the cluster's log.
+   * A cluster record has version 2 if its floor is exact. This stops versions of Tidemark that
+   * don't support exact floors from applying the cluster's log.
    */
   private static final int CLUSTER_VERSION = 2;
 
@@ -41,20 +40,20 @@ public final class RecordEncoding {
 
   private RecordEncoding() {}
 
-  /** The key of the cluster's record, the one row of table {@code meta}. */
+  /** Returns the key of the cluster record, the only row of table {@code meta}. */
   public static byte[] clusterKey() {
     return new KeyWriter().cluster().text("cluster").toBytes();
   }
 
-  /** The bytes of the cluster's record; the same for the same record, always. */
+  /** Encodes the cluster record deterministically. */
   public static byte[] encode(ClusterRecord cluster) {
     return CborWriter.encode(out -> writeCluster(out, cluster));
   }
 
   /**
-   * The cluster's record of the bytes.
+   * Decodes the cluster record.
    *
-   * @throws EncodingException if the bytes are anything else
+   * @throws EncodingException if the bytes are not a cluster record
    */
   public static ClusterRecord decodeCluster(byte[] bytes) {
     return CborReader.decode("a cluster record", bytes, RecordEncoding::readCluster);
@@ -151,7 +150,7 @@ public final class RecordEncoding {
     return new ClusterSecret(in.text());
   }
 
-  /** Names and numbers in turn, sorted by name. */
+  /** Writes alternating names and numbers, sorted by name. */
   static <V> void writeByNode(CborWriter out, Map<NodeName, V> byNode, Function<V, Long> numberOf) {
     out.array(2 * byNode.size());
     new TreeMap<>(byNode)
@@ -174,9 +173,9 @@ public final class RecordEncoding {
   }
 
   static void writeNamespace(CborWriter out, NamespaceRecord namespace) {
-    boolean vouched = namespace.neverIssued();
-    boolean closed = vouched || namespace.closedMillis() != 0;
-    out.array(11 + (closed ? 1 : 0) + (vouched ? 1 : 0))
+    boolean neverIssued = namespace.neverIssued();
+    boolean closed = neverIssued || namespace.closedMillis() != 0;
+    out.array(11 + (closed ? 1 : 0) + (neverIssued ? 1 : 0))
         .number(NAMESPACE_VERSION)
         .text(namespace.tenant().value())
         .text(namespace.name().value())
@@ -191,7 +190,7 @@ public final class RecordEncoding {
     if (closed) {
       out.number(namespace.closedMillis());
     }
-    if (vouched) {
+    if (neverIssued) {
       out.flag(true);
     }
     out.end();

@@ -4,8 +4,8 @@ import io.tidemark.core.Reply;
 import java.util.List;
 
 /**
- * The bytes of the replies to one entry: {@code [version, [reply, ...]]}. They travel, but are not
- * stored.
+ * Encodes the replies to one entry as {@code [version, [reply, ...]]}. They are sent over the
+ * network, but never stored.
  */
 public final class ReplyEncoding {
 
@@ -14,17 +14,17 @@ public final class ReplyEncoding {
 
   private ReplyEncoding() {}
 
-  /** The replies' bytes; the same for the same replies, always. */
+  /** Encodes replies deterministically. */
   public static byte[] encode(List<Reply> replies) {
     return CborWriter.encode(
         out -> out.array(2).number(VERSION).list(replies, ReplyEncoding::writeReply).end());
   }
 
   /**
-   * The replies of the bytes.
+   * Decodes replies.
    *
    * @throws MalformedEncodingException if the bytes are not replies
-   * @throws UnsupportedVersionException if a later version wrote them, also by an outcome or a
+   * @throws UnsupportedVersionException if they have a later format version, or an outcome or
    *     rejection reason that this version doesn't know
    */
   public static List<Reply> decode(byte[] bytes) {

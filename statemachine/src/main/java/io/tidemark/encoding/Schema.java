@@ -6,13 +6,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The tables of the replicated state, in the order in which their rows stand in a snapshot. */
+/** The tables of the replicated state, in the order in which a snapshot stores them. */
 public final class Schema {
 
-  /** Stands in a snapshot before the cluster's record; no table can have it. */
+  /** The tag of the cluster record in a snapshot; no table may use it. */
   public static final int CLUSTER_TAG = 6;
 
-  /** The tables that this version knows. A new one comes last; a released one keeps its place. */
+  /** The tables that this version knows. Append new tables; never reorder released ones. */
   public static final Schema CURRENT =
       new Schema(
           List.of(
@@ -55,7 +55,7 @@ public final class Schema {
   private final int[] indexByTag = new int[TableId.TAG_MAX + 1];
 
   /**
-   * @throws IllegalArgumentException if two tables have one name or tag
+   * @throws IllegalArgumentException if two tables share a name or tag
    */
   public Schema(List<TableEncoding<?, ?>> tables) {
     this.tables = List.copyOf(tables);
@@ -71,15 +71,14 @@ public final class Schema {
     }
   }
 
-  /** The tables in order. */
   public List<TableEncoding<?, ?>> tables() {
     return tables;
   }
 
   /**
-   * Where the table stands in {@link #tables}.
+   * Returns the table's index in {@link #tables}.
    *
-   * @throws IllegalArgumentException if it doesn't
+   * @throws IllegalArgumentException if the table is not in the schema
    */
   public int indexOf(TableId<?, ?> id) {
     int index = indexByTag[id.tag()];
@@ -89,12 +88,12 @@ public final class Schema {
     return index;
   }
 
-  /** Whether a table has the tag. */
+  /** Returns whether any table has the tag. */
   public boolean knows(int tag) {
     return tag > 0 && indexByTag[tag] != ABSENT;
   }
 
-  /** How many rows the tables with budgets of their own may have together. */
+  /** Returns the sum of the row limits of all tables that have their own limit. */
   public long ownRowsMax() {
     return tables.stream().mapToLong(table -> table.id().rowsMax()).sum();
   }

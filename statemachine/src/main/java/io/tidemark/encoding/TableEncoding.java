@@ -19,16 +19,16 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * The bytes of one table's rows. A key starts with its tenant, or with the empty tenant where the
- * table belongs to the whole cluster; the order of keys as unsigned bytes is the natural order of
- * the key's type; a key has at most {@link #KEY_BYTES_MAX} bytes.
+ * Encodes the rows of one table. A key starts with its tenant, or with the empty tenant in a
+ * cluster-wide table. Encoded keys, compared as unsigned bytes, sort in the natural order of the
+ * key type. A key has at most {@link #KEY_BYTES_MAX} bytes.
  *
  * @param <K> key
  * @param <V> record
  */
 public final class TableEncoding<K extends Comparable<? super K>, V> {
 
-  /** The most bytes of a key: what LMDB takes. */
+  /** The maximum key size, which is LMDB's limit. */
   public static final int KEY_BYTES_MAX = 511;
 
   public static final TableEncoding<NamespaceKey, NamespaceRecord> NAMESPACES =
@@ -83,8 +83,8 @@ public final class TableEncoding<K extends Comparable<? super K>, V> {
 
   /**
    * @param id the table
-   * @param keyWriting the bytes of a key, in the key's order
-   * @param recordWriting the bytes of a record, beginning with a version
+   * @param keyWriting encodes a key, preserving its order
+   * @param recordWriting encodes a record, beginning with a version
    */
   TableEncoding(
       TableId<K, V> id,
@@ -99,7 +99,6 @@ public final class TableEncoding<K extends Comparable<? super K>, V> {
     this.recordReading = recordReading;
   }
 
-  /** The table whose rows these are. */
   public TableId<K, V> id() {
     return id;
   }
@@ -111,7 +110,7 @@ public final class TableEncoding<K extends Comparable<? super K>, V> {
   }
 
   /**
-   * The key of the bytes.
+   * Decodes a key.
    *
    * @throws MalformedEncodingException if the bytes are not a key of this table
    */
@@ -119,13 +118,13 @@ public final class TableEncoding<K extends Comparable<? super K>, V> {
     return KeyReader.decode("a key of table " + id, bytes, keyReading);
   }
 
-  /** The record's bytes; the same for the same record, always. */
+  /** Encodes a record deterministically. */
   public byte[] encode(V record) {
     return CborWriter.encode(out -> recordWriting.accept(out, record));
   }
 
   /**
-   * The record of the bytes.
+   * Decodes a record.
    *
    * @throws EncodingException if the bytes are not a record of this table
    */

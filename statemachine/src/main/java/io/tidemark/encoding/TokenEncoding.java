@@ -11,7 +11,7 @@ import io.tidemark.core.TokenIssuer;
 import io.tidemark.core.TokenIssuerRecord;
 import io.tidemark.core.TokenOutcome;
 
-/** The bytes of what is about tokens: commands, outcomes and records. */
+/** Encodes the commands, outcomes and records of tokens. */
 final class TokenEncoding {
 
   static final TableEncoding<KeyId, SigningKeyRecord> SIGNING_KEYS =
@@ -57,7 +57,7 @@ final class TokenEncoding {
     }
   }
 
-  /** The command of this type, whose items follow. */
+  /** Reads the fields of a command of the given type. */
   static Command readCommand(String type, CborReader in) {
     return switch (type) {
       case "signing_key" -> new TokenCommand.RegisterSigningKey(new KeyId(in.text()), in.text());
@@ -87,7 +87,7 @@ final class TokenEncoding {
     }
   }
 
-  /** The outcome of this type, whose items follow. */
+  /** Reads the fields of an outcome of the given type. */
   static Outcome readOutcome(String type, CborReader in) {
     return switch (type) {
       case "signing_key" -> new TokenOutcome.SigningKeyRegistered(readSigningKey(in));

@@ -22,7 +22,7 @@ import io.tidemark.core.TransactionOutcome;
 import io.tidemark.core.TransactionRecord;
 import java.util.List;
 
-/** The bytes of transactions: commands, outcomes and records. */
+/** Encodes the commands, outcomes and records of transactions. */
 final class TransactionEncoding {
 
   private static final int VERSION = 1;
@@ -143,7 +143,7 @@ final class TransactionEncoding {
     }
   }
 
-  /** The command of this type, whose items follow. */
+  /** Reads the fields of a command of the given type. */
   static Command readCommand(String type, CborReader in) {
     return switch (type) {
       case "tx_reserve" ->
@@ -178,7 +178,7 @@ final class TransactionEncoding {
     }
   }
 
-  /** The outcome of this type, whose items follow. */
+  /** Reads the fields of an outcome of the given type. */
   static Outcome readOutcome(String type, CborReader in) {
     if (!type.equals("tx_stands")) {
       throw UnsupportedVersionException.ofWord("outcome", type);

@@ -1,6 +1,6 @@
 package io.tidemark.encoding;
 
-/** The bytes were written by a later version of Tidemark. The way out is to upgrade this node. */
+/** Thrown for bytes written by a later version of Tidemark. This node must be upgraded. */
 public final class UnsupportedVersionException extends EncodingException {
 
   private static final long serialVersionUID = 1L;

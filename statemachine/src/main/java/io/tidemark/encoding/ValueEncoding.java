@@ -22,7 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The values that commands, outcomes and records are made of. Tuples never get more items. */
+/** Encodes the values inside commands, outcomes and records. Tuples never gain items. */
 final class ValueEncoding {
 
   private ValueEncoding() {}
@@ -49,19 +49,19 @@ final class ValueEncoding {
     return window;
   }
 
-  /** How many items {@link #writePeriod} appends. */
+  /** Returns how many items {@link #writePeriod} appends. */
   static int periodItems(TimeWindow period) {
     return period.equals(TimeWindow.EMPTY) ? 0 : 1;
   }
 
-  /** Appends where a period lies; nothing for what has no period, as before there were any. */
+  /** Appends the period's time window. Writes nothing if there is none, as older versions did. */
   static void writePeriod(CborWriter out, TimeWindow period) {
     if (!period.equals(TimeWindow.EMPTY)) {
       writeWindow(out, period);
     }
   }
 
-  /** The period that was appended, if any. */
+  /** Reads the appended period, if any. */
   static TimeWindow readPeriod(CborReader in) {
     return in.hasMore() ? readWindow(in) : TimeWindow.EMPTY;
   }
@@ -150,7 +150,7 @@ final class ValueEncoding {
   }
 
   static void writeRule(CborWriter out, NamespaceRule rule) {
-    // The usual form is left out: so a rule that an older version knows has the bytes it knows.
+    // The default form is omitted, so a rule that older versions support keeps its encoding.
     boolean formed = !rule.form().equals(Form.standardOf(rule.kind()));
     out.array(formed ? 5 : 4).item(rule.kind(), Words.KIND::write);
     SequenceRule sequence = rule.sequence();
@@ -221,19 +221,19 @@ final class ValueEncoding {
 
   private static void writeSequence(CborWriter out, SequenceRule sequence) {
     boolean late = sequence.lateMillis() != 0;
-    boolean dutiful = late || !sequence.yearStart().isJanuary1();
-    boolean looks = dutiful || hasLooks(sequence);
-    out.array(late ? 11 : dutiful ? 10 : looks ? 9 : 6)
+    boolean fiscal = late || !sequence.yearStart().isJanuary1();
+    boolean templated = fiscal || hasTemplateFields(sequence);
+    out.array(late ? 11 : fiscal ? 10 : templated ? 9 : 6)
         .item(sequence.mode(), Words.MODE::write)
         .number(sequence.start())
         .number(sequence.step())
         .number(sequence.max())
         .number(sequence.rangeSizeMin())
         .number(sequence.rangeSizeMax());
-    if (looks) {
-      writeLooks(out, sequence);
+    if (templated) {
+      writeTemplateFields(out, sequence);
     }
-    if (dutiful) {
+    if (fiscal) {
       out.text(sequence.yearStart().toString());
     }
     if (late) {
@@ -242,14 +242,14 @@ final class ValueEncoding {
     out.end();
   }
 
-  /** Whether the rule has anything that the first version did not know. */
-  private static boolean hasLooks(SequenceRule sequence) {
+  /** Returns whether the rule has a template, reset or zone, which the first version lacked. */
+  private static boolean hasTemplateFields(SequenceRule sequence) {
     return sequence.template() != null
         || sequence.reset() != Reset.NONE
         || !sequence.zone().equals(SequenceRule.ZONE_DEFAULT);
   }
 
-  private static void writeLooks(CborWriter out, SequenceRule sequence) {
+  private static void writeTemplateFields(CborWriter out, SequenceRule sequence) {
     String template = sequence.template();
     if (template == null) {
       out.nothing();
@@ -296,7 +296,7 @@ final class ValueEncoding {
             () -> new MalformedEncodingException("no year can begin on '%s'".formatted(text)));
   }
 
-  /** Names and values in turn, sorted by name, in whatever order the map is. */
+  /** Writes alternating names and values, sorted by name regardless of the map's comparator. */
   private static void writeLabels(CborWriter out, SortedMap<String, String> labels) {
     SortedMap<String, String> sorted = new TreeMap<>(Collections.unmodifiableMap(labels));
     out.array(2 * sorted.size());

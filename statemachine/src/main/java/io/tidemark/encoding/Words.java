@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The fixed words of an enumeration, whatever Java calls its constants.
+ * The stored names of an enum's constants, which are independent of their Java names.
  *
  * @param <E> enumeration
  */
@@ -213,7 +213,7 @@ final class Words<E extends Enum<E>> {
     this.wordOf = wordOf;
     for (E value : values) {
       if (byWord.put(wordOf.apply(value), value) != null) {
-        throw new IllegalStateException("two of one word: " + value);
+        throw new IllegalStateException("duplicate stored name: " + value);
       }
     }
   }

@@ -1,8 +1,7 @@
 /**
- * The stored and sent bytes of the replicated state: entries of the log, replies, and the rows of
- * the tables. Versioned, deterministic and written field by field, so that neither a refactoring
- * nor an upgrade of a library changes a byte. {@code docs/internals/encoding.md} is the
- * specification.
+ * The storage and wire format of the replicated state: log entries, replies and table rows. It is
+ * versioned, deterministic and written field by field, so that neither a refactoring nor a library
+ * upgrade changes a byte. {@code docs/internals/encoding.md} is the specification.
  */
 @NullMarked
 package io.tidemark.encoding;

@@ -1,12 +1,12 @@
 package io.tidemark.layout;
 
 /**
- * What {@code uuid7} and {@code ulid} have in common, most significant first: 48 bits of Unix
+ * The layout shared by {@code uuid7} and {@code ulid}, most significant first: 48 bits of Unix
  * milliseconds, a 22-bit counter, the 28-bit instance field, and random bits for the rest.
  *
- * <p>Two IDs of one cluster differ because the instance field belongs to one incarnation ({@link
- * InstanceField}) and one incarnation never stamps the same (millisecond, counter) twice ({@link
- * StampCounter}). Time and counter come first, so that the IDs of one node rise.
+ * <p>IDs are unique within a cluster because the instance field belongs to one incarnation ({@link
+ * InstanceField}), and an incarnation never uses the same (millisecond, counter) twice ({@link
+ * StampCounter}). Time and counter come first, so that the IDs of one node increase.
  */
 public final class Anatomy {
 
@@ -35,7 +35,7 @@ public final class Anatomy {
     return value;
   }
 
-  /** A mask of that many low bits, 0 to 63. */
+  /** Returns a mask of the given number of low bits, 0 to 63. */
   static long mask(int bits) {
     return (1L << bits) - 1;
   }

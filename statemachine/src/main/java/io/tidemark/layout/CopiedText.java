@@ -8,12 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a text may have been before it was copied from a document or a chat, or kept by a
- * spreadsheet. Takes away only what no ID has, or writes it as an ID does.
+ * Undoes the changes that an ID suffers when it is copied from a document or a chat, or stored in a
+ * spreadsheet. Only removes or normalizes characters that no ID contains.
  */
 public final class CopiedText {
 
-  /** What is put around a text, by its first and its last character. */
+  /** Pairs of opening and closing delimiters. */
   private static final List<String> WRAPPINGS = List.of("\"\"", "''", "``", "<>", "()", "[]", "{}");
 
   /** How shells and drivers show IDs, such as {@code ObjectId("68bc38698a1f0d3b2c41e907")}. */
@@ -22,8 +22,8 @@ public final class CopiedText {
   /** A spreadsheet's formula for a text: {@code ="00000001"}. */
   private static final Pattern FORMULA = Pattern.compile("=(['\"].*)", Pattern.DOTALL);
 
-  private static final String LEFT_BEFORE = "'\"#";
-  private static final String LEFT_BEHIND = "'\".,;:!?";
+  private static final String STRAY_LEADING = "'\"#";
+  private static final String STRAY_TRAILING = "'\".,;:!?";
 
   private static final String DASHES = "\u2010\u2011\u2012\u2013\u2014\u2015\u2212\ufe58\ufe63";
   private static final String APOSTROPHES = "\u2018\u2019\u201a\u201b\u2032\u02bc";
@@ -43,18 +43,18 @@ public final class CopiedText {
   private static final Pattern SCIENTIFIC =
       Pattern.compile("([1-9])(?:[.,](\\d+))?[eE](\\+?)(\\d{1,2})");
 
-  /** Programs that shorten a number keep six digits of it at least. */
+  /** Spreadsheets keep at least six digits when they round a number. */
   private static final int DIGITS_KEPT_MIN = 6;
 
   private CopiedText() {}
 
   /**
-   * The text without what surrounds it, one layer less in each; the first has only other
-   * characters, and none that are invisible.
+   * Returns the text with successive layers of quotes, brackets and punctuation removed. The first
+   * element is the whole text, with characters normalized and invisible ones removed.
    */
   public static List<String> forms(String text) {
     List<String> forms = new ArrayList<>();
-    String form = shown(text).strip();
+    String form = normalized(text).strip();
     while (!form.isEmpty() && (forms.isEmpty() || !form.equals(forms.getLast()))) {
       forms.add(form);
       form = unwrapped(form).strip();
@@ -62,32 +62,34 @@ public final class CopiedText {
     return forms;
   }
 
-  /** In ASCII as far as it goes; spaces of every kind are spaces, other blanks line ends. */
-  private static String shown(String text) {
-    StringBuilder shown = new StringBuilder(text.length());
-    text.codePoints().forEach(c -> append(shown, c));
-    return shown.toString();
+  /**
+   * Maps characters to ASCII where possible. All spaces become a space, other whitespace a newline.
+   */
+  private static String normalized(String text) {
+    StringBuilder normalized = new StringBuilder(text.length());
+    text.codePoints().forEach(c -> append(normalized, c));
+    return normalized.toString();
   }
 
-  private static void append(StringBuilder shown, int c) {
+  private static void append(StringBuilder normalized, int c) {
     if (c > ' ' && c < 127) {
-      shown.append((char) c);
+      normalized.append((char) c);
     } else if (Character.isSpaceChar(c)) {
-      shown.append(' ');
+      normalized.append(' ');
     } else if (Character.isWhitespace(c)) {
-      shown.append('\n');
+      normalized.append('\n');
     } else if (DASHES.indexOf(c) >= 0) {
-      shown.append('-');
+      normalized.append('-');
     } else if (APOSTROPHES.indexOf(c) >= 0) {
-      shown.append('\'');
+      normalized.append('\'');
     } else if (QUOTES.indexOf(c) >= 0) {
-      shown.append('"');
+      normalized.append('"');
     } else if (c >= FULLWIDTH_FIRST && c <= FULLWIDTH_LAST) {
-      shown.append((char) (c - FULLWIDTH_FIRST + '!'));
+      normalized.append((char) (c - FULLWIDTH_FIRST + '!'));
     } else if (Character.isDigit(c)) {
-      shown.append(Character.digit(c, 10));
+      normalized.append(Character.digit(c, 10));
     } else if (Character.getType(c) != Character.FORMAT && !Character.isISOControl(c)) {
-      shown.appendCodePoint(c);
+      normalized.appendCodePoint(c);
     }
   }
 
@@ -105,16 +107,16 @@ public final class CopiedText {
         return wrapped.group(1);
       }
     }
-    if (LEFT_BEFORE.indexOf(text.charAt(0)) >= 0) {
+    if (STRAY_LEADING.indexOf(text.charAt(0)) >= 0) {
       return text.substring(1);
     }
-    return LEFT_BEHIND.indexOf(text.charAt(last)) >= 0 ? text.substring(0, last) : text;
+    return STRAY_TRAILING.indexOf(text.charAt(last)) >= 0 ? text.substring(0, last) : text;
   }
 
   /**
-   * The whole numbers that a form of a number may stand for, in decimal digits; zeros in front
-   * stay. {@code 1.000} may be 1 or 1000. What lost digits, such as {@code 1.23457E+15}, stands for
-   * none.
+   * Returns the integers that a formatted number may mean, in decimal digits with leading zeros
+   * preserved. {@code 1.000} may be 1 or 1000. A number that lost digits, such as {@code
+   * 1.23457E+15}, yields none.
    */
   public static Set<String> numbers(String form) {
     Set<String> numbers = new LinkedHashSet<>();
@@ -138,7 +140,7 @@ public final class CopiedText {
     }
   }
 
-  /** Whether there is nothing but decimal digits. */
+  /** Returns whether the text is non-empty and contains only decimal digits. */
   public static boolean isDigits(String text) {
     return !text.isEmpty() && text.chars().allMatch(c -> c >= '0' && c <= '9');
   }
@@ -146,7 +148,7 @@ public final class CopiedText {
   private static void addScientific(Matcher scientific, Set<String> numbers) {
     String fraction = scientific.group(2) == null ? "" : scientific.group(2);
     if (fraction.isEmpty() && scientific.group(3).isEmpty()) {
-      return; // Such as 1E5, which is rather a number of another base.
+      return; // Text like 1E5 is more likely a number in another base.
     }
     int zeros = Integer.parseInt(scientific.group(4)) - fraction.length();
     String digits = scientific.group(1) + fraction;

@@ -13,7 +13,7 @@ public final class DecimalText {
   private DecimalText() {}
 
   /**
-   * The text of a value, without leading zeros.
+   * Formats a value without leading zeros.
    *
    * @throws IllegalArgumentException if the value is negative
    */
@@ -22,10 +22,10 @@ public final class DecimalText {
   }
 
   /**
-   * Writes what {@link #format} gives from {@code target[offset]} on, {@value #LENGTH_MAX} ASCII
-   * characters at most.
+   * Writes the result of {@link #format}, at most {@value #LENGTH_MAX} ASCII characters, starting
+   * at {@code target[offset]}.
    *
-   * @return the offset behind the last digit
+   * @return the offset after the last digit
    * @throws IllegalArgumentException if the value is negative
    */
   public static int write(long value, byte[] target, int offset) {

@@ -1,8 +1,8 @@
 package io.tidemark.layout;
 
 /**
- * What an ID says about itself. Decoding proves nothing: any string of the right form decodes, also
- * one that this cluster never issued.
+ * The fields encoded in an ID. Decoding does not prove that this cluster issued the ID: any
+ * well-formed string decodes.
  */
 public sealed interface DecodedId {
 
@@ -16,7 +16,7 @@ public sealed interface DecodedId {
    */
   record Uuid7Id(long millis, int counter, int incarnation, int random) implements DecodedId {
 
-    /** Takes a UUID of version 7 apart; the field is that of the cluster that issued it. */
+    /** Decodes a version 7 UUID, using the instance field of the cluster that issued it. */
     public static Uuid7Id of(Bits128 uuid, InstanceField instanceField) {
       return new Uuid7Id(
           Uuid7Layout.millis(uuid),
@@ -27,7 +27,7 @@ public sealed interface DecodedId {
   }
 
   /**
-   * A {@code uuid4}, which says nothing.
+   * A {@code uuid4}, which has no fields to decode.
    *
    * @param bits its 128 bits
    */
@@ -43,7 +43,7 @@ public sealed interface DecodedId {
    */
   record UlidId(long millis, int counter, int incarnation, int random) implements DecodedId {
 
-    /** Takes a ULID apart; the field is that of the cluster that issued it. */
+    /** Decodes a ULID, using the instance field of the cluster that issued it. */
     public static UlidId of(Bits128 ulid, InstanceField instanceField) {
       return new UlidId(
           UlidLayout.millis(ulid),
@@ -70,7 +70,7 @@ public sealed interface DecodedId {
    */
   record KsuidId(long millis, int counter, int incarnation) implements DecodedId {
 
-    /** Takes a KSUID apart; the field is that of the cluster that issued it. */
+    /** Decodes a KSUID, using the instance field of the cluster that issued it. */
     public static KsuidId of(KsuidText.Parts ksuid, InstanceField instanceField) {
       return new KsuidId(
           KsuidLayout.millis(ksuid),
@@ -88,7 +88,7 @@ public sealed interface DecodedId {
    */
   record ObjectId(long seconds, int counter, int incarnation) implements DecodedId {
 
-    /** Takes an ObjectID apart; the field is that of the cluster that issued it. */
+    /** Decodes an ObjectID, using the instance field of the cluster that issued it. */
     public static ObjectId of(ObjectIdText.Parts id, InstanceField instanceField) {
       return new ObjectId(
           ObjectIdLayout.seconds(id),
@@ -97,7 +97,7 @@ public sealed interface DecodedId {
     }
   }
 
-  /** A {@code nanoid}, which says nothing. */
+  /** A {@code nanoid}, which has no fields to decode. */
   record NanoId() implements DecodedId {}
 
   /**
@@ -110,7 +110,7 @@ public sealed interface DecodedId {
    */
   record SnowflakeId(long tick, long millis, int worker, int sequence) implements DecodedId {
 
-    /** Takes a snowflake apart by the layout of its namespace. */
+    /** Decodes a snowflake, using the layout of its namespace. */
     public static SnowflakeId of(long id, SnowflakeLayout layout) {
       long tick = layout.tick(id);
       return new SnowflakeId(tick, layout.millisAt(tick), layout.worker(id), layout.sequence(id));

@@ -6,17 +6,18 @@ import static io.tidemark.layout.Anatomy.checkFits;
 import java.nio.ByteBuffer;
 
 /**
- * Turns incarnation numbers into the instance fields of {@code uuid7} and {@code ulid}, and back: a
- * permutation of all 28-bit numbers, keyed by the cluster's random id. So two incarnations of a
- * cluster never share a field, and two clusters number theirs differently.
+ * Maps incarnation numbers to the instance fields of {@code uuid7} and {@code ulid}, and back. The
+ * mapping is a permutation of all 28-bit numbers, keyed by the cluster's random id. So two
+ * incarnations of a cluster never share a field, and different clusters use different mappings.
  *
  * <p>It is a balanced Feistel network (Luby and Rackoff, 1988) of {@value #ROUNDS} rounds on two
- * 14-bit halves. A round takes {@code (left, right)} to {@code (right, left ^ f(right))} whatever
- * {@code f} is, and can be taken back, so the whole is a bijection. {@code f} is the top 14 bits of
- * {@link #mix}; it scatters, it hides nothing: an ID is not a secret.
+ * 14-bit halves. A round maps {@code (left, right)} to {@code (right, left ^ f(right))}, which is
+ * invertible for any {@code f}, so the network is a bijection. {@code f} is the top 14 bits of
+ * {@link #mix}. It scatters values but is not cryptographic: an ID is not a secret.
  *
- * <p>The permutation is frozen: under another key, or another {@code f}, a new incarnation may get
- * the field of an old one. Incarnation numbers that continue an older count need the older key.
+ * <p>The permutation must never change: with another key or another {@code f}, a new incarnation
+ * could get the field of an old one. A cluster that continues an older cluster's incarnation
+ * numbers needs that cluster's key.
  */
 public final class InstanceField {
 
@@ -35,7 +36,7 @@ public final class InstanceField {
   private final int mark;
 
   /**
-   * A permutation for one cluster.
+   * Creates the permutation of one cluster.
    *
    * @param key the cluster's random id, {@value #KEY_BYTES} bytes
    * @throws IllegalArgumentException if the key has another length
@@ -55,13 +56,15 @@ public final class InstanceField {
         (int) (mix(mix(high + (ROUNDS + 1) * GOLDEN_RATIO) ^ low) >>> (Long.SIZE - MARK_BITS));
   }
 
-  /** {@value #MARK_BITS} bits that other clusters seldom have too, made of the key. */
+  /**
+   * Returns a {@value #MARK_BITS}-bit fingerprint of the key, which other clusters rarely share.
+   */
   public int mark() {
     return mark;
   }
 
   /**
-   * The instance field of an incarnation.
+   * Returns the instance field of an incarnation.
    *
    * @throws IllegalArgumentException if the number needs more than 28 bits: the cluster has used up
    *     its incarnations
@@ -79,7 +82,7 @@ public final class InstanceField {
   }
 
   /**
-   * The incarnation that has this instance field.
+   * Returns the incarnation that has this instance field.
    *
    * @throws IllegalArgumentException if the field needs more than 28 bits
    */

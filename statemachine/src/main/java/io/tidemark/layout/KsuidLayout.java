@@ -19,13 +19,13 @@ import static io.tidemark.layout.Anatomy.mask;
  */
 public final class KsuidLayout {
 
-  /** Unix time of the first second that a KSUID can show. */
+  /** The KSUID epoch, in Unix seconds. */
   public static final long EPOCH_SECONDS = 1_400_000_000L;
 
   /** Width of the seconds. */
   public static final int SECONDS_BITS = 32;
 
-  /** Unix time in milliseconds from which on there are no KSUIDs: in the year 2150. */
+  /** The Unix time in milliseconds at which KSUIDs run out, in the year 2150. */
   public static final long END_MILLIS = (EPOCH_SECONDS + (1L << SECONDS_BITS)) * 1_000;
 
   private static final int RANDOM_BITS = 4;
@@ -35,14 +35,14 @@ public final class KsuidLayout {
 
   private KsuidLayout() {}
 
-  /** Seconds since the epoch of KSUIDs. */
+  /** Returns the seconds since the KSUID epoch. */
   public static long seconds(long millis) {
     long seconds = Math.floorDiv(millis, 1_000) - EPOCH_SECONDS;
     return checkFits("seconds since 2014", seconds, SECONDS_BITS);
   }
 
   /**
-   * The 64 most significant bits of the payload.
+   * Returns the 64 most significant bits of the payload.
    *
    * @param millis Unix time in milliseconds
    * @param counter the counter within the millisecond
@@ -59,20 +59,20 @@ public final class KsuidLayout {
   }
 
   /**
-   * Unix time in milliseconds; only the full second if the payload shows no millisecond, which is
-   * then none of ours.
+   * Returns the Unix time in milliseconds. If the millisecond field is out of range, Tidemark did
+   * not issue the KSUID, and the whole second is returned.
    */
   public static long millis(KsuidText.Parts ksuid) {
     long within = ksuid.payload().most() >>> WITHIN_SHIFT;
     return (EPOCH_SECONDS + ksuid.seconds()) * 1_000 + (within < 1_000 ? within : 0);
   }
 
-  /** The counter within the millisecond. */
+  /** Returns the counter within the millisecond. */
   public static int counter(KsuidText.Parts ksuid) {
     return (int) ((ksuid.payload().most() >>> COUNTER_SHIFT) & mask(COUNTER_BITS));
   }
 
-  /** The instance field, for {@link InstanceField#decode}. */
+  /** Returns the instance field, for {@link InstanceField#decode}. */
   public static int instance(KsuidText.Parts ksuid) {
     return (int) ((ksuid.payload().most() >>> INSTANCE_SHIFT) & mask(INSTANCE_BITS));
   }

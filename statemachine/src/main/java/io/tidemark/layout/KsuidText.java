@@ -3,8 +3,8 @@ package io.tidemark.layout;
 import java.util.Optional;
 
 /**
- * The text of a KSUID: its 160 bits in 27 digits of base 62. Its order as text is the unsigned
- * order of the bits.
+ * Formats and parses a KSUID: 160 bits as 27 base-62 digits. The text sorts in the unsigned order
+ * of the bits.
  */
 public final class KsuidText {
 
@@ -17,14 +17,14 @@ public final class KsuidText {
   private KsuidText() {}
 
   /**
-   * A KSUID, taken apart.
+   * The fields of a KSUID.
    *
    * @param seconds since KSUID's epoch, 0 to 2^32 - 1
    */
   public record Parts(long seconds, Bits128 payload) {}
 
   /**
-   * The text of a KSUID.
+   * Formats a KSUID.
    *
    * @param seconds since KSUID's epoch
    * @param most the 64 most significant bits of the payload

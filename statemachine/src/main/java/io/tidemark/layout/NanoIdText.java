@@ -15,12 +15,12 @@ public final class NanoIdText {
       "_-0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
           .getBytes(StandardCharsets.ISO_8859_1);
 
-  /** So many symbols take all but the lowest 4 bits of a {@code long}. */
+  /** The number of symbols taken from a {@code long}; its lowest 4 bits are left over. */
   private static final int SYMBOLS_PER_LONG = 10;
 
   private NanoIdText() {}
 
-  /** The text that uses all but 2 of the given 128 random bits. */
+  /** Formats 126 of the given 128 random bits. */
   public static String format(long random, long moreRandom) {
     byte[] text = new byte[LENGTH];
     long first = random;
@@ -31,12 +31,12 @@ public final class NanoIdText {
       first <<= 6;
       second <<= 6;
     }
-    // What is left of both, 4 bits each, in their highest bits.
+    // Each number has 4 bits left, now in its highest positions.
     text[LENGTH - 1] = SYMBOLS[(int) ((first >>> 58) | (second >>> 62))];
     return new String(text, StandardCharsets.ISO_8859_1);
   }
 
-  /** Whether a text has the form of a NanoID. */
+  /** Returns whether the text is a well-formed NanoID. */
   public static boolean matches(String text) {
     return text.length() == LENGTH && text.chars().allMatch(NanoIdText::isSymbol);
   }

@@ -22,7 +22,6 @@ public final class ObjectIdText {
    */
   public record Parts(long most, int least) {}
 
-  /** The text of an ObjectID. */
   public static String format(long most, int least) {
     return HEX.toHexDigits(most).concat(HEX.toHexDigits(least));
   }

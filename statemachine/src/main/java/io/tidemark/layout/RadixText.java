@@ -5,12 +5,12 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The text of fixed width of large unsigned numbers in a base that is no power of two. If the
- * alphabet rises in ASCII, the order of the texts is that of the numbers.
+ * Formats large unsigned numbers at a fixed width, in a base that is not a power of two. If the
+ * alphabet is in ASCII order, the texts sort like the numbers.
  */
 final class RadixText {
 
-  /** So many digits are split off by one division of the whole number. */
+  /** The number of digits that one long division produces. */
   private static final int CHUNK_DIGITS = 5;
 
   private static final long WORD_MASK = 0xFFFF_FFFFL;
@@ -23,7 +23,7 @@ final class RadixText {
   private final long chunkBase;
 
   /**
-   * A format of numbers.
+   * Creates a format.
    *
    * @param alphabet the digits, lowest first; at most 73, so that a chunk of them fits in 31 bits
    * @param length characters of a text; enough for the largest number
@@ -42,9 +42,9 @@ final class RadixText {
   }
 
   /**
-   * The text of a number.
+   * Formats a number.
    *
-   * @param number its words, most significant first; left as zero
+   * @param number its words, most significant first; overwritten with zeros
    */
   String format(int[] number) {
     byte[] text = new byte[length];
@@ -59,7 +59,7 @@ final class RadixText {
     return new String(text, StandardCharsets.ISO_8859_1);
   }
 
-  /** The words of a text; empty if it is not one of the format, or its number is too large. */
+  /** Parses text into words; returns empty if it is malformed or the number is too large. */
   Optional<int[]> parse(String text) {
     if (text.length() != length) {
       return Optional.empty();
@@ -86,7 +86,7 @@ final class RadixText {
     return remainder;
   }
 
-  /** Appends a digit to the number in place and returns what does not fit. */
+  /** Appends a digit to the number in place and returns the overflow. */
   private long appended(int[] number, int value) {
     long carry = value;
     for (int i = words - 1; i >= 0; i--) {

@@ -16,23 +16,23 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Tells from the form of a string which kinds of ID it could be. A UUID shows its version and most
- * other kinds their length; digits may be a snowflake or a sequence, which only the namespace can
- * tell.
+ * Determines from the form of a string which kinds of ID it could be. A UUID is recognized by its
+ * version, and most other kinds by their length. A decimal number may be a snowflake or a sequence
+ * value; only the namespace can decide that.
  *
- * @param instanceField the permutation of the cluster, for the kinds that carry an incarnation
- * @param snowflake the layout to read snowflakes by
- * @param snowflake53 the layout to read those by that are safe in JavaScript
+ * @param instanceField the cluster's permutation, for the kinds that contain an incarnation
+ * @param snowflake the layout for decoding {@code snowflake} IDs
+ * @param snowflake53 the layout for decoding JavaScript-safe {@code snowflake53} IDs
  */
 public record Recognition(
     InstanceField instanceField, SnowflakeLayout snowflake, SnowflakeLayout snowflake53) {
 
-  /** Reads snowflakes by the default layouts. */
+  /** Uses the default snowflake layouts. */
   public Recognition(InstanceField instanceField) {
     this(instanceField, SnowflakeLayout.DEFAULT, SnowflakeLayout.DEFAULT_53);
   }
 
-  /** Every reading of the text; empty if it has the form of no kind. */
+  /** Returns every possible decoding of the text; empty if it matches no kind. */
   public List<DecodedId> readings(String text) {
     List<DecodedId> readings = new ArrayList<>();
     UuidRendering.parseAny(text).flatMap(this::uuid).ifPresent(readings::add);

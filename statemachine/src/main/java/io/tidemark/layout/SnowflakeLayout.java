@@ -6,19 +6,19 @@ import static io.tidemark.layout.Anatomy.mask;
 import java.time.Instant;
 
 /**
- * How the bits of a {@code snowflake} are shared out, at most 63 (the sign stays 0): ticks since an
- * epoch, the worker number, the sequence within the tick. The ticks stand first, so that the IDs of
- * one worker rise, as in Twitter's Snowflake (2010).
+ * The bit layout of a {@code snowflake}: ticks since an epoch, the worker number, and the sequence
+ * within the tick, in at most 63 bits (the sign bit stays 0). The ticks come first, so that the IDs
+ * of one worker increase, as in Twitter's Snowflake (2010).
  *
- * <p>Ticks begin at whole multiples of their length since 1970 whatever the epoch is, so layouts
- * with the same length of a tick share their ticks and differ in what they number them from.
+ * <p>Ticks begin at whole multiples of their length since 1970, whatever the epoch. So layouts with
+ * the same tick length have the same tick boundaries, and only number the ticks differently.
  *
  * @param epochMillis Unix time of tick 0, 0 to 2^48 - 1, a multiple of the length of a tick
  * @param timeUnitMillis length of a tick, 1 to {@value #TIME_UNIT_MILLIS_MAX}
  * @param timeBits width of the tick, {@value #TIME_BITS_MIN} to {@value #TIME_BITS_MAX}
  * @param workerBits width of the worker number, 1 to {@value #WORKER_BITS_MAX}
  * @param sequenceBits width of the sequence, 1 to {@value #SEQUENCE_BITS_MAX}
- * @param order of the worker number and the sequence, behind the tick
+ * @param order of the worker number and the sequence, after the tick
  */
 public record SnowflakeLayout(
     long epochMillis,
@@ -28,11 +28,11 @@ public record SnowflakeLayout(
     int sequenceBits,
     FieldOrder order) {
 
-  /** What stands behind what; most significant first. */
+  /** The order of the fields, most significant first. */
   public enum FieldOrder {
-    /** As Twitter's. */
+    /** Twitter's order. */
     TIME_WORKER_SEQUENCE,
-    /** As Sony's. */
+    /** Sonyflake's order. */
     TIME_SEQUENCE_WORKER
   }
 
@@ -65,13 +65,13 @@ public record SnowflakeLayout(
   public static final SnowflakeLayout DEFAULT_53 =
       new SnowflakeLayout(EPOCH_DEFAULT_MILLIS, 1, 41, 5, 7);
 
-  /** The most bits of an ID that is positive in 64 bits. */
+  /** The maximum width of an ID that is a positive {@code long}. */
   public static final int BITS_MAX = 63;
 
-  /** The most bits of an ID that a double holds exactly. */
+  /** The maximum width of an ID that a {@code double} represents exactly. */
   public static final int BITS_MAX_53 = 53;
 
-  /** A layout in Twitter's order. */
+  /** Creates a layout with Twitter's field order. */
   public SnowflakeLayout(
       long epochMillis, int timeUnitMillis, int timeBits, int workerBits, int sequenceBits) {
     this(
@@ -102,9 +102,9 @@ public record SnowflakeLayout(
   }
 
   /**
-   * The ID of one stamp of one worker, never negative.
+   * Combines the fields into an ID, which is never negative.
    *
-   * @throws IllegalArgumentException if any part does not fit its width: nothing ever wraps
+   * @throws IllegalArgumentException if a field does not fit its width; fields never wrap around
    */
   public long encode(long tick, int worker, int sequence) {
     checkFits("tick", tick, timeBits);
@@ -115,52 +115,48 @@ public record SnowflakeLayout(
         | ((long) sequence << sequenceShift());
   }
 
-  /** The same layout from another epoch on. */
   SnowflakeLayout withEpoch(long millis) {
     return new SnowflakeLayout(millis, timeUnitMillis, timeBits, workerBits, sequenceBits, order);
   }
 
-  /** The tick of an ID. */
   public long tick(long id) {
     return id >>> (workerBits + sequenceBits);
   }
 
-  /** The worker number of an ID. */
   public int worker(long id) {
     return (int) ((id >>> workerShift()) & mask(workerBits));
   }
 
-  /** The sequence of an ID within its tick. */
   public int sequence(long id) {
     return (int) ((id >>> sequenceShift()) & mask(sequenceBits));
   }
 
-  /** How many bits an ID has at most. */
+  /** Returns the maximum width of an ID. */
   public int bits() {
     return timeBits + workerBits + sequenceBits;
   }
 
-  /** How many ticks lie between 1970 and the epoch. */
+  /** Returns the number of ticks between 1970 and the epoch. */
   public long epochTick() {
     return epochMillis / timeUnitMillis;
   }
 
-  /** The tick that contains this moment; negative before the epoch. */
+  /** Returns the tick that contains the given time; negative before the epoch. */
   public long tickAt(long unixMillis) {
     return Math.floorDiv(unixMillis - epochMillis, timeUnitMillis);
   }
 
-  /** Unix time in milliseconds at which a tick begins. */
+  /** Returns the Unix time in milliseconds at which a tick begins. */
   public long millisAt(long tick) {
     return epochMillis + tick * timeUnitMillis;
   }
 
-  /** The end of all ticks: 2^timeBits. The end of every window must be cut to it. */
+  /** Returns the exclusive upper bound of ticks, 2^timeBits. Every window must be clamped to it. */
   public long tickEnd() {
     return 1L << timeBits;
   }
 
-  /** The first moment for which this layout has no IDs. */
+  /** Returns the time at which this layout runs out of IDs. */
   public Instant exhaustion() {
     return Instant.ofEpochMilli(millisAt(tickEnd()));
   }

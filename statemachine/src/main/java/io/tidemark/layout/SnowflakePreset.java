@@ -2,7 +2,7 @@ package io.tidemark.layout;
 
 import io.tidemark.layout.SnowflakeLayout.FieldOrder;
 
-/** Layouts of snowflakes that others made known, so that their readers read ours. */
+/** Well-known snowflake layouts, for compatibility with existing decoders. */
 public enum SnowflakePreset {
 
   /**
@@ -18,30 +18,30 @@ public enum SnowflakePreset {
   SONYFLAKE,
 
   /**
-   * As Instagram's of 2012: milliseconds since 2011-08-24, 13 bits of shard, which is the worker
-   * here, 10 of sequence. Of its 41 bits of time the first is the sign of a 64-bit number; here it
-   * stays 0.
+   * Instagram's layout of 2012: milliseconds since 2011-08-24, 13 bits of shard (the worker here),
+   * 10 of sequence. The first of its 41 time bits is the sign bit of a 64-bit number; here it stays
+   * 0.
    */
   INSTAGRAM,
 
   /**
-   * Baidu's uid-generator: 28 bits of seconds, 22 of worker, 13 of sequence. Its seconds last for
-   * eight and a half years, and those since its own epoch, 2016-05-20 in China, are over: it needs
-   * another epoch.
+   * Baidu's uid-generator: 28 bits of seconds, 22 of worker, 13 of sequence. The seconds last eight
+   * and a half years and have run out for the original epoch (2016-05-20, China time), so this
+   * preset needs another epoch.
    */
   BAIDU;
 
-  /** Whether the name leaves the epoch open. */
+  /** Returns whether the user must choose an epoch. */
   public boolean needsEpoch() {
     return this == BAIDU;
   }
 
-  /** Whether the name stands for a layout. */
+  /** Returns whether the layout matches this preset. */
   public boolean isNameOf(SnowflakeLayout layout) {
     return layout.equals(needsEpoch() ? layout().withEpoch(layout.epochMillis()) : layout());
   }
 
-  /** The layout that the name stands for, with the epoch that its makers chose. */
+  /** Returns the preset's layout with its original epoch. */
   public SnowflakeLayout layout() {
     return switch (this) {
       case TWITTER -> new SnowflakeLayout(1_288_834_974_657L, 1, 41, 10, 12);

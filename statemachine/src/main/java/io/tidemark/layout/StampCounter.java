@@ -5,31 +5,31 @@ import static io.tidemark.layout.Anatomy.mask;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Deals the stamps (tick, counter) of one owner of a time window, in order and never twice. A tick
- * is a millisecond for {@code uuid7} and {@code ulid}, the layout's time unit for {@code
- * snowflake}.
+ * Allocates unique, increasing stamps (tick, counter) for one owner of a time window. A tick is a
+ * millisecond for {@code uuid7} and {@code ulid}, and the layout's time unit for {@code snowflake}.
  *
- * <p>A stamp is one {@code long}: {@code (tick - origin) << counterBits | counter}. Stamps so form
- * a number line on which an overflow of the counter carries into the next tick by itself: the block
- * of {@code count} stamps that begins at {@code first} is exactly {@code first, first + 1, ...},
- * whatever ticks it spans. {@link #tickOf} and {@link #counterOf} take a stamp apart.
+ * <p>A stamp is one {@code long}: {@code (tick - origin) << counterBits | counter}. A counter
+ * overflow therefore carries into the next tick: a block of {@code count} stamps that begins at
+ * {@code first} is exactly {@code first, first + 1, ...}, however many ticks it spans. {@link
+ * #tickOf} and {@link #counterOf} extract the fields.
  *
- * <p>Invariants, under any number of threads and whatever clocks, floors and ends they bring:
+ * <p>These invariants hold for any number of threads, and any clocks, floors and ends that they
+ * pass:
  *
  * <ol>
  *   <li>No two blocks of one counter share a stamp.
- *   <li>A block lies wholly above every block that was dealt before it.
+ *   <li>A block lies entirely above every block allocated before it.
  *   <li>Every stamp of a block has {@code floor <= tick < end}, and no tick before the origin.
- *   <li>A block starts at max(last stamped, floor, clock): a clock that steps back makes logical
- *       time.
- *   <li>The last stamp only rises; a refusal leaves it as it was.
- *   <li>After {@link #poison} has returned, no call deals a stamp.
+ *   <li>A block starts at max(last stamp, floor, clock). If the clock steps back, the counter
+ *       continues in logical time.
+ *   <li>The last stamp only increases; a failed allocation leaves it unchanged.
+ *   <li>After {@link #poison} has returned, no call allocates a stamp.
  * </ol>
  *
- * <p>The state is the last stamp alone, moved by compare-and-set: lock-free, one move a block. An
- * incarnation (a worker number) must use one counter for all its windows. To spread contention, an
- * issuer may give each thread a counter of fewer bits and put the number of that stripe into the
- * low bits of the layout's counter; stamps then rise per stripe instead of per node.
+ * <p>The only state is the last stamp, updated lock-free with one compare-and-set per block. An
+ * incarnation (or a worker number) must use one counter for all its windows. To reduce contention,
+ * an issuer may give each thread a narrower counter and put the stripe number into the low bits of
+ * the layout's counter. Stamps then increase per stripe instead of per node.
  */
 public final class StampCounter {
 
@@ -50,7 +50,7 @@ public final class StampCounter {
   private final AtomicLong last = new AtomicLong(NOTHING_STAMPED);
 
   /**
-   * A counter that has not stamped anything.
+   * Creates an unused counter.
    *
    * @param counterBits width of the counter within a tick, 1 to {@value #COUNTER_BITS_MAX}
    * @param originTick the first tick that may ever be stamped, 0 to 2^48 - 1. The counter reaches
@@ -68,17 +68,17 @@ public final class StampCounter {
   }
 
   /**
-   * Takes a block of consecutive stamps.
+   * Allocates a block of consecutive stamps.
    *
-   * @param nowTick what the clock says; any number
+   * @param nowTick the current clock reading; any number
    * @param floorTick the first tick of the window; any number
    * @param endTickExclusive the end of the window; any number
-   * @param count how many stamps, at least 1
-   * @param randomStart where the counter starts if the block starts a new tick: any number, of
-   *     which all but the top bit of the counter's width is used, so that half of the counter stays
-   *     free. 0 starts every tick at 0
-   * @return the first stamp, 0 or more; or {@link #WINDOW_EXHAUSTED} or {@link #POISONED}, both
-   *     negative, and then nothing was taken
+   * @param count the number of stamps, at least 1
+   * @param randomStart the initial counter value if the block starts a new tick; any number. It is
+   *     masked to one bit less than the counter's width, so that half of the counter stays free.
+   *     Pass 0 to start every tick at 0
+   * @return the first stamp, 0 or more; or the negative {@link #WINDOW_EXHAUSTED} or {@link
+   *     #POISONED}, in which case nothing was allocated
    * @throws IllegalArgumentException if the count is not positive
    */
   public long next(
@@ -109,21 +109,21 @@ public final class StampCounter {
   }
 
   /**
-   * Ends this counter for good. A block that was taken before stays with who took it.
+   * Disables this counter permanently. Blocks allocated earlier remain valid.
    *
-   * @return the last stamp that was ever dealt; negative if there was none or this was called
-   *     before
+   * @return the last stamp allocated; negative if there was none or the counter was already
+   *     disabled
    */
   public long poison() {
     return last.getAndSet(POISONED);
   }
 
-  /** The tick of a stamp of this counter. */
+  /** Returns the tick of a stamp from this counter. */
   public long tickOf(long stamp) {
     return originTick + (stamp >>> counterBits);
   }
 
-  /** The counter within its tick of a stamp of this counter. */
+  /** Returns the position within its tick of a stamp from this counter. */
   public int counterOf(long stamp) {
     return (int) (stamp & mask(counterBits));
   }

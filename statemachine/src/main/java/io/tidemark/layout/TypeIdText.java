@@ -9,7 +9,7 @@ import java.util.Optional;
  */
 public final class TypeIdText {
 
-  /** The most characters of a prefix. */
+  /** The maximum length of a prefix. */
   public static final int PREFIX_LENGTH_MAX = 63;
 
   private static final char SEPARATOR = '_';
@@ -17,14 +17,14 @@ public final class TypeIdText {
   private TypeIdText() {}
 
   /**
-   * A text, taken apart.
+   * The fields of a TypeID.
    *
    * @param prefix may be empty
    * @param uuid the bits of the UUID
    */
   public record Parts(String prefix, Bits128 uuid) {}
 
-  /** Whether a prefix matches {@code ([a-z]([a-z_]*[a-z])?)?} and is not too long. */
+  /** Returns whether a prefix matches {@code ([a-z]([a-z_]*[a-z])?)?} and is not too long. */
   public static boolean isPrefix(String text) {
     if (text.isEmpty()) {
       return true;
@@ -36,9 +36,9 @@ public final class TypeIdText {
   }
 
   /**
-   * The text of a UUID given by its halves.
+   * Formats a TypeID from a prefix and the two halves of a UUID.
    *
-   * @param prefix one that {@link #isPrefix}
+   * @param prefix must satisfy {@link #isPrefix}
    */
   public static String format(String prefix, long most, long least) {
     int start = prefix.isEmpty() ? 0 : prefix.length() + 1;
@@ -52,8 +52,8 @@ public final class TypeIdText {
   }
 
   /**
-   * Reads what {@link #format} writes, for UUIDs of every version. Strict, as the specification
-   * asks: no upper case, no symbol for another.
+   * Parses what {@link #format} writes, for any UUID version. As the specification requires, it
+   * rejects upper case and look-alike symbols.
    */
   public static Optional<Parts> parse(String text) {
     int start = text.length() - UlidText.LENGTH;
@@ -67,7 +67,7 @@ public final class TypeIdText {
         : Optional.empty();
   }
 
-  /** Whether a symbol stands for itself only, if it is one of base 32 at all. */
+  /** Returns false for the upper-case and look-alike symbols that only lenient base 32 accepts. */
   private static boolean isStrict(int symbol) {
     return !(symbol >= 'A' && symbol <= 'Z') && symbol != 'i' && symbol != 'l' && symbol != 'o';
   }

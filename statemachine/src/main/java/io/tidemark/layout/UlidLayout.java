@@ -21,7 +21,7 @@ import static io.tidemark.layout.Anatomy.mask;
  */
 public final class UlidLayout {
 
-  /** Width of the random rest. */
+  /** Width of the random part. */
   public static final int RANDOM_BITS = 30;
 
   private static final int COUNTER_HIGH_BITS = 16;
@@ -30,7 +30,7 @@ public final class UlidLayout {
 
   private UlidLayout() {}
 
-  /** The 64 most significant bits of the ID with this time and counter. */
+  /** Returns the 64 most significant bits of the ID with this time and counter. */
   public static long most(long millis, int counter) {
     checkFits("milliseconds", millis, MILLIS_BITS);
     checkFits("counter", counter, COUNTER_BITS);
@@ -38,7 +38,7 @@ public final class UlidLayout {
   }
 
   /**
-   * The 64 least significant bits of the ID.
+   * Returns the 64 least significant bits of the ID.
    *
    * @param counter the same counter as in {@link #most}
    * @param instance the instance field, from {@link InstanceField#encode}
@@ -52,23 +52,23 @@ public final class UlidLayout {
         | (random & mask(RANDOM_BITS));
   }
 
-  /** Unix time in milliseconds. */
+  /** Returns the Unix time in milliseconds. */
   public static long millis(Bits128 ulid) {
     return ulid.most() >>> 16;
   }
 
-  /** The counter within the millisecond. */
+  /** Returns the counter within the millisecond. */
   public static int counter(Bits128 ulid) {
     long high = ulid.most() & mask(COUNTER_HIGH_BITS);
     return (int) ((high << COUNTER_LOW_BITS) | (ulid.least() >>> COUNTER_LOW_SHIFT));
   }
 
-  /** The instance field, for {@link InstanceField#decode}. */
+  /** Returns the instance field, for {@link InstanceField#decode}. */
   public static int instance(Bits128 ulid) {
     return (int) ((ulid.least() >>> RANDOM_BITS) & mask(INSTANCE_BITS));
   }
 
-  /** The random rest. */
+  /** Returns the random part. */
   public static int random(Bits128 ulid) {
     return (int) (ulid.least() & mask(RANDOM_BITS));
   }

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The text of a ULID: 26 characters of Crockford's base 32, upper case. Its order as text is the
- * unsigned order of the bits.
+ * Formats and parses a ULID: 26 characters of Crockford's base 32, upper case. The text sorts in
+ * the unsigned order of the bits.
  */
 public final class UlidText {
 
@@ -20,7 +20,7 @@ public final class UlidText {
   private static final byte[] VALUES = new byte[128];
   private static final int INVALID = -1;
 
-  /** 26 symbols are 130 bits: of the first one, only three are there. */
+  /** 26 symbols hold 130 bits, so the first symbol uses only three. */
   private static final int FIRST_SYMBOL_MAX = 7;
 
   static {
@@ -35,7 +35,7 @@ public final class UlidText {
 
   private UlidText() {}
 
-  /** The text of a ULID given by its halves. */
+  /** Formats a ULID from its two halves. */
   public static String format(long most, long least) {
     byte[] text = new byte[LENGTH];
     write(most, least, text, 0);
@@ -53,8 +53,8 @@ public final class UlidText {
   }
 
   /**
-   * Reads 26 characters, as tolerant as Crockford asks: either case, I and L as 1, O as 0. Empty
-   * for anything else, and for what is larger than 128 bits (above {@code
+   * Parses 26 characters leniently, as Crockford specifies: either case, I and L as 1, O as 0.
+   * Returns empty for anything else, and for values over 128 bits (above {@code
    * 7ZZZZZZZZZZZZZZZZZZZZZZZZZ}).
    */
   public static Optional<Bits128> parse(String text) {

@@ -8,12 +8,12 @@ public final class Uuid4Layout {
 
   private Uuid4Layout() {}
 
-  /** The 64 most significant bits: 60 of the given random bits and version 4. */
+  /** Returns the 64 most significant bits: 60 of the given random bits and version 4. */
   public static long most(long random) {
     return (random & ~0xF000L) | 0x4000L;
   }
 
-  /** The 64 least significant bits: 62 of the given random bits and the variant. */
+  /** Returns the 64 least significant bits: 62 of the given random bits and the variant. */
   public static long least(long random) {
     return (random & 0x3FFF_FFFF_FFFF_FFFFL) | 0x8000_0000_0000_0000L;
   }

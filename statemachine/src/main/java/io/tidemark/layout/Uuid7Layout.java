@@ -21,7 +21,7 @@ import static io.tidemark.layout.Anatomy.mask;
  */
 public final class Uuid7Layout {
 
-  /** Width of the random rest. */
+  /** Width of the random part. */
   public static final int RANDOM_BITS = 24;
 
   private static final long VERSION = 0x7000L;
@@ -32,7 +32,7 @@ public final class Uuid7Layout {
 
   private Uuid7Layout() {}
 
-  /** The 64 most significant bits of the ID with this time and counter. */
+  /** Returns the 64 most significant bits of the ID with this time and counter. */
   public static long most(long millis, int counter) {
     checkFits("milliseconds", millis, MILLIS_BITS);
     checkFits("counter", counter, COUNTER_BITS);
@@ -40,7 +40,7 @@ public final class Uuid7Layout {
   }
 
   /**
-   * The 64 least significant bits of the ID.
+   * Returns the 64 least significant bits of the ID.
    *
    * @param counter the same counter as in {@link #most}
    * @param instance the instance field, from {@link InstanceField#encode}
@@ -55,24 +55,24 @@ public final class Uuid7Layout {
         | (random & mask(RANDOM_BITS));
   }
 
-  /** Unix time in milliseconds. */
+  /** Returns the Unix time in milliseconds. */
   public static long millis(Bits128 uuid) {
     return uuid.most() >>> 16;
   }
 
-  /** The counter within the millisecond. */
+  /** Returns the counter within the millisecond. */
   public static int counter(Bits128 uuid) {
     long high = uuid.most() & mask(COUNTER_HIGH_BITS);
     long low = (uuid.least() >>> COUNTER_LOW_SHIFT) & mask(COUNTER_LOW_BITS);
     return (int) ((high << COUNTER_LOW_BITS) | low);
   }
 
-  /** The instance field, for {@link InstanceField#decode}. */
+  /** Returns the instance field, for {@link InstanceField#decode}. */
   public static int instance(Bits128 uuid) {
     return (int) ((uuid.least() >>> RANDOM_BITS) & mask(INSTANCE_BITS));
   }
 
-  /** The random rest. */
+  /** Returns the random part. */
   public static int random(Bits128 uuid) {
     return (int) (uuid.least() & mask(RANDOM_BITS));
   }

@@ -3,7 +3,7 @@ package io.tidemark.layout;
 import java.util.Locale;
 import java.util.Optional;
 
-/** How the 128 bits of a UUID are written. Every rendering has the order of the bits. */
+/** The text formats of a UUID. Each sorts in the order of the 128 bits. */
 public enum UuidRendering {
   /** 36 characters, lower case (RFC 9562 section 4). */
   CANONICAL {
@@ -80,16 +80,13 @@ public enum UuidRendering {
   private static final RadixText BASE58_TEXT =
       new RadixText("123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz", 22, 4);
 
-  /** The text of a UUID given by its halves. */
+  /** Formats a UUID from its two halves. */
   public abstract String format(long most, long least);
 
-  /**
-   * Reads what {@link #format} writes, digits and letters of hexadecimal numbers and of the URN's
-   * beginning in either case.
-   */
+  /** Parses what {@link #format} writes. Hex digits and the URN prefix are case-insensitive. */
   public abstract Optional<Bits128> parse(String text);
 
-  /** Reads a UUID in whatever rendering. */
+  /** Parses a UUID in any rendering. */
   public static Optional<Bits128> parseAny(String text) {
     for (UuidRendering rendering : values()) {
       Optional<Bits128> uuid = rendering.parse(text);

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The canonical text of a UUID (RFC 9562 section 4): 36 characters, lower case. Its order as text
- * is the unsigned order of the bits.
+ * Formats and parses canonical UUID text (RFC 9562 section 4): 36 characters, lower case. The text
+ * sorts in the unsigned order of the bits.
  */
 public final class UuidText {
 
@@ -30,7 +30,7 @@ public final class UuidText {
 
   private UuidText() {}
 
-  /** The text of a UUID given by its halves. */
+  /** Formats a UUID from its two halves. */
   public static String format(long most, long least) {
     byte[] text = new byte[LENGTH];
     write(most, least, text, 0);
@@ -50,7 +50,7 @@ public final class UuidText {
     writeDigits(least, 12, target, offset + 24);
   }
 
-  /** The 32 digits of a UUID given by its halves, lower case, without hyphens. */
+  /** Formats a UUID as 32 lower-case digits without hyphens. */
   public static String formatDigits(long most, long least) {
     byte[] text = new byte[DIGITS_LENGTH];
     writeDigits(most, 16, text, 0);
@@ -90,7 +90,7 @@ public final class UuidText {
     return Optional.of(new Bits128(most, least));
   }
 
-  /** The version of a UUID of the RFC's variant (section 4.1), 0 to 15; -1 for other variants. */
+  /** Returns the version, 0 to 15, of a UUID of the RFC's variant (section 4.1); otherwise -1. */
   public static int version(Bits128 uuid) {
     return uuid.least() >>> 62 == 0b10 ? (int) ((uuid.most() >>> 12) & 0xF) : -1;
   }

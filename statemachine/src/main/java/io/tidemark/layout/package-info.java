@@ -1,10 +1,11 @@
 /**
- * What an ID looks like, bit by bit: layouts, texts, decoding, and the counter that never repeats.
+ * ID formats: bit layouts, text encodings, decoding, and the counter that makes time-based IDs
+ * unique.
  *
  * <p>Everything here is a pure function of its arguments, except {@link
- * io.tidemark.layout.StampCounter}, whose whole state is one number. Nothing reads a clock, a
- * random source or the environment. {@code docs/reference/formats.md} is the same in prose, with
- * the bit tables.
+ * io.tidemark.layout.StampCounter}, whose state is one number. Nothing reads a clock, a random
+ * source or the environment. {@code docs/reference/formats.md} describes the formats, with bit
+ * tables.
  */
 @NullMarked
 package io.tidemark.layout;

@@ -7,12 +7,12 @@ import java.time.temporal.IsoFields;
 import java.util.Optional;
 
 /**
- * One period of a local calendar, named by its label. Where it lies in time depends on the zone, by
- * at most {@link #OFFSET_MILLIS_MAX}.
+ * One period of a local calendar, identified by its label. Its position in absolute time depends on
+ * the zone, by at most {@link #OFFSET_MILLIS_MAX}.
  *
  * <ol>
- *   <li>Different periods of one reset have different labels, and labels sort as periods do.
- *   <li>A label is read back as the period that it was printed from.
+ *   <li>Different periods of one reset have different labels, and labels sort chronologically.
+ *   <li>Parsing a label returns the period that it was formatted from.
  * </ol>
  *
  * @param firstDay the day that it begins on
@@ -26,7 +26,7 @@ public record Period(Recurrence recurrence, LocalDate firstDay, int hour) {
   /** The last year of a label: all have four digits. */
   public static final int YEAR_MAX = 9999;
 
-  /** No local time is further from UTC ({@code java.time.ZoneOffset}). */
+  /** The largest offset from UTC ({@code java.time.ZoneOffset}). */
   public static final long OFFSET_MILLIS_MAX = 18 * 3_600_000L;
 
   private static final long HOUR_MILLIS = 3_600_000;
@@ -54,12 +54,12 @@ public record Period(Recurrence recurrence, LocalDate firstDay, int hour) {
     }
   }
 
-  /** The period that a label names; empty if there is none that recurs so. */
+  /** Parses a label; returns empty if it names no period of this recurrence. */
   public static Optional<Period> parse(Recurrence recurrence, String label) {
     try {
       return parseForm(recurrence, label).filter(found -> found.label().equals(label));
     } catch (DateTimeException | IllegalArgumentException e) {
-      return Optional.empty(); // A month 13, a week 54, a year out of bounds.
+      return Optional.empty(); // For example month 13, week 54, or a year out of bounds.
     }
   }
 
@@ -85,7 +85,7 @@ public record Period(Recurrence recurrence, LocalDate firstDay, int hour) {
         new Period(recurrence, begin, reset == Reset.HOURLY ? number(label, 11, 13) : 0));
   }
 
-  /** What the labels look like; 0 stands for any digit. */
+  /** Returns the pattern of the labels, in which 0 matches any digit. */
   private static String form(Recurrence recurrence) {
     boolean calendar = recurrence.yearStart().isJanuary1();
     return switch (recurrence.reset()) {
@@ -100,7 +100,7 @@ public record Period(Recurrence recurrence, LocalDate firstDay, int hour) {
   }
 
   /**
-   * An ISO week.
+   * Returns the period of an ISO week.
    *
    * @param recurrence a weekly one
    * @throws IllegalArgumentException if the year has no such week
@@ -113,14 +113,13 @@ public record Period(Recurrence recurrence, LocalDate firstDay, int hour) {
     return period;
   }
 
-  /** How often there is one like it. */
   public Reset reset() {
     return recurrence.reset();
   }
 
   /**
-   * How the period is written, such as {@code 2026-11-22T15}, {@code 2026-W47}, {@code 2026-Q4} or
-   * {@code 2026}; a year that begins on another day than January 1 as {@code 2026-27}.
+   * Returns the label, such as {@code 2026-11-22T15}, {@code 2026-W47}, {@code 2026-Q4} or {@code
+   * 2026}. A fiscal year that does not begin on January 1 is written as {@code 2026-27}.
    */
   public String label() {
     StringBuilder label = new StringBuilder(13);
@@ -137,35 +136,35 @@ public record Period(Recurrence recurrence, LocalDate firstDay, int hour) {
     return label.toString();
   }
 
-  /** The year that its ISO week belongs to. */
+  /** Returns the ISO week-based year. */
   public int weekYear() {
     return firstDay.get(IsoFields.WEEK_BASED_YEAR);
   }
 
-  /** The number of its ISO week, 1 to 53. */
+  /** Returns the ISO week number, 1 to 53. */
   public int week() {
     return firstDay.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR);
   }
 
-  /** The calendar year in which its year begins. */
+  /** Returns the calendar year in which the period's fiscal year begins. */
   public int firstYear() {
     return recurrence.yearStart().yearOf(firstDay).getYear();
   }
 
-  /** The calendar year in which its year ends. */
+  /** Returns the calendar year in which the period's fiscal year ends. */
   public int lastYear() {
     return recurrence.yearStart().isJanuary1() ? firstYear() : firstYear() + 1;
   }
 
-  /** The quarter of its year, 1 to 4. */
+  /** Returns the quarter of the fiscal year, 1 to 4. */
   public int quarter() {
     return recurrence.yearStart().quarterNumberOf(firstDay);
   }
 
   /**
-   * The period after it.
+   * Returns the following period.
    *
-   * @throws IllegalArgumentException after the last one
+   * @throws IllegalArgumentException if this is the last supported period
    */
   public Period next() {
     return switch (reset()) {
@@ -182,17 +181,17 @@ public record Period(Recurrence recurrence, LocalDate firstDay, int hour) {
     };
   }
 
-  /** Whether the period could begin at this Unix time, in some zone. */
+  /** Returns whether the period could begin at this Unix time in some zone. */
   public boolean mayBeginAt(long millis) {
     return Math.abs(millis - beginMillisInUtc()) <= OFFSET_MILLIS_MAX;
   }
 
-  /** Whether the period could end at this Unix time, in some zone. */
+  /** Returns whether the period could end at this Unix time in some zone. */
   public boolean mayEndAt(long millis) {
     return Math.abs(millis - endMillisInUtc()) <= OFFSET_MILLIS_MAX;
   }
 
-  /** Whether the period begins after this Unix time in every zone. */
+  /** Returns whether the period begins after this Unix time in every zone. */
   public boolean beginsAfter(long millis) {
     return beginMillisInUtc() - OFFSET_MILLIS_MAX > millis;
   }
@@ -233,7 +232,7 @@ public record Period(Recurrence recurrence, LocalDate firstDay, int hour) {
     return text;
   }
 
-  /** Whether the label has the form of the model, in which 0 stands for any digit. */
+  /** Returns whether the label matches the pattern, in which 0 matches any digit. */
   private static boolean matches(String label, String model) {
     if (label.length() != model.length()) {
       return false;

@@ -5,19 +5,19 @@ import java.time.LocalDate;
 import java.time.temporal.TemporalAdjusters;
 
 /**
- * How often a number line starts again, in a calendar whose years begin on a day of choice.
+ * How often a number line resets, and on which day its fiscal year begins.
  *
  * @param yearStart where years and quarters begin
  */
 public record Recurrence(Reset reset, YearStart yearStart) {
 
-  /** The recurrence in the calendar's own years. */
+  /** Returns the recurrence for years that begin on January 1. */
   public static Recurrence of(Reset reset) {
     return new Recurrence(reset, YearStart.JANUARY_1);
   }
 
   /**
-   * The period that an hour of a local calendar lies in.
+   * Returns the period that contains the given local date and hour.
    *
    * @param hour 0 to 23
    * @throws IllegalStateException for {@link Reset#NONE}, which has no periods
@@ -37,7 +37,7 @@ public record Recurrence(Reset reset, YearStart yearStart) {
     };
   }
 
-  /** As messages name it, such as {@code yearly} or {@code yearly from 04-01}. */
+  /** Returns the text used in messages, such as {@code yearly} or {@code yearly from 04-01}. */
   @Override
   public String toString() {
     return yearStart.isJanuary1() ? reset.word() : "%s from %s".formatted(reset.word(), yearStart);

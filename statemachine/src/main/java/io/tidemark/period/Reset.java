@@ -5,30 +5,30 @@ import java.time.LocalDate;
 import java.time.temporal.TemporalAdjusters;
 import java.util.Locale;
 
-/** How often a number line starts again. */
+/** How often a number line resets. */
 public enum Reset {
-  /** Never: one line for ever. */
+  /** The line never resets. */
   NONE,
   HOURLY,
   DAILY,
-  /** On Mondays, as weeks are counted by ISO 8601. */
+  /** On Mondays, following ISO 8601 weeks. */
   WEEKLY,
   MONTHLY,
-  /** Four times a year, counted from where years begin. */
+  /** Every three months from the start of the fiscal year. */
   QUARTERLY,
   YEARLY;
 
-  /** As people write it. */
+  /** Returns the name used in the API and the CLI. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** {@link Recurrence#periodOf} in the calendar's own years. */
+  /** Calls {@link Recurrence#periodOf} for years that begin on January 1. */
   public Period periodOf(LocalDate date, int hour) {
     return Recurrence.of(this).periodOf(date, hour);
   }
 
-  /** The Monday of an ISO week; the weeks beyond the year's last one are the next year's. */
+  /** Returns the Monday of an ISO week. Weeks past the end of the year roll over into the next. */
   static LocalDate monday(int weekYear, int week) {
     // January 4 is always in the first week: ISO 8601.
     return LocalDate.of(weekYear, 1, 4)

@@ -1,7 +1,7 @@
 /**
- * The calendar of number lines that start again: which periods there are and what their labels look
- * like. ISO arithmetic on dates alone; when a period begins in a time zone is for others to say,
- * because time zone tables differ between machines.
+ * The periods of number lines that reset, and their labels. This package only does ISO date
+ * arithmetic. Callers convert periods to times in a zone, because time zone tables differ between
+ * machines.
  */
 @NullMarked
 package io.tidemark.period;

@@ -19,62 +19,62 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets no follower acknowledge an entry that is not forced to its disk (Raft, section 5.2 and
- * figure 2: stable storage is updated before the answer), or that came from a leader whose term is
- * over (section 5.1).
+ * Prevents a follower from acknowledging an entry that is not fsynced (Raft, section 5.2 and figure
+ * 2: stable storage is updated before responding), or that came from a leader whose term has ended
+ * (section 5.1).
  *
- * <p>Ratis waits for the entries that a request has added to the log. Entries that the log had in
- * memory already it acknowledges at once, forced or not: those of a request that is still under way
- * on a stream that broke, or those that this member appended itself while it was leader. So an
- * acknowledgement waits here until every request that came to the log before it has ended, which
- * also settles what they cut off the log, and then until what it acknowledges is forced.
+ * <p>Ratis only waits for the entries that a request adds to the log. It immediately acknowledges
+ * entries that the log already had in memory, fsynced or not. These can come from a request still
+ * in flight on a broken stream, or from this member's own time as leader. So an acknowledgement
+ * first waits here until all earlier requests have completed, including any truncation that they
+ * cause, and then until the acknowledged entries are fsynced.
  *
- * <p>And Ratis looks at a request's term, then adds the entries, without holding a lock over both;
- * it also compares logs for a vote without looking who is between the two. So requests and votes
- * pass here one at a time, with whatever else raises the term, and an acknowledgement counts only
- * if the term is still the request's.
+ * <p>Ratis also checks a request's term and appends its entries without holding a lock across both
+ * steps, and may compare logs for a vote between the two. So this class serializes appends, votes
+ * and anything else that raises the term, and only sends an acknowledgement if the request's term
+ * is still current.
  *
- * <p>Safe for use by many threads.
+ * <p>Thread-safe.
  */
 final class AcknowledgementGuard {
 
-  /** How often a log that is still being forced is asked whether it is. */
+  /** The maximum number of times that an acknowledgement polls for the fsync. */
   static final int POLLS_MAX = 6_000;
 
   private final Member member;
   private final Executor later;
   private final ReentrantLock order = new ReentrantLock();
 
-  /** Done when all requests are that have come to the log. Guarded by {@link #order}. */
+  /** Completes when all requests passed to the log so far have. Guarded by {@link #order}. */
   private CompletableFuture<@Nullable Void> begun = CompletableFuture.completedFuture(null);
 
-  /** Each fails an answer. As many as the leaders' streams have under way. */
-  private final Set<Consumer<IOException>> unanswered = ConcurrentHashMap.newKeySet();
+  /** One callback per pending response, to fail it. Bounded by the leaders' in-flight requests. */
+  private final Set<Consumer<IOException>> pending = ConcurrentHashMap.newKeySet();
 
-  /** What a leader asks for. */
+  /** A request from a leader. */
   @FunctionalInterface
   interface Request<T> {
     T run() throws IOException;
   }
 
-  /** Port: this node's Raft server. Fails for a request whose group is not here. */
+  /** Port: this node's Raft server. Its methods fail if the request is for an unknown group. */
   interface Member {
 
-    /** Adds a leader's entries to the log; answers when those that are new are forced. */
+    /** Appends a leader's entries to the log; completes when the new ones are fsynced. */
     CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
         throws IOException;
 
     RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException;
 
-    /** The last entry that is forced to disk, if no request is under way. */
+    /** Returns the index of the last fsynced entry. Only reliable while no request is in flight. */
     long forcedIndex(RaftRpcRequestProto request) throws IOException;
 
     long currentTerm(RaftRpcRequestProto request) throws IOException;
   }
 
   /**
-   * @param later runs a task some milliseconds later; an answer takes {@link #POLLS_MAX} of them at
-   *     most
+   * @param later runs a task after a few milliseconds; a response waits for at most {@link
+   *     #POLLS_MAX} such delays
    */
   AcknowledgementGuard(Member member, Executor later) {
     this.member = member;
@@ -82,16 +82,16 @@ final class AcknowledgementGuard {
   }
 
   /**
-   * Appends, and answers when what it acknowledges is on disk.
+   * Appends entries, and responds once the acknowledged entries are on disk.
    *
-   * @return {@code NOT_LEADER} if there was a newer term meanwhile; fails with an {@link
-   *     IOException} if an entry does not get forced
-   * @throws IOException if the request can't be taken now
+   * @return {@code NOT_LEADER} if a newer term began in the meantime; fails with an {@link
+   *     IOException} if an entry is not fsynced in time
+   * @throws IOException if the request can't be accepted now
    */
   CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
       throws IOException {
     if (request.getEntriesCount() == 0) {
-      return hear(request);
+      return handleHeartbeat(request);
     }
     CompletableFuture<AppendEntriesReplyProto> outcome;
     Consumer<IOException> failure;
@@ -99,40 +99,40 @@ final class AcknowledgementGuard {
     try {
       CompletableFuture<@Nullable Void> before = begun;
       CompletableFuture<AppendEntriesReplyProto> reply = member.append(request);
-      begun = before.thenCombine(reply.handle((answer, thrown) -> null), (earlier, last) -> null);
+      begun = before.thenCombine(reply.handle((response, thrown) -> null), (earlier, last) -> null);
       outcome =
           reply.thenCompose(
-              answer ->
-                  answer.getResult() == AppendResult.SUCCESS
+              response ->
+                  response.getResult() == AppendResult.SUCCESS
                       ? before.thenCompose(
-                          nothing -> new Acknowledgement(request, answer).outcome())
-                      : CompletableFuture.completedFuture(answer));
+                          nothing -> new Acknowledgement(request, response).outcome())
+                      : CompletableFuture.completedFuture(response));
       failure = outcome::completeExceptionally;
-      unanswered.add(failure);
+      pending.add(failure);
     } finally {
       order.unlock();
     }
-    var _ = outcome.whenComplete((answer, thrown) -> unanswered.remove(failure));
+    var _ = outcome.whenComplete((response, thrown) -> pending.remove(failure));
     return outcome;
   }
 
   /**
-   * Hears a heartbeat. If that raises the term, it waits until no request of an older one is
-   * between the look at its term and the log.
+   * Handles a heartbeat. One that would raise the term waits until no older request is between its
+   * term check and its append.
    */
-  private CompletableFuture<AppendEntriesReplyProto> hear(AppendEntriesRequestProto heartbeat)
-      throws IOException {
+  private CompletableFuture<AppendEntriesReplyProto> handleHeartbeat(
+      AppendEntriesRequestProto heartbeat) throws IOException {
     return heartbeat.getLeaderTerm() == member.currentTerm(heartbeat.getServerRequest())
         ? member.append(heartbeat)
         : alone(() -> member.append(heartbeat));
   }
 
-  /** Votes, while no request is between the look at its term and the log. */
+  /** Handles a vote request while no other request is between its term check and its append. */
   RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
     return alone(() -> member.vote(request));
   }
 
-  /** While no request is between the look at its term and the log, and no snapshot is installed. */
+  /** Runs a request exclusively: no append, vote or snapshot installation starts concurrently. */
   <T> T alone(Request<T> request) throws IOException {
     order.lock();
     try {
@@ -143,25 +143,24 @@ final class AcknowledgementGuard {
   }
 
   /**
-   * Installs a snapshot, while no request is between the look at its term and the log.
+   * Installs a snapshot while no other request is between its term check and its append.
    *
-   * <p>Once it has taken the place of the log's entries, Ratis has dropped what was waiting to be
-   * written, and never answers the requests that brought it ({@code
-   * SegmentedRaftLogWorker.syncWithSnapshot}). So these fail, for the leader to send them again if
-   * it still needs to, and nothing waits for them any more. What is forced counts from the
-   * snapshot's end on.
+   * <p>When a snapshot replaces the log, Ratis drops the pending writes and never responds to the
+   * requests that brought them ({@code SegmentedRaftLogWorker.syncWithSnapshot}). So this method
+   * fails those requests and stops waiting for them; the leader resends them if necessary. The
+   * fsynced index continues from the end of the snapshot.
    *
-   * @param replaced whether by this answer the log was replaced
+   * @param replaced tests whether the response means that the log was replaced
    */
   <T> T install(Request<T> snapshot, Predicate<T> replaced) throws IOException {
-    T answer;
+    T response;
     List<Consumer<IOException>> voided = List.of();
     order.lock();
     try {
-      answer = snapshot.run();
-      if (replaced.test(answer)) {
+      response = snapshot.run();
+      if (replaced.test(response)) {
         begun = CompletableFuture.completedFuture(null);
-        voided = List.copyOf(unanswered);
+        voided = List.copyOf(pending);
       }
     } finally {
       order.unlock();
@@ -169,26 +168,27 @@ final class AcknowledgementGuard {
     voided.forEach(
         failure ->
             failure.accept(
-                new IOException("a snapshot has taken the place of the log; to be sent again")));
-    return answer;
+                new IOException(
+                    "a snapshot has replaced the log; the leader must resend the entries")));
+    return response;
   }
 
-  /** Whether a request or a vote waits for one before it; for tests. */
+  /** Returns whether an append or a vote is waiting for the lock. For tests. */
   boolean isAwaited() {
     return order.hasQueuedThreads();
   }
 
-  /** An answer that waits for the disk. */
+  /** A response that waits for the fsync. */
   private final class Acknowledgement implements Runnable {
 
     private final AppendEntriesRequestProto request;
-    private final AppendEntriesReplyProto answer;
+    private final AppendEntriesReplyProto response;
     private final CompletableFuture<AppendEntriesReplyProto> outcome = new CompletableFuture<>();
     private int polls;
 
-    Acknowledgement(AppendEntriesRequestProto request, AppendEntriesReplyProto answer) {
+    Acknowledgement(AppendEntriesRequestProto request, AppendEntriesReplyProto response) {
       this.request = request;
-      this.answer = answer;
+      this.response = response;
     }
 
     CompletableFuture<AppendEntriesReplyProto> outcome() {
@@ -205,26 +205,26 @@ final class AcknowledgementGuard {
       }
     }
 
-    /** Forced first: the term has to be the request's after that. */
+    /** Reads the fsynced index first, because the term must still be the request's after that. */
     private void poll() throws IOException {
       long forced = member.forcedIndex(request.getServerRequest());
       long term = member.currentTerm(request.getServerRequest());
       if (term != request.getLeaderTerm()) {
         outcome.complete(notLeader(term));
-      } else if (answer.getMatchIndex() <= forced) {
-        outcome.complete(answer);
+      } else if (response.getMatchIndex() <= forced) {
+        outcome.complete(response);
       } else if (polls++ < POLLS_MAX) {
         later.execute(this);
       } else {
         throw new IOException(
-            "entry %d is in the log, but forced to disk only up to %d; to be sent again"
-                .formatted(answer.getMatchIndex(), forced));
+            "entry %d is in the log, but the log is only fsynced up to %d; the leader must resend it"
+                .formatted(response.getMatchIndex(), forced));
       }
     }
 
     private AppendEntriesReplyProto notLeader(long term) {
-      return answer.toBuilder()
-          .setServerReply(answer.getServerReply().toBuilder().setSuccess(false))
+      return response.toBuilder()
+          .setServerReply(response.getServerReply().toBuilder().setSuccess(false))
           .setResult(AppendResult.NOT_LEADER)
           .setTerm(term)
           .setMatchIndex(RaftLog.INVALID_LOG_INDEX)

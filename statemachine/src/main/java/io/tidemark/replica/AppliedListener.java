@@ -7,36 +7,37 @@ import io.tidemark.core.Reply;
 import java.util.List;
 
 /**
- * Port: learns what was applied, on the thread that applies. It must be quick and must not throw:
- * an exception halts the node.
+ * Port: is notified of applied entries, on the apply thread. It must be fast and must not throw: an
+ * exception halts the node.
  */
 public interface AppliedListener {
 
   /**
-   * An entry took effect: the store's transaction has committed. Called in log order, also for
-   * entries that are replayed after a start, and before {@link #advanced} tells its position: who
-   * sees the position may rely on this call having returned.
+   * Called after an entry's store transaction has committed. Calls come in log order, and include
+   * entries replayed at startup. This call returns before {@link #advanced} reports the position,
+   * so code that sees the position can rely on it.
    *
    * @param replies one per command, in order
    */
   void applied(LogPosition position, Entry entry, List<Reply> replies);
 
   /**
-   * The whole state was put in place: begun empty or loaded from a snapshot at a start, or
-   * installed from the leader's snapshot. Entries that the snapshot covers are not reported by
-   * {@link #applied}. Called before {@link #advanced}.
+   * Called when the whole state was replaced: created empty or loaded from a snapshot at startup,
+   * or installed from the leader's snapshot. {@link #applied} does not report the entries that the
+   * snapshot covers. Called before {@link #advanced}.
    */
   void stateReplaced(ClusterRecord cluster);
 
   /**
-   * A configuration is in force, and durable. Called after {@link #advanced} told its position. One
-   * that came with an installed or loaded state is told by {@link #stateReplaced} alone.
+   * Called when a configuration is in effect and durable, after {@link #advanced} has reported its
+   * position. A configuration in a loaded or installed snapshot is only reported by {@link
+   * #stateReplaced}.
    */
   void membersChanged(ClusterRecord cluster);
 
   /**
-   * The replica now tells this position as applied, and reads see it. Called for every entry, those
-   * without commands included, and for every state that was put in place.
+   * Called when the replica reports this position as applied and reads can see it. Called for every
+   * entry, including those without commands, and whenever the state is replaced.
    */
   void advanced(LogPosition position);
 }

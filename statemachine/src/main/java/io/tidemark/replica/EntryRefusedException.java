@@ -2,7 +2,7 @@ package io.tidemark.replica;
 
 import org.jspecify.annotations.Nullable;
 
-/** A proposal that was refused before it reached the log. Nothing happened. */
+/** Thrown for a proposal that was rejected before it reached the log. It had no effect. */
 public final class EntryRefusedException extends Exception {
 
   private static final long serialVersionUID = 1L;

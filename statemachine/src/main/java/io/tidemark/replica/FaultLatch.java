@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Halts the node at the first fault and refuses all work after it, also where the handler returns.
- * Safe for use by many threads.
+ * Halts the node at the first fault and rejects all later work, even if the fault handler returns.
+ * Thread-safe.
  */
 final class FaultLatch {
 
@@ -27,7 +27,7 @@ final class FaultLatch {
     this.handler = handler;
   }
 
-  /** A step of a start or an installation. */
+  /** A step of startup or of a snapshot installation. */
   @FunctionalInterface
   interface Step {
     void run() throws IOException;
@@ -47,7 +47,7 @@ final class FaultLatch {
     }
   }
 
-  /** Halts the node, and gives an exception to leave with where the handler returns. */
+  /** Halts the node. Returns an exception for the caller to throw in case the handler returns. */
   IllegalStateException halt(Fault.Cause cause, String detail, @Nullable Throwable thrown) {
     Fault found = new Fault(cause, detail, thrown);
     if (fault.compareAndSet(null, found)) {
@@ -57,8 +57,8 @@ final class FaultLatch {
   }
 
   /**
-   * Applies one entry. An exception would let Ratis close the division, or skip the entry if it
-   * came by the future; so it halts the node first.
+   * Applies one entry, and halts the node if that throws. Otherwise Ratis would close the division,
+   * or skip the entry if the exception were reported through the future.
    */
   <R> R apply(LogPosition position, Supplier<R> step) {
     requireSound();
@@ -69,7 +69,7 @@ final class FaultLatch {
     }
   }
 
-  /** What kind of fault an exception is that came while the live state was used. */
+  /** Classifies an exception that was thrown while using the live state. */
   static Fault.Cause causeOf(RuntimeException thrown) {
     return switch (thrown) {
       case BrokenInvariantException ignored -> Fault.Cause.STATE_BROKEN;
@@ -81,7 +81,7 @@ final class FaultLatch {
   }
 
   /**
-   * Puts a state in place.
+   * Runs a step that loads the state.
    *
    * @throws IOException after halting the node
    */

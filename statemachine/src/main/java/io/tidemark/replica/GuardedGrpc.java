@@ -28,9 +28,9 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
- * Ratis over gRPC, with an {@link AcknowledgementGuard} in front of the log, and a {@link
- * SnapshotTransfer} in front of what is received of snapshots. A {@link PacedAppender} sends to
- * each follower. Ratis makes it by its class name, which {@link RaftSettings} gives.
+ * Ratis' gRPC transport, with an {@link AcknowledgementGuard} in front of the log and a {@link
+ * SnapshotTransfer} in front of incoming snapshots. A {@link PacedAppender} sends to each follower.
+ * Ratis instantiates this class by name, as configured by {@link RaftSettings}.
  */
 public final class GuardedGrpc implements RpcType {
 
@@ -58,7 +58,7 @@ public final class GuardedGrpc implements RpcType {
     };
   }
 
-  /** The server as its peers' requests see it. */
+  /** Wraps the server so that requests from peers pass through the guards. */
   static RaftServer guard(RaftServer server) {
     AcknowledgementGuard guard =
         new AcknowledgementGuard(
@@ -83,9 +83,9 @@ public final class GuardedGrpc implements RpcType {
   }
 
   /**
-   * What a deposed leader still sends never gets to Ratis, which refuses it by its term and takes
-   * the configuration that it brings all the same ({@code
-   * SnapshotInstallationHandler.installSnapshotImpl}); nor does it end anybody's transfer.
+   * Rejects chunks from a deposed leader before they reach Ratis or abort another transfer. Ratis
+   * would reject them by their term, but still adopt the configuration that they carry ({@code
+   * SnapshotInstallationHandler.installSnapshotImpl}).
    */
   private static InstallSnapshotReplyProto receive(
       RaftServer server,
@@ -110,8 +110,8 @@ public final class GuardedGrpc implements RpcType {
   }
 
   /**
-   * Looks at the term once more: no vote and no entry of another leader can raise it now. This
-   * member's own candidacy can; then whose piece it is was the last leader that it knew.
+   * Checks the term again, now that no vote and no entry from another leader can raise it. This
+   * member's own candidacy still can, but then the chunk is from the last leader that it knew.
    */
   private static InstallSnapshotReplyProto pass(
       RaftServer server, InstallSnapshotRequestProto request) throws IOException {
@@ -121,7 +121,7 @@ public final class GuardedGrpc implements RpcType {
       return notLeader(request, term);
     }
     if (request.getSnapshotChunk().getRequestIndex() == 0) {
-      forgetBroken(division);
+      deletePartialTransfers(division);
     }
     return division.getStateMachine() instanceof ReplicaStateMachine replica
         ? replica.install(() -> server.installSnapshot(request))
@@ -130,14 +130,14 @@ public final class GuardedGrpc implements RpcType {
 
   private static InstallSnapshotReplyProto notLeader(
       InstallSnapshotRequestProto request, long term) {
-    RaftRpcRequestProto asked = request.getServerRequest();
+    RaftRpcRequestProto header = request.getServerRequest();
     return InstallSnapshotReplyProto.newBuilder()
         .setServerReply(
             RaftRpcReplyProto.newBuilder()
-                .setRequestorId(asked.getRequestorId())
-                .setReplyId(asked.getReplyId())
-                .setRaftGroupId(asked.getRaftGroupId())
-                .setCallId(asked.getCallId())
+                .setRequestorId(header.getRequestorId())
+                .setReplyId(header.getReplyId())
+                .setRaftGroupId(header.getRaftGroupId())
+                .setCallId(header.getCallId())
                 .setSuccess(false))
         .setTerm(term)
         .setResult(InstallSnapshotResult.NOT_LEADER)
@@ -146,19 +146,19 @@ public final class GuardedGrpc implements RpcType {
   }
 
   /**
-   * A transfer begins: what others left is of no use. Ratis refuses what still comes of those,
-   * since the pieces before it are gone. To be called while nothing is installed.
+   * Deletes the leftovers of earlier transfers when a new one begins. Ratis rejects any late chunks
+   * of those, because their predecessors are gone. Must not be called during an installation.
    */
-  private static void forgetBroken(RaftServer.Division division) throws IOException {
+  private static void deletePartialTransfers(RaftServer.Division division) throws IOException {
     if (division.getStateMachine().getStateMachineStorage() instanceof SnapshotStorage storage) {
       storage.deleteReceived();
     }
   }
 
   /**
-   * The member that the request is for.
+   * Returns the division that the request is addressed to.
    *
-   * @throws IOException as Ratis itself answers if the request's group is not here
+   * @throws IOException if the request is for an unknown group, as Ratis itself would
    */
   private static RaftServer.Division division(RaftServer server, RaftRpcRequestProto request)
       throws IOException {

@@ -15,13 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The store that is read and written now. A snapshot's installation puts another one in its place.
+ * Holds the current store. Installing a snapshot replaces it with a new one.
  *
  * <ol>
- *   <li>A reader sees one store from beginning to end; that store is closed only after its last
- *       reader has left it.
- *   <li>Only the thread that applies writes and replaces.
- *   <li>Nothing that an earlier process left in the directory is ever opened.
+ *   <li>A reader sees the same store throughout. A store is only closed after its last reader has
+ *       finished.
+ *   <li>Only the apply thread writes to the store or replaces it.
+ *   <li>Files left in the directory by an earlier process are never opened.
  * </ol>
  */
 final class LiveStore {
@@ -44,7 +44,7 @@ final class LiveStore {
     Files.createDirectories(directory);
   }
 
-  /** Fills a new store and puts it in place; if that fails, the old one stays. */
+  /** Fills a new store and makes it current. If that fails, the old store stays current. */
   void replace(Consumer<? super Store> fill) throws IOException {
     Path home = Files.createDirectory(directory.resolve(Integer.toString(++opened)));
     Store store = stores.openEmpty(home);
@@ -65,9 +65,9 @@ final class LiveStore {
   }
 
   /**
-   * Runs a query on the last committed moment, on any thread.
+   * Runs a query on the latest committed state. Any thread may call it.
    *
-   * @throws IllegalStateException before the start and after the close
+   * @throws IllegalStateException before startup or after closing
    */
   <R> R read(Function<? super View, R> query) {
     Lease lease = lease();
@@ -87,7 +87,7 @@ final class LiveStore {
     }
   }
 
-  /** Closes the store once its last reader has left it. Does not wait. */
+  /** Closes the store once its last reader has finished. Does not block. */
   void close() {
     Lease old = current;
     current = null;
@@ -108,7 +108,7 @@ final class LiveStore {
     }
   }
 
-  /** A store with the count of its users; the first user is its being current. */
+  /** A reference-counted store. Being the current store counts as one reference. */
   private static final class Lease {
 
     private final Store store;
@@ -124,7 +124,10 @@ final class LiveStore {
       return users.getAndUpdate(n -> n == 0 ? 0 : n + 1) != 0;
     }
 
-    /** For readers: the threads that serve connections can't wait until a large file is deleted. */
+    /**
+     * Releases a reader's reference. Cleans up on another thread, because I/O threads must not wait
+     * for a large file to be deleted.
+     */
     void leave() {
       if (users.decrementAndGet() == 0) {
         Thread.ofPlatform().daemon().name("tidemark-store-end").start(this::end);

@@ -14,8 +14,8 @@ import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Keeps none of the numbers that Ratis counts and times at every step of an entry: the node has
- * metrics of its own, and nobody reads these. Ratis finds it as a service.
+ * Discards the metrics that Ratis records at every step of an entry. The node has its own metrics,
+ * and these are never read. Ratis loads this class as a service.
  */
 public final class NoMetrics extends MetricRegistries {
 

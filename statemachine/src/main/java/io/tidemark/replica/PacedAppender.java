@@ -9,13 +9,14 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.util.AwaitForSignal;
 
 /**
- * Ratis' thread that sends entries to one follower, with another way to wait between messages. What
- * it sends, and what it makes of the answers, stays as it is.
+ * Ratis' thread that sends entries to one follower, changed only in how it waits between messages.
+ * What it sends and how it handles responses are unchanged.
  *
  * <ol>
- *   <li>It is woken only if there is something to send. Ratis wakes it up to five times an entry.
- *   <li>No signal is lost. Ratis forgets one that comes just before the thread waits.
- *   <li>It keeps the {@link SendingPace}.
+ *   <li>It only wakes up when there is something to send. Ratis wakes it up to five times per
+ *       entry.
+ *   <li>No signal is lost. Ratis loses one that arrives just before the thread waits.
+ *   <li>It follows the {@link SendingPace}.
  * </ol>
  */
 final class PacedAppender extends GrpcLogAppender {
@@ -53,7 +54,7 @@ final class PacedAppender extends GrpcLogAppender {
     return rest;
   }
 
-  /** Called for each new entry, each commit and each answer, by the thread that has it. */
+  /** Called for each new entry, commit and response, on the thread that handles it. */
   @Override
   public void notifyLogAppender() {
     pace.see(getRaftLog().getLastCommittedIndex(), getFollower().getMatchIndex());

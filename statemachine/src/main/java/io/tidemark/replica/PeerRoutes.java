@@ -85,7 +85,7 @@ public final class PeerRoutes implements InvocationHandler {
     return (PeerRoutes) Proxy.getInvocationHandler(division.getRaftServer().getServerRpc());
   }
 
-  /** The transport without the wrapper. */
+  /** Returns the unwrapped transport. */
   GrpcServicesImpl services() {
     return services;
   }

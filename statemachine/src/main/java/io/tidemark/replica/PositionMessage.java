@@ -6,9 +6,9 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * The answer to a linearizable read: up to where the answering node has applied the log. A node
- * that asks its own server may read its own store once the answer is there: term and index, eight
- * bytes each.
+ * The response to a linearizable read: the log position that the responding node has applied, as
+ * term and index of eight bytes each. A node that queries its own server may read its own store
+ * once the response arrives.
  */
 public final class PositionMessage {
 
@@ -23,9 +23,9 @@ public final class PositionMessage {
   }
 
   /**
-   * The position of an answer.
+   * Decodes the position in a response.
    *
-   * @throws IllegalArgumentException if it is not one
+   * @throws IllegalArgumentException if the message is not a position
    */
   public static LogPosition decode(Message message) {
     ByteString content = message.getContent();

@@ -6,8 +6,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Port: learns what happens to this member of the Raft group. Called on threads of Ratis, some of
- * which hold its locks: it must not block and must not call the server.
+ * Port: is notified of events of this Raft member. It is called on Ratis threads, some of which
+ * hold Ratis locks, so it must not block or call the server.
  */
 public interface RaftEvents {
 
@@ -22,23 +22,27 @@ public interface RaftEvents {
    */
   default void leaderChanged(@Nullable NodeName leader) {}
 
-  /** This node leads, and the follower has not answered for {@link RaftSettings#SLOW_MILLIS}. */
+  /**
+   * This node is the leader, and the follower has not responded for {@link
+   * RaftSettings#SLOW_MILLIS}.
+   */
   default void followerSlow(NodeName follower) {}
 
   /** A peer request, sent or received by this node, reached another node than its addressee. */
   default void peerMismatch() {}
 
-  /** A snapshot is durable and verified, and the log before it may go. */
+  /** A snapshot is durable and verified, so the log before it may be purged. */
   default void snapshotTaken(SnapshotSummary snapshot) {}
 
   /**
-   * A snapshot could not be taken. The node goes on; the log grows until a later attempt succeeds.
+   * A snapshot could not be taken. The node keeps running, and the log grows until a later attempt
+   * succeeds.
    */
   default void snapshotFailed(IOException reason) {}
 
   /**
-   * A snapshot that the leader sent can't be believed and was thrown away. The leader sends it
-   * again, without a pause, until it has a newer one.
+   * A snapshot from the leader was rejected and discarded. The leader resends it, without backoff,
+   * until it has a newer one.
    */
   default void snapshotRefused(RuntimeException reason) {}
 }

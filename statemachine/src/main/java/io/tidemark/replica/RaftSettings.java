@@ -18,31 +18,31 @@ import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * How a member's Raft server is set up, apart from its addresses. What is not set here keeps Ratis'
- * default. Where safety hangs on a default, it is set all the same.
+ * The configuration of a member's Raft server, except for its addresses. Settings not mentioned
+ * here keep Ratis' defaults. Defaults that safety depends on are set explicitly.
  *
- * @param storageDirectory where Ratis keeps its log; the default would lie under {@code /tmp}
- * @param electionMillisMin the least time without a word from the leader before a member stands for
- *     election; heartbeats come at half of it
- * @param electionMillisMax the most; also how long a leader leads on without a majority
- * @param segmentBytesMax size of one file of the log
+ * @param storageDirectory where Ratis keeps its log; the default would be under {@code /tmp}
+ * @param electionMillisMin the minimum election timeout; the heartbeat interval is half of it
+ * @param electionMillisMax the maximum election timeout; also how long a leader stays leader
+ *     without a quorum
+ * @param segmentBytesMax the size of one log segment
  */
 public record RaftSettings(
     Path storageDirectory, int electionMillisMin, int electionMillisMax, int segmentBytesMax) {
 
-  /** Without a leader for so long, a member says so to {@link RaftEvents#leaderChanged}. */
+  /** After this long without a leader, a member calls {@link RaftEvents#leaderChanged}. */
   public static final int NO_LEADER_MILLIS = 1_000;
 
-  /** A follower that is silent for so long is reported to {@link RaftEvents#followerSlow}. */
+  /** A follower that is silent for this long is reported to {@link RaftEvents#followerSlow}. */
   public static final int SLOW_MILLIS = 10_000;
 
-  /** The least time that a request to another member may take; Ratis' default. */
+  /** The minimum timeout of a request to another member; Ratis' default. */
   static final int REQUEST_MILLIS = 3_000;
 
   /** How long a leader that lost its majority stays out of elections. */
   static final int STEP_DOWN_MILLIS = 1_000;
 
-  /** How long a joining member may stay silent before its joining is given up. */
+  /** How long a joining member may be silent before the join is aborted. */
   static final int JOIN_SILENCE_MILLIS_MAX = 10_000;
 
   /** How long a linearizable read waits for the log to reach its index. */
@@ -51,21 +51,21 @@ public record RaftSettings(
   /** How long Ratis keeps replies. */
   static final int RETRY_CACHE_MILLIS = 2_000;
 
-  /** The most bytes that Ratis sends or stores at once. */
+  /** The maximum number of bytes that Ratis sends or stores at once. */
   static final int APPEND_BYTES_MAX = LogSegmentFile.RECORD_BYTES_MAX;
 
   /**
-   * A follower is silent until a whole piece of a snapshot has arrived, for there are no heartbeats
-   * meanwhile. So small that a slow link does not make it look dead.
+   * No heartbeats are sent during a snapshot transfer, so a follower is silent until a whole chunk
+   * has arrived. Chunks are small, so that a slow link does not make the follower look dead.
    */
   static final int SNAPSHOT_CHUNK_BYTES = 64 << 10;
 
-  /** How many pieces of a snapshot are on their way; never 0, which Ratis takes for no limit. */
+  /** The number of snapshot chunks in flight. Never 0, which Ratis treats as unlimited. */
   static final int SNAPSHOT_CHUNKS_IN_FLIGHT = 4;
 
   /**
-   * How long one piece may take. If a transfer breaks, Ratis' appender waits for all that are on
-   * their way, and sends that follower nothing meanwhile.
+   * The timeout per chunk. If a transfer breaks, Ratis' appender waits for all chunks in flight,
+   * and sends nothing else to that follower in the meantime.
    */
   static final int SNAPSHOT_CHUNK_MILLIS = 1_200;
 
@@ -73,7 +73,7 @@ public record RaftSettings(
   static final int QUEUE_BYTES_MAX = 32 << 20;
   static final int QUEUE_ENTRIES_MAX = 4_096;
 
-  /** The log is filled up with zeros in steps of so many bytes. */
+  /** The log is preallocated with zeros in steps of this size. */
   static final int PREALLOCATED_BYTES = 4 << 20;
 
   /**
@@ -84,7 +84,7 @@ public record RaftSettings(
     storageDirectory = storageDirectory.toAbsolutePath().normalize();
     if (electionMillisMin < 1 || electionMillisMax <= electionMillisMin) {
       throw new IllegalArgumentException(
-          "election timeouts from %d to %d ms are no interval"
+          "election timeouts from %d to %d ms are not a valid interval"
               .formatted(electionMillisMin, electionMillisMax));
     }
     if (segmentBytesMax < 1) {
@@ -93,12 +93,12 @@ public record RaftSettings(
     }
   }
 
-  /** Settings for a member of a small cluster. */
+  /** Returns the settings for a member of a small cluster. */
   public static RaftSettings of(Path storageDirectory) {
     return new RaftSettings(storageDirectory, 600, 2_000, 16 << 20);
   }
 
-  /** The properties to build a server with. */
+  /** Returns the properties for building a Ratis server. */
   public RaftProperties toProperties() {
     RaftProperties properties = new RaftProperties();
     RaftConfigKeys.Rpc.setType(properties, new GuardedGrpc());
@@ -111,16 +111,16 @@ public record RaftSettings(
   }
 
   private void setElections(RaftProperties properties) {
-    // 150 to 300 ms by default: a busy machine misses that, and the leader changes for nothing.
+    // The default of 150 to 300 ms causes needless leader changes on a busy machine.
     Rpc.setTimeoutMin(properties, millis(electionMillisMin));
     Rpc.setTimeoutMax(properties, millis(electionMillisMax));
-    // A candidate whose requests for votes all fail before its election timeout is a follower
-    // again, and would never be one for long enough to connect anew.
+    // If all of a candidate's vote requests fail before its election timeout, it reverts to
+    // follower, and never stays a candidate long enough to reconnect.
     Rpc.setRequestTimeout(properties, millis(Math.max(REQUEST_MILLIS, 2 * electionMillisMax)));
     Rpc.setSlownessTimeout(properties, millis(SLOW_MILLIS));
-    // A member that was cut off must not depose a leader by a higher term.
+    // A member that was partitioned must not depose the leader with a higher term.
     RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
-    // 10 s by default: so long would a cluster of two wait for its old leader.
+    // With the default of 10 s, a two-node cluster would wait that long for its old leader.
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
         properties, millis(STEP_DOWN_MILLIS));
     RaftServerConfigKeys.setStagingTimeout(properties, millis(JOIN_SILENCE_MILLIS_MAX));
@@ -132,16 +132,16 @@ public record RaftSettings(
     RaftServerConfigKeys.setRemovedGroupsDir(
         properties, storageDirectory.resolve("removed").toFile());
     Log.setUseMemory(properties, false);
-    // Both count an entry as stored before it is.
+    // Both options treat an entry as durable before it is.
     Log.setUnsafeFlushEnabled(properties, false);
     Log.setAsyncFlushEnabled(properties, false);
-    // On by default: of two requests under way that begin with the same entry, a follower stores
-    // the first one's, and acknowledges both.
+    // On by default. If two in-flight requests begin with the same entry, a follower would store
+    // only the first one's entries, but acknowledge both.
     Log.setAppendEntriesComposeEnabled(properties, false);
     // The other policy drops what follows a damaged entry, acknowledged entries included.
     Log.setCorruptionPolicy(properties, Log.CorruptionPolicy.EXCEPTION);
-    // Would append an entry after every commit, to find the commit index again after a restart. The
-    // leader tells it anyway.
+    // This would append an entry after every commit, to recover the commit index after a restart.
+    // The leader sends the commit index anyway.
     Log.setLogMetadataEnabled(properties, false);
     Log.setSegmentSizeMax(properties, bytes(segmentBytesMax));
     Log.setPreallocatedSize(properties, bytes(Math.min(segmentBytesMax, PREALLOCATED_BYTES)));
@@ -152,54 +152,55 @@ public record RaftSettings(
     Log.setQueueElementLimit(properties, QUEUE_ENTRIES_MAX);
     RaftServerConfigKeys.Write.setByteLimit(properties, bytes(QUEUE_BYTES_MAX));
     RaftServerConfigKeys.Write.setElementLimit(properties, QUEUE_ENTRIES_MAX);
-    // An entry over this limit makes the leader step down, so that it stays out of reach.
+    // An entry over this limit makes the leader step down, so the limit is above any real entry.
     Appender.setBufferByteLimit(properties, bytes(APPEND_BYTES_MAX));
-    // Ratis asks for eight bytes more than the appender's limit.
+    // Ratis requires eight bytes more than the appender's limit.
     Log.setWriteBufferSize(properties, bytes(APPEND_BYTES_MAX + 1024));
-    // 1 ms by default, which every entry would wait.
+    // The default would delay every entry by 1 ms.
     Appender.setWaitTimeMin(properties, millis(0));
-    // A follower that has just come back is not kept waiting for 5 s, and one that is away for long
-    // is still not asked all the time.
+    // Retry quickly at first, so that a restarted follower does not wait 5 s, then back off for one
+    // that stays down.
     Appender.setRetryPolicy(properties, "1ms,10, 100ms,100, 1s,1000000");
-    // The answer to a repeated (client id, call id), of which there are none. Every member keeps
-    // every reply for so long: a minute of busy traffic, the default, would fill the heap.
+    // The cache serves retries with the same (client id, call id), which never occur here. Every
+    // member caches every reply, so the default of a minute would fill the heap under load.
     RaftServerConfigKeys.RetryCache.setExpiryTime(properties, millis(RETRY_CACHE_MILLIS));
   }
 
   private static void setSnapshots(RaftProperties properties) {
-    // Off by default. Asked after every entry, the replica decides by itself: see SnapshotBounds.
+    // Off by default. Ratis now calls the replica after every entry, and the replica decides: see
+    // SnapshotBounds.
     Snapshot.setAutoTriggerEnabled(properties, true);
     Snapshot.setAutoTriggerThreshold(properties, 1);
-    // Snapshots are taken beside the thread that applies; a close would not wait for one.
+    // Snapshots are written in the background, and closing would not wait for one.
     Snapshot.setTriggerWhenStopEnabled(properties, false);
     Snapshot.setTriggerWhenRemoveEnabled(properties, false);
-    // Else a member that is down keeps all others from purging their logs.
+    // Otherwise a member that is down stops all others from purging their logs.
     Log.setPurgeUptoSnapshotIndex(properties, true);
-    // The replica says itself up to where the log may go.
+    // The replica itself decides how far the log may be purged.
     Log.setPurgePreservationLogNum(properties, 0);
     Log.setPurgeGap(properties, 1);
-    // A follower behind the log is sent the snapshot itself.
+    // A follower that needs purged entries is sent the snapshot.
     Appender.setInstallSnapshotEnabled(properties, true);
     Appender.setSnapshotChunkSizeMax(properties, bytes(SNAPSHOT_CHUNK_BYTES));
     GrpcConfigKeys.Server.setInstallSnapshotRequestElementLimit(
         properties, SNAPSHOT_CHUNKS_IN_FLIGHT);
-    // Ratis waits for a piece as often longer as there are pieces on their way.
+    // Ratis multiplies this timeout by the number of chunks in flight.
     GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(
         properties, millis(SNAPSHOT_CHUNK_MILLIS));
   }
 
   private static void setReads(RaftProperties properties) {
-    // By default a read is answered from what the leader believes to have applied.
+    // By default the leader serves reads from its own state, which may be stale.
     Read.setOption(properties, Read.Option.LINEARIZABLE);
-    // A lease hangs on clocks and pauses.
+    // Leader leases are only safe with bounded clock drift and pauses.
     Read.setLeaderLeaseEnabled(properties, false);
     Read.setLeaderHeartbeatCheckEnabled(properties, true);
     Read.setTimeout(properties, millis(READ_MILLIS_MAX));
   }
 
   private static void setPauses(RaftProperties properties) {
-    // A server that was paused for over a minute closes itself by default. Nothing here hangs on
-    // time, so it may go on: it steps down and follows.
+    // By default a server closes itself after a pause of over a minute. Safety does not depend on
+    // time here, so it can step down and continue as a follower.
     RaftServerConfigKeys.setCloseThreshold(
         properties, TimeDuration.valueOf(Duration.ofDays(365).toSeconds(), TimeUnit.SECONDS));
   }

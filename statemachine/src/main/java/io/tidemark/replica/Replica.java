@@ -35,18 +35,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One member's copy of the replicated state, with the files that it is rebuilt from.
+ * One member's copy of the replicated state, and the files that it is rebuilt from.
  *
  * <ol>
- *   <li>At every start the live store is thrown away and rebuilt from the newest verified snapshot.
- *       What is missing or broken stops the start.
- *   <li>An entry takes effect whole, once, and in the log's order.
- *   <li>An entry that can't be applied is a fault of this node; nothing is applied after it.
- *   <li>The thread that applies writes no snapshot.
- *   <li>A snapshot is reported only when it is verified and durable.
+ *   <li>Every startup discards the live store and rebuilds it from the newest verified snapshot. A
+ *       missing or corrupt file aborts startup.
+ *   <li>Entries are applied atomically, exactly once, and in log order.
+ *   <li>An entry that can't be applied halts this node; nothing is applied after it.
+ *   <li>The apply thread never writes snapshots.
+ *   <li>A snapshot is only reported once it is verified and durable.
  * </ol>
  *
- * <p>One thread at a time starts, applies and loads; any thread reads, and may prepare an
+ * <p>One thread at a time starts, applies and loads. Any thread may read, or prepare a snapshot
  * installation.
  */
 final class Replica {
@@ -64,10 +64,10 @@ final class Replica {
   private volatile LogPosition applied = LogPosition.NOTHING;
   private volatile @Nullable Opened opened;
 
-  /** Only the thread that applies uses it. */
+  /** Only used by the apply thread. */
   private boolean appliedSinceStart;
 
-  /** What exists once Ratis has opened its storage. */
+  /** The state that is available once Ratis has opened its storage. */
   private record Opened(
       String clusterId, RaftFiles raft, WitnessFile witness, SkippedEntries skips) {}
 
@@ -111,10 +111,10 @@ final class Replica {
   }
 
   /**
-   * Prepares for a received snapshot to be renamed into its place.
+   * Prepares for Ratis to rename a received snapshot into place.
    *
-   * @param loading whether the last one is still being loaded for all that Ratis knows
-   * @throws RuntimeException if it can't be believed, or the last one is still being loaded
+   * @param loading whether Ratis considers the previous snapshot to be still loading
+   * @throws RuntimeException if the snapshot is invalid, or the previous one is still loading
    */
   void beginInstall(boolean loading) {
     try {
@@ -126,7 +126,7 @@ final class Replica {
   }
 
   /**
-   * Loads the snapshot that was renamed into its place. No other can be installed before {@link
+   * Loads the snapshot that was renamed into place. No other can be installed before {@link
    * #finishInstall}.
    *
    * @throws IOException after halting the node
@@ -140,7 +140,7 @@ final class Replica {
         });
   }
 
-  /** The snapshot is loaded, or was not put in its place after all: another may come. */
+  /** Allows the next installation, after this one was loaded or abandoned. */
   void finishInstall() {
     snapshots.finishInstall();
   }
@@ -148,19 +148,21 @@ final class Replica {
   /**
    * Applies the commands of an entry.
    *
-   * @param entryBytes what it takes in the log
+   * @param entryBytes the entry's size in the log
    */
   List<Reply> apply(LogPosition position, int entryBytes, Supplier<Entry> decoded) {
     if (opened().skips().skipped().contains(position)) {
       LOG.warn(
-          "entry {} is skipped, as all members have agreed: none of its commands happen", position);
+          "entry {} is skipped, as all members have agreed: none of its commands are applied",
+          position);
       advance(position);
       return List.of();
     }
-    return faults.apply(position, () -> decideAndTell(position, entryBytes, decoded));
+    return faults.apply(position, () -> applyAndNotify(position, entryBytes, decoded));
   }
 
-  private List<Reply> decideAndTell(LogPosition position, int entryBytes, Supplier<Entry> decoded) {
+  private List<Reply> applyAndNotify(
+      LogPosition position, int entryBytes, Supplier<Entry> decoded) {
     Entry entry;
     List<Reply> replies;
     try {
@@ -171,16 +173,17 @@ final class Replica {
       recordFailure(position, e);
       throw e;
     } catch (IOException e) {
-      throw new UncheckedIOException("that an entry is applied after all can't be recorded", e);
+      throw new UncheckedIOException("can't record the retry of a previously failed entry", e);
     }
     listener.applied(position, entry, replies);
-    tookEffect(position, entryBytes);
+    afterApply(position, entryBytes);
     return replies;
   }
 
   /**
-   * For the way past an entry that fails everywhere. A store that fails is no such entry, nor is
-   * one of a later version, which may have applied and answered it.
+   * Records the failure, so that an entry which fails on every member can be skipped. Store
+   * failures don't qualify. Neither do entries from a later version, which may have applied them
+   * and responded.
    */
   private void recordFailure(LogPosition position, RuntimeException thrown) {
     if (FaultLatch.causeOf(thrown) == Fault.Cause.STORE_FAILED
@@ -191,16 +194,16 @@ final class Replica {
     try {
       opened().skips().fail(position);
     } catch (IOException e) {
-      LOG.warn("that entry {} failed could not be recorded", position, e);
+      LOG.warn("could not record the failure of entry {}", position, e);
     }
   }
 
-  /** Takes note of an entry that carries no commands. */
+  /** Applies an entry that has no commands. */
   void advance(LogPosition position) {
     change(position, tables -> ReplicatedState.advance(tables, position));
   }
 
-  /** Takes note of the members from this entry on. */
+  /** Applies a membership change. */
   void changeMembers(LogPosition position, Membership members) {
     change(position, tables -> ReplicatedState.changeMembers(tables, position, members));
     confirmConfiguration(position);
@@ -216,45 +219,47 @@ final class Replica {
                 change.accept(tables);
                 return position;
               });
-          tookEffect(position, 0);
+          afterApply(position, 0);
           return position;
         });
   }
 
-  private void tookEffect(LogPosition position, int entryBytes) {
+  private void afterApply(LogPosition position, int entryBytes) {
     schedule.applied(position.index(), entryBytes);
-    tellApplied(position);
+    publishApplied(position);
     if (!appliedSinceStart) {
       appliedSinceStart = true;
       writer.record(opened().witness(), last -> last.withApplied(position));
     }
   }
 
-  /** In this order: who is woken finds the position already told. */
-  private void tellApplied(LogPosition position) {
+  /** Publishes the position first, so that threads woken by the listener see it. */
+  private void publishApplied(LogPosition position) {
     applied = position;
     listener.advanced(position);
   }
 
   /**
-   * Makes this member's vote durable, before it acknowledges anything to the leader that it voted
-   * for.
+   * Makes this member's vote durable before it acknowledges anything to the leader it voted for.
    */
   void forceVote() {
     onRaftFiles("the vote", RaftFiles::forceNames);
   }
 
-  /** Makes the log's new segments durable by name, before what they hold is acknowledged. */
+  /** Fsyncs the directory entries of new log segments before their contents are acknowledged. */
   void forceSegments() {
     onRaftFiles("a segment of the log", RaftFiles::forceNewNames);
   }
 
-  /** The log is about to drop its entries from this one on. */
+  /** Notes that the log is about to be truncated from this index. */
   void replaceFrom(long index) {
     opened().raft().replaceFrom(index);
   }
 
-  /** Ratis only logs a failure to write its configuration file, and does not force its name. */
+  /**
+   * Verifies and fsyncs Ratis' configuration file. Ratis only logs a failure to write it, and does
+   * not fsync its directory.
+   */
   private void confirmConfiguration(LogPosition position) {
     onRaftFiles(
         "the configuration of index " + position.index(),
@@ -284,10 +289,10 @@ final class Replica {
   }
 
   /**
-   * Reports a finished snapshot, or else begins one beside the thread that applies, if one is due.
+   * Reports a finished snapshot, or else starts one in the background if one is due.
    *
-   * @return up to where the log may go because of a snapshot that was finished since the last call;
-   *     {@link SnapshotSchedule#NO_SNAPSHOT} if there is none, or if all before it is to be kept
+   * @return the index up to which the log may be purged, if a snapshot finished since the last
+   *     call; {@link SnapshotSchedule#NO_SNAPSHOT} if none did, or if the whole log must be kept
    */
   long snapshot() {
     faults.requireSound();
@@ -295,9 +300,9 @@ final class Replica {
   }
 
   /**
-   * Takes a snapshot of what is applied by now, on any thread.
+   * Takes a snapshot of everything applied so far. Any thread may call it.
    *
-   * @return completes with where the newest snapshot ends
+   * @return a future of the newest snapshot's position
    */
   CompletableFuture<LogPosition> takeSnapshotNow() {
     faults.requireSound();
@@ -308,7 +313,7 @@ final class Replica {
     return live.read(query);
   }
 
-  /** The last entry that took effect. */
+  /** Returns the position of the last applied entry. */
   LogPosition applied() {
     return applied;
   }
@@ -317,7 +322,10 @@ final class Replica {
     return snapshots;
   }
 
-  /** Ends. The witness keeps how far this replica got, unless it was halted. */
+  /**
+   * Closes the replica. Unless it was halted, records the applied position in the durability
+   * marker.
+   */
   void close() throws IOException {
     writer.close();
     live.close();
@@ -327,7 +335,7 @@ final class Replica {
     }
   }
 
-  /** Puts a fresh store in place, filled from the newest snapshot. */
+  /** Replaces the live store with a new one, loaded from the newest snapshot. */
   private void rebuild() throws IOException {
     String clusterId = opened().clusterId();
     LogPosition position = snapshots.position();
@@ -340,7 +348,7 @@ final class Replica {
     }
     schedule.loaded(position.index());
     listener.stateReplaced(cluster);
-    tellApplied(position);
+    publishApplied(position);
   }
 
   private void fill(Store store, String clusterId) {

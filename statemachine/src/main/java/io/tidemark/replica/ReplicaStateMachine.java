@@ -45,16 +45,17 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine that Ratis drives: turns its calls into the {@link Replica}'s, and its messages
- * into entries and replies. A request's content is an encoded {@link Entry}, its answer a {@link
- * RepliesMessage}, a read's answer a {@link PositionMessage}.
+ * The state machine that Ratis drives. It forwards Ratis' calls to the {@link Replica}, and
+ * converts between Ratis messages and entries or replies. A write request contains an encoded
+ * {@link Entry}, and its response is a {@link RepliesMessage}. The response to a read is a {@link
+ * PositionMessage}.
  *
- * <p>Ratis owns the threads: one initialises, applies, takes note of configurations and loads
- * installed snapshots; others start transactions, prepare installations and notify.
+ * <p>Ratis owns the threads. One of them initializes, applies entries and configurations, and loads
+ * installed snapshots. Others start transactions, prepare installations and deliver notifications.
  */
 public final class ReplicaStateMachine extends BaseStateMachine {
 
-  /** The most bytes of an entry; a larger one is refused. */
+  /** The maximum size of an entry; larger ones are rejected. */
   public static final int ENTRY_BYTES_MAX = EntryEncoding.ENTRY_BYTES_MAX;
 
   private final FaultLatch faults;
@@ -65,14 +66,17 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   private volatile boolean closeExpected;
   private volatile @Nullable Thread loader;
 
-  /** Whether the piece of a snapshot that came last began an installation. One comes at a time. */
+  /**
+   * Whether the latest snapshot chunk started an installation. Chunks are handled one at a time.
+   */
   private volatile boolean installBegun;
 
   /**
-   * @param directory the replica's own, on one file system and outside of Ratis' storage directory
-   * @param stores opens the live store; called at a start and for each snapshot installed
-   * @param bounds when snapshots are taken; let the members differ, so that they don't write at the
-   *     same time
+   * @param directory the replica's own directory, on one file system and outside Ratis' storage
+   *     directory
+   * @param stores opens the live store; called at startup and for each installed snapshot
+   * @param bounds when snapshots are taken; vary them between members, so that they don't all write
+   *     at the same time
    */
   public ReplicaStateMachine(
       Path directory,
@@ -87,38 +91,38 @@ public final class ReplicaStateMachine extends BaseStateMachine {
         new Replica(new ReplicaDirectory(directory), stores, bounds, this.faults, listener, events);
   }
 
-  // For the node.
+  // Called by the node.
 
   /**
-   * Runs a query on the last committed moment of this member's state. Works on through the
-   * installation of a snapshot.
+   * Runs a query on this member's latest committed state. Keeps working while a snapshot is
+   * installed.
    *
-   * @throws IllegalStateException before the start and after the close
+   * @throws IllegalStateException before startup or after closing
    */
   public <R> R read(Function<? super View, R> query) {
     return replica.read(query);
   }
 
-  /** The last entry that took effect here. */
+  /** Returns the position of the last entry applied on this member. */
   public LogPosition applied() {
     return replica.applied();
   }
 
   /**
-   * Takes a snapshot of what is applied by now, beside the thread that applies.
+   * Takes a snapshot of everything applied so far, in the background.
    *
-   * @return completes with where the newest snapshot ends; fails if it can't be written
+   * @return a future of the newest snapshot's position; fails if the snapshot can't be written
    */
   public CompletableFuture<LogPosition> takeSnapshotNow() {
     return replica.takeSnapshotNow();
   }
 
-  /** The newest durable snapshot; {@link LogPosition#NOTHING} if there is none. */
+  /** Returns the position of the newest durable snapshot, or {@link LogPosition#NOTHING}. */
   public LogPosition latestSnapshot() {
     return replica.snapshots().position();
   }
 
-  /** The node is about to close the server by its own will; a close is no fault from now on. */
+  /** Announces a deliberate shutdown, so that closing the server is not treated as a fault. */
   public void expectClose() {
     closeExpected = true;
   }
@@ -140,7 +144,10 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     setLastAppliedTermIndex(termIndex(replica.applied()));
   }
 
-  /** Ratis opens every group whose directory it finds, with the same state machine if told so. */
+  /**
+   * Rejects a second group. Ratis opens every group whose directory it finds, and would use this
+   * state machine for all of them.
+   */
   private void requireOnlyGroup(RaftGroupId groupId) throws IOException {
     RaftGroupId first = group.compareAndExchange(null, groupId);
     if (first != null && !first.equals(groupId)) {
@@ -154,15 +161,15 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   }
 
   /**
-   * Has Ratis take a piece of a snapshot, and halts the node if that fails after {@link #pause}. By
-   * then Ratis may have moved the old snapshot away, or emptied the log without answering the
-   * requests that it held; no other snapshot could be installed, and this member would stand still.
-   * A start clears it up, as after a crash at that moment.
+   * Passes a snapshot chunk to Ratis, and halts the node if that fails after {@link #pause}. By
+   * then Ratis may have moved the old snapshot away, or cleared the log without responding to
+   * pending requests. No other snapshot could be installed, and this member would be stuck. A
+   * restart recovers, as it would from a crash at that point.
    */
-  <T> T install(AcknowledgementGuard.Request<T> piece) throws IOException {
+  <T> T install(AcknowledgementGuard.Request<T> chunk) throws IOException {
     installBegun = false;
     try {
-      return piece.run();
+      return chunk.run();
     } catch (IOException e) {
       haltIfBegun(Fault.Cause.LOG_FAILED, e);
       throw e;
@@ -183,10 +190,10 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   }
 
   /**
-   * Called when a received snapshot is about to be renamed into its place.
+   * Called when a received snapshot is about to be renamed into place.
    *
-   * @throws RuntimeException if it can't be believed, or the last one is still being loaded; then
-   *     nothing has changed, and the leader sends another
+   * @throws RuntimeException if the snapshot is invalid, or the previous one is still loading;
+   *     nothing has changed then, and the leader sends another
    */
   @Override
   public void pause() {
@@ -204,7 +211,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     }
   }
 
-  /** Called on the thread that applies when an installed snapshot is in its place. */
+  /** Called on the apply thread once an installed snapshot is in place. */
   @Override
   public void reinitialize() throws IOException {
     loader = Thread.currentThread();
@@ -221,14 +228,14 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   }
 
   /**
-   * Whether Ratis has not taken note yet that an installed snapshot is loaded. It does so after
-   * {@link #reinitialize}, by an assignment that would undo the demand to load the next one, which
-   * would then never be loaded.
+   * Returns whether Ratis has yet to record that an installed snapshot is loaded. It does so after
+   * {@link #reinitialize}, with an assignment that would overwrite a request to load the next
+   * snapshot. That snapshot would then never be loaded.
    */
   private boolean isReloading() {
-    Thread applies = loader;
-    return applies != null
-        && Arrays.stream(applies.getStackTrace())
+    Thread applyThread = loader;
+    return applyThread != null
+        && Arrays.stream(applyThread.getStackTrace())
             .anyMatch(
                 frame ->
                     frame.getMethodName().equals("reload")
@@ -247,7 +254,9 @@ public final class ReplicaStateMachine extends BaseStateMachine {
 
   // Applying.
 
-  /** Decodes a request before it reaches the log. A bad one is refused by value, never thrown. */
+  /**
+   * Decodes a request before it reaches the log. Reports a bad one in the result, without throwing.
+   */
   @Override
   public TransactionContext startTransaction(RaftClientRequest request) {
     TransactionContext transaction =
@@ -273,12 +282,12 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     List<Reply> replies =
         replica.apply(position, logEntry.getSerializedSize(), () -> entryOf(transaction, logEntry));
     updateLastAppliedTermIndex(termIndex(position));
-    // Ratis keeps every answer for a while, also where nobody has asked.
+    // Ratis caches every response for a while, even on members with no client waiting for it.
     return CompletableFuture.completedFuture(
         transaction.getClientRequest() == null ? Message.EMPTY : new RepliesMessage(replies));
   }
 
-  /** The leader has decoded the entry of a request already. */
+  /** Returns the entry, reusing the one that the leader already decoded if possible. */
   private static Entry entryOf(TransactionContext transaction, LogEntryProto logEntry) {
     return transaction.getStateMachineContext() instanceof Entry decoded
         ? decoded
@@ -286,8 +295,9 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   }
 
   /**
-   * Takes note of the members. Called before {@link #notifyTermIndexUpdated} for an entry that is
-   * applied, but also from an installation, out of the log's order and on another thread.
+   * Records a configuration. Ratis calls this before {@link #notifyTermIndexUpdated} when it
+   * applies an entry, but also during a snapshot installation, out of log order and on another
+   * thread.
    */
   @Override
   public void notifyConfigurationChanged(
@@ -307,7 +317,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     return addresses;
   }
 
-  /** An entry without commands is applied: a configuration, or metadata of Ratis. */
+  /** Applies an entry without commands: a configuration, or Ratis metadata. */
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
     LogPosition position = new LogPosition(term, index);
@@ -323,8 +333,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   // Snapshots and reads.
 
   /**
-   * Asked after every entry. Does not wait for the snapshot that it begins; answers up to where the
-   * log may go because of one that was finished earlier, or -1.
+   * Called after every entry. May start a snapshot, but does not wait for it. Returns the index up
+   * to which an earlier snapshot allows the log to be purged, or -1.
    */
   @Override
   public long takeSnapshot() {
@@ -341,16 +351,16 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     return CompletableFuture.completedFuture(PositionMessage.encode(replica.applied()));
   }
 
-  // What Ratis reports.
+  // Notifications from Ratis.
 
-  /** Called by the log, before it counts what it has written as stored. */
+  /** Called by the log before it treats written entries as durable. */
   @Override
   public CompletableFuture<Void> flush(long logIndex) {
     replica.forceSegments();
     return CompletableFuture.completedFuture(null);
   }
 
-  /** Called by the log, before it drops entries for those of another leader. */
+  /** Called by the log before it replaces entries with those of another leader. */
   @Override
   public CompletableFuture<Void> truncate(long logIndex) {
     replica.replaceFrom(logIndex);
@@ -401,7 +411,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     }
   }
 
-  /** What the disk said, below what Ratis made of it. */
+  /** Returns the root cause's message, usually the I/O error that Ratis wrapped. */
   private static @Nullable String rootMessage(Throwable thrown) {
     Throwable root = thrown;
     while (root.getCause() != null) {

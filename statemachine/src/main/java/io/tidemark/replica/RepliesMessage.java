@@ -7,8 +7,8 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * The replies to an entry, as Ratis passes them on inside the process. They become bytes only on
- * demand: the leader takes them as they are.
+ * The replies to an entry, as Ratis passes them within the process. They are only serialized on
+ * demand; the leader uses the objects directly.
  */
 public record RepliesMessage(List<Reply> replies) implements Message {
   @Override

@@ -15,22 +15,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The files of a replica that begins with the state of a backup: one snapshot, where the log
- * begins, and a witness that tells of it. Raft's own storage is made as for a new cluster.
+ * Creates the files of a replica that starts from a backup: a snapshot, after which the log begins,
+ * and a durability marker that records it. Raft's own storage is created as for a new cluster.
  */
 public final class RestoredReplica {
 
   private RestoredReplica() {}
 
   /**
-   * Writes the files, durably. The same backup and restoration give the same snapshot.
+   * Writes the files durably. The same backup and restoration always produce the same snapshot.
    *
-   * @param backup read as a stream: of an encrypted one no copy in clear is made
-   * @param checksum of the backup that the restoration was made for
-   * @param directory the replica's own; holds nothing
-   * @param stores where the state is changed; what it opened is deleted again
-   * @throws io.tidemark.snapshot.BrokenSnapshotException if the backup can't be believed
-   * @throws IOException if the disk fails, or the backup is another one by now
+   * @param backup read as a stream, so no plaintext copy of an encrypted backup is made
+   * @param checksum the checksum of the backup that the restoration was prepared for
+   * @param directory the replica's own directory, which must be empty
+   * @param stores opens a temporary store in which the state is modified
+   * @throws io.tidemark.snapshot.BrokenSnapshotException if the backup is invalid
+   * @throws IOException if the disk fails, or the backup has changed in the meantime
    */
   public static SnapshotSummary write(
       SnapshotSource backup,

@@ -6,10 +6,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configurations that Ratis has reported, until the log reaches them. Ratis reports one from an
- * installation while another thread applies, so that only the log's order tells when it is in
- * force. Those that were passed are forgotten; ahead of the log there are never more than the few
- * that one installation brings.
+ * Holds the configurations that Ratis has reported until the apply thread reaches them. Ratis can
+ * report one during a snapshot installation while another thread applies entries, so only log order
+ * determines when it takes effect. Configurations at or before the applied position are removed.
+ * The rest are bounded by the few that one installation brings.
  */
 final class SeenConfigurations {
 
@@ -21,7 +21,7 @@ final class SeenConfigurations {
     byIndex.put(position.index(), new Seen(position, members));
   }
 
-  /** The members of the entry, if it is a configuration, or null. */
+  /** Returns the entry's membership, or null if the entry is not a configuration. */
   @Nullable Membership take(LogPosition position) {
     Seen seen = byIndex.get(position.index());
     byIndex.headMap(position.index(), true).clear();

@@ -4,22 +4,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Decides how long the entries for one follower may wait. A commit needs only a majority, and a
- * message costs much the same for one entry as for ten. So a follower that the last commit did
- * without gets its entries in groups.
+ * Decides how long entries for one follower may be delayed. A commit only needs a majority, and a
+ * message costs about the same for one entry as for ten. So a follower that was not needed for the
+ * last commit gets its entries in batches.
  *
  * <ol>
- *   <li>The followers that made the last commit never wait.
- *   <li>No follower waits longer than the pause after its last message. So long a commit is late if
- *       a follower of the majority fails.
- *   <li>Nobody waits while members read: a read needs all that is committed.
+ *   <li>The followers that formed the last commit's majority never wait.
+ *   <li>No follower waits longer than the pause, measured from its last message. This bounds the
+ *       extra commit latency if a follower in the majority fails.
+ *   <li>No follower waits while members are reading, because a read needs all committed entries.
  * </ol>
  *
- * <p>Safe for use by many threads.
+ * <p>Thread-safe.
  */
 final class SendingPace {
 
-  /** How long after a read the next one is expected. */
+  /** How long delays stay disabled after a read. */
   static final long HURRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final LongSupplier nanoTicker;
@@ -35,9 +35,10 @@ final class SendingPace {
   }
 
   /**
-   * Takes note of how far the log is committed.
+   * Records the commit index.
    *
-   * @param matchIndex how far the follower has acknowledged it; read after the commit index
+   * @param matchIndex the last index that the follower has acknowledged; read it after the commit
+   *     index
    */
   void see(long commitIndex, long matchIndex) {
     if (matchIndex < commitIndex) {
@@ -47,23 +48,23 @@ final class SendingPace {
     }
   }
 
-  /** A member reads. */
+  /** Disables delays for a while, because a member is reading. */
   void hurry() {
     hurryEndNanos = nanoTicker.getAsLong() + HURRY_NANOS;
     needed.signal();
   }
 
-  /** Waits until the pause is over, or the follower is needed. For the thread that sends. */
+  /** Waits until the pause is over or the follower is needed. Called by the sending thread. */
   void awaitTurn(LongSupplier commitIndex, LongSupplier silentNanos) throws InterruptedException {
     while (needed.await(pauseNanos(commitIndex.getAsLong(), silentNanos.getAsLong()))) {
-      // The signal may be an old one.
+      // The signal may be stale, so check again.
     }
   }
 
   /**
-   * How long to wait before the next message.
+   * Returns how long to wait before the next message.
    *
-   * @param silentNanos since the last one
+   * @param silentNanos the time since the last message
    */
   long pauseNanos(long commitIndex, long silentNanos) {
     boolean spare = missedCommitIndex == commitIndex && nanoTicker.getAsLong() - hurryEndNanos >= 0;

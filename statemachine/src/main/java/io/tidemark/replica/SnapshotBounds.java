@@ -1,14 +1,16 @@
 package io.tidemark.replica;
 
 /**
- * When a snapshot is taken by itself, and how much of the log stays before it for followers that
- * are a little behind. With these the log on disk has at most {@link #logBytesMax} bytes, whoever
- * is down.
+ * When snapshots are taken automatically, and how much log is retained before them for followers
+ * that lag slightly. These bounds limit the log on disk to {@link #logBytesMax} bytes, even while
+ * members are down.
  *
- * @param entriesMin so many entries after the last one, or more where the state is large
- * @param bytesMin or so many bytes of entries, or more where the state is large
- * @param keptEntriesMax the most entries that stay
- * @param keptBytesMax the most bytes of entries that stay
+ * @param entriesMin a snapshot is due this many entries after the last one, or later if the state
+ *     is large
+ * @param bytesMin a snapshot is also due after this many bytes of entries, or later if the state is
+ *     large
+ * @param keptEntriesMax the maximum number of entries retained
+ * @param keptBytesMax the maximum size of the entries retained
  */
 public record SnapshotBounds(
     long entriesMin, long bytesMin, long keptEntriesMax, long keptBytesMax) {
@@ -20,19 +22,23 @@ public record SnapshotBounds(
   static final long ROWS_PER_ENTRY = 100;
 
   /**
-   * Rows of events and of remembered requests are large, and their bytes are what copying costs:
-   * some 15 nanoseconds each.
+   * Events and idempotency records are large rows, whose copying cost depends on their size: about
+   * 15 nanoseconds per byte.
    */
   static final long BYTES_PER_ENTRY = 2_000;
 
-  /** Bytes put a snapshot off for so many entries at most, which a start replays in seconds. */
+  /**
+   * The state's size in bytes delays a snapshot by at most this many entries, which startup replays
+   * in seconds.
+   */
   static final long ENTRIES_BY_BYTES_MAX = 50_000;
 
-  /** So much log a start replays in seconds. */
+  /** Startup replays this much log in seconds. */
   private static final long REPLAYED_BYTES = 256 << 20;
 
   /**
-   * With less log than such a part of a snapshot between two, copying would be most of the work.
+   * If the log between two snapshots were smaller than this fraction of a snapshot, copying would
+   * dominate the work.
    */
   private static final long SNAPSHOT_PARTS = 5;
 
@@ -48,8 +54,9 @@ public record SnapshotBounds(
   }
 
   /**
-   * After how many bytes of entries the next snapshot is due: as many as the newest has, but fewer
-   * once a start would take long. A byte takes three times as long to replay as to load.
+   * Returns after how many bytes of entries the next snapshot is due. That is the size of the
+   * newest snapshot, or less if startup would take too long. Replaying a byte takes three times as
+   * long as loading one.
    */
   long bytesDue(long snapshotBytes) {
     long replayed = Math.max(REPLAYED_BYTES, snapshotBytes / SNAPSHOT_PARTS);
@@ -57,9 +64,10 @@ public record SnapshotBounds(
   }
 
   /**
-   * The most bytes that the log takes on disk: what is kept, twice because a start begins to count
-   * anew; what comes before the next snapshot; and the segments at both ends, which go as a whole.
-   * While a snapshot is being written the log grows on.
+   * Returns the maximum size of the log on disk. It is the sum of the retained entries (twice,
+   * because a restart resets the count), the entries before the next snapshot, and the segments at
+   * both ends, which are only deleted whole. The log keeps growing while a snapshot is being
+   * written.
    *
    * @param snapshotBytes size of the newest snapshot
    */

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Counts what was applied, to tell when a snapshot is due and which entries need not be kept. Used
- * by the thread that applies.
+ * Counts applied entries and bytes, to decide when a snapshot is due and which entries can be
+ * purged. Used by the apply thread.
  */
 final class SnapshotPace {
 
@@ -35,13 +35,13 @@ final class SnapshotPace {
     }
   }
 
-  /** A snapshot was begun, loaded or installed; what is applied now counts for the next one. */
+  /** Restarts the count, because a snapshot was started, loaded or installed. */
   void began(long index) {
     snapshotIndex = index;
     totalBytesAtSnapshot = totalBytes;
   }
 
-  /** How large the newest snapshot is. */
+  /** Records the size of the newest snapshot. */
   void measured(long rows, long sizeBytes) {
     snapshotRows = rows;
     snapshotBytes = sizeBytes;
@@ -58,14 +58,14 @@ final class SnapshotPace {
         || totalBytes - totalBytesAtSnapshot >= bounds.bytesDue(snapshotBytes);
   }
 
-  /** The last entry that need not be kept, given that a snapshot covers those up to the index. */
+  /** Returns the last index that can be purged, given a snapshot up to {@code coveredIndex}. */
   long purgeable(long coveredIndex) {
     long beyondBytes = -1;
     while (!marks.isEmpty() && totalBytes - marks.element().totalBytes() >= bounds.keptBytesMax()) {
       beyondBytes = marks.remove().index();
     }
     if (beyondBytes >= 0) {
-      // For the next call: what is beyond stays beyond.
+      // Keep it for the next call: an entry beyond the byte limit stays beyond it.
       marks.addFirst(new Mark(beyondBytes, 0));
     }
     return Math.min(coveredIndex, Math.max(beyondBytes, coveredIndex - bounds.keptEntriesMax()));

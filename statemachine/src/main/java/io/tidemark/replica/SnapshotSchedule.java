@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Begins a snapshot when one is due, and says up to where the log may go once it is there. For the
- * thread that applies; the {@link SnapshotWriter} reports from its own.
+ * Starts a snapshot when one is due, and determines how far the log may be purged once it is
+ * written. Used by the apply thread; the {@link SnapshotWriter} reports from its own thread.
  */
 final class SnapshotSchedule implements SnapshotWriter.Report {
 
@@ -32,12 +32,12 @@ final class SnapshotSchedule implements SnapshotWriter.Report {
   private volatile boolean failed;
   private volatile long notBefore;
 
-  // Only the thread that applies uses these.
+  // Only used by the apply thread.
   private long reported = NO_SNAPSHOT;
   private long purgeReported = NO_SNAPSHOT;
 
   /**
-   * @param appliedIndex the last entry that took effect, for any thread
+   * @param appliedIndex supplies the last applied index; must be thread-safe
    */
   SnapshotSchedule(
       SnapshotBounds bounds,
@@ -52,17 +52,17 @@ final class SnapshotSchedule implements SnapshotWriter.Report {
     this.events = events;
   }
 
-  /** An entry took effect. */
+  /** Counts an applied entry. */
   void applied(long index, int entryBytes) {
     pace.applied(index, entryBytes);
   }
 
-  /** A snapshot was there already. */
+  /** Records an existing snapshot. */
   void found(SnapshotSummary snapshot) {
     newest = snapshot;
   }
 
-  /** The state is now that of the newest snapshot, which ends at the index. */
+  /** Records that the state was loaded from the newest snapshot, which ends at the index. */
   void loaded(long index) {
     reported = index;
     purgeReported = index;
@@ -71,11 +71,11 @@ final class SnapshotSchedule implements SnapshotWriter.Report {
   }
 
   /**
-   * Reports a finished snapshot, or else begins one if it is due.
+   * Reports a finished snapshot, or else starts one if it is due.
    *
-   * @param begin begins a snapshot, unless one is being written; says whether it did
-   * @return up to where the log may go because of a snapshot that was finished since the last call;
-   *     {@link #NO_SNAPSHOT} if there is none, or if all before it is to be kept
+   * @param begin starts a snapshot unless one is being written, and returns whether it did
+   * @return the index up to which the log may be purged, if a snapshot finished since the last
+   *     call; {@link #NO_SNAPSHOT} if none did, or if the whole log must be kept
    */
   long look(long index, BooleanSupplier begin) {
     long covered = snapshots.position().index();
@@ -92,7 +92,7 @@ final class SnapshotSchedule implements SnapshotWriter.Report {
     return NO_SNAPSHOT;
   }
 
-  /** Ratis takes no answer below an earlier one. */
+  /** Returns the index to purge up to. Ratis does not accept one below an earlier one. */
   private long purgeable(long covered) {
     long upTo = pace.purgeable(covered);
     if (upTo <= purgeReported) {

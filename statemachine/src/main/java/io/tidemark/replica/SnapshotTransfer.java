@@ -7,77 +7,78 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 
 /**
- * Lets only the pieces of the transfer that began last through to Ratis, one at a time and in their
- * order.
+ * Passes only the chunks of the most recent snapshot transfer to Ratis, one at a time and in order.
  *
- * <p>Ratis refuses others, too, but counts each that it refused as an operation under way for ever
- * ({@code SnapshotInstallationHandler.checkAndInstallSnapshot}), and with one of those a follower
- * stands for no election ({@code FollowerState.roleChangeChecking}).
+ * <p>Ratis rejects other chunks too, but then counts each as an operation in progress forever
+ * ({@code SnapshotInstallationHandler.checkAndInstallSnapshot}). A follower with an operation in
+ * progress never starts an election ({@code FollowerState.roleChangeChecking}).
  *
- * <p>A connection that a leader has given up may still bring the first piece of an older transfer.
- * Terms only rise, and so does what a leader's newest snapshot covers ({@link SnapshotStorage}); by
- * that it is known. Nothing in the pieces tells which of two transfers of the same snapshot is the
- * older one: of those, the one that comes last counts.
+ * <p>A connection that the leader has abandoned may still deliver the first chunk of an older
+ * transfer. This is detected by term and snapshot index, since neither decreases ({@link
+ * SnapshotStorage}). The chunks don't reveal which of two transfers of the same snapshot is older,
+ * so the one that arrives last wins.
  *
- * <p>Safe for use by many threads.
+ * <p>Thread-safe.
  */
 final class SnapshotTransfer {
 
   private static final int NONE = -1;
 
-  /** Fair: of two transfers that begin, the later one is to last. */
+  /** Fair, so that the later of two starting transfers wins. */
   private final ReentrantLock turn = new ReentrantLock(true);
 
   private String id = "";
   private int next = NONE;
 
-  /** Of the transfer that began last: its leader's term, and the last entry of the snapshot. */
+  /** The leader's term and the snapshot's last index in the most recent transfer. */
   private long leaderTerm = NONE;
 
   private long snapshotIndex = NONE;
 
   /**
-   * Takes a piece; the first one of a transfer ends the one before, unless that is a newer one.
+   * Accepts a chunk. The first chunk of a transfer aborts the previous transfer, unless that one is
+   * newer.
    *
-   * @throws IOException if another one is due, or by the request; then this transfer is over
+   * @throws IOException if the chunk is out of order or the request fails; its transfer is then
+   *     aborted
    */
-  <T> T take(InstallSnapshotRequestProto piece, AcknowledgementGuard.Request<T> request)
+  <T> T take(InstallSnapshotRequestProto chunk, AcknowledgementGuard.Request<T> request)
       throws IOException {
     turn.lock();
     try {
-      if (piece.getSnapshotChunk().getRequestIndex() == 0) {
-        begin(piece.getLeaderTerm(), piece.getSnapshotChunk());
+      if (chunk.getSnapshotChunk().getRequestIndex() == 0) {
+        begin(chunk.getLeaderTerm(), chunk.getSnapshotChunk());
       }
-      return takeInTurn(piece.getSnapshotChunk(), request);
+      return takeInTurn(chunk.getSnapshotChunk(), request);
     } finally {
       turn.unlock();
     }
   }
 
-  private void begin(long term, SnapshotChunkProto piece) throws IOException {
-    long index = piece.getTermIndex().getIndex();
+  private void begin(long term, SnapshotChunkProto chunk) throws IOException {
+    long index = chunk.getTermIndex().getIndex();
     if (term < leaderTerm || (term == leaderTerm && index < snapshotIndex)) {
       throw new IOException(
           "snapshot transfer %s up to entry %d, of term %d, comes late: one up to entry %d, of term %d, has begun since"
-              .formatted(piece.getRequestId(), index, term, snapshotIndex, leaderTerm));
+              .formatted(chunk.getRequestId(), index, term, snapshotIndex, leaderTerm));
     }
     leaderTerm = term;
     snapshotIndex = index;
-    id = piece.getRequestId();
+    id = chunk.getRequestId();
     next = 0;
   }
 
-  private <T> T takeInTurn(SnapshotChunkProto piece, AcknowledgementGuard.Request<T> request)
+  private <T> T takeInTurn(SnapshotChunkProto chunk, AcknowledgementGuard.Request<T> request)
       throws IOException {
-    if (piece.getRequestIndex() != next || !piece.getRequestId().equals(id)) {
+    if (chunk.getRequestIndex() != next || !chunk.getRequestId().equals(id)) {
       throw new IOException(
-          "piece %d of snapshot transfer %s is not the next one: the transfer is over"
-              .formatted(piece.getRequestIndex(), piece.getRequestId()));
+          "chunk %d of snapshot transfer %s is not the next one: the transfer is over"
+              .formatted(chunk.getRequestIndex(), chunk.getRequestId()));
     }
     int taken = next;
     next = NONE;
-    T answer = request.run();
+    T response = request.run();
     next = taken + 1;
-    return answer;
+    return response;
   }
 }

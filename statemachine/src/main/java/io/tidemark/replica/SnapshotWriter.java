@@ -22,24 +22,24 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 
 /**
- * Does beside the thread that applies what must not hold it up: writes snapshots, one at a time,
- * and the witness. One thread, in the order of the calls.
+ * Writes snapshots and the durability marker in the background, so that they don't block the apply
+ * thread. One thread runs the tasks in submission order.
  */
 final class SnapshotWriter {
 
-  /** How long a close waits for a snapshot that is being written. */
+  /** How long closing waits for a snapshot that is being written. */
   static final long CLOSE_MILLIS_MAX = 5_000;
 
-  /** What became of the work; called on the writer's thread. */
+  /** Receives the results, on the writer's thread. */
   interface Report {
 
-    /** The snapshot is verified, durable and known to the witness. */
+    /** The snapshot is verified, durable and recorded in the durability marker. */
     void taken(SnapshotSummary snapshot);
 
-    /** The snapshot or the witness could not be written. */
+    /** The snapshot or the durability marker could not be written. */
     void failed(IOException reason);
 
-    /** The state can't be read, or contradicts itself. */
+    /** The state is unreadable or inconsistent. */
     void broken(RuntimeException reason);
   }
 
@@ -51,7 +51,7 @@ final class SnapshotWriter {
   private final Report report;
 
   /**
-   * @param work directory for the file while it is not verified
+   * @param work the directory that holds a snapshot until it is verified
    */
   SnapshotWriter(LiveStore live, SnapshotStorage storage, Path work, Report report) {
     this.thread =
@@ -64,9 +64,9 @@ final class SnapshotWriter {
   }
 
   /**
-   * Begins a snapshot of the last committed moment, unless one is being written.
+   * Starts a snapshot of the latest committed state, unless one is being written.
    *
-   * @return whether it was begun
+   * @return whether it was started
    */
   boolean begin(WitnessFile witness) {
     if (!writing.compareAndSet(false, true)) {
@@ -84,10 +84,10 @@ final class SnapshotWriter {
   }
 
   /**
-   * Takes a snapshot of what is applied by now, once those are done that were begun before.
+   * Takes a snapshot of everything applied so far, after any snapshots already started.
    *
-   * @return the newest snapshot then: this one, or an older one if nothing was applied since;
-   *     completes on the writer's thread
+   * @return a future of the newest snapshot's position, which is an older snapshot if nothing was
+   *     applied since; completes on the writer's thread
    */
   CompletableFuture<LogPosition> takeNow(WitnessFile witness) {
     CompletableFuture<LogPosition> done = new CompletableFuture<>();
@@ -109,12 +109,12 @@ final class SnapshotWriter {
     return done;
   }
 
-  /** Changes the witness soon. */
+  /** Updates the durability marker asynchronously. */
   void record(WitnessFile witness, UnaryOperator<Witness> change) {
     submit(() -> witness.update(change));
   }
 
-  /** Takes no more work, and waits a bounded time for what is under way. */
+  /** Stops accepting work, and waits a bounded time for work in progress. */
   void close() {
     thread.shutdown();
     try {
@@ -134,7 +134,10 @@ final class SnapshotWriter {
     }
   }
 
-  /** A row that the live store has lost would otherwise be lost for good. */
+  /**
+   * Writes a snapshot and checks its row count. Otherwise a row that the live store lost would be
+   * lost permanently.
+   */
   static SnapshotSummary write(View view, Path file) {
     SnapshotSummary summary = SnapshotFile.write(view, file);
     long put = view.cluster().rows() + rowsWithBudgets(view);
@@ -146,7 +149,7 @@ final class SnapshotWriter {
     return summary;
   }
 
-  /** The cluster's record counts only the rows of tables that share a limit. */
+  /** Counts the rows of tables with their own limit, which the cluster record does not count. */
   private static long rowsWithBudgets(View view) {
     long rows = 0;
     for (TableEncoding<?, ?> table : Schema.CURRENT.tables()) {

@@ -3,15 +3,15 @@ package io.tidemark.replica;
 import io.tidemark.core.Store;
 import java.nio.file.Path;
 
-/** Port: makes the store that the live state is kept in. */
+/** Port: creates the store that holds the live state. */
 @FunctionalInterface
 public interface StoreFactory {
 
   /**
-   * Opens a store that holds nothing.
+   * Opens an empty store.
    *
-   * @param emptyDirectory exists, is empty, and is the store's alone; it is deleted some time after
-   *     the store was closed
+   * @param emptyDirectory an existing empty directory for the store's exclusive use; it is deleted
+   *     some time after the store is closed
    * @throws RuntimeException if the store can't be opened
    */
   Store openEmpty(Path emptyDirectory);

@@ -5,8 +5,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A signal for one thread that is kept until the thread waits for it. Many signals count as one.
- * Safe for use by many threads.
+ * A signal for one thread that stays set until the thread consumes it. Multiple signals coalesce
+ * into one. Thread-safe.
  */
 final class Wakeup {
   private final BlockingQueue<Boolean> kept = new ArrayBlockingQueue<>(1);
@@ -15,7 +15,7 @@ final class Wakeup {
     var _ = kept.offer(true);
   }
 
-  /** Takes the signal; returns false if none came in time. */
+  /** Consumes the signal; returns false on timeout. */
   boolean await(long nanosMax) throws InterruptedException {
     return kept.poll(nanosMax, TimeUnit.NANOSECONDS) != null;
   }

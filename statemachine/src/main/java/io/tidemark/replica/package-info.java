@@ -1,8 +1,8 @@
 /**
- * The replicated state inside Raft: {@link io.tidemark.replica.ReplicaStateMachine} rebuilds it
- * from snapshot and log at every start, applies committed entries, and takes and installs
- * snapshots. What Apache Ratis leaves to its users, and the limits that stay, are listed in {@code
- * docs/internals/ratis-and-lmdb.md}.
+ * Connects the replicated state to Raft. {@link io.tidemark.replica.ReplicaStateMachine} rebuilds
+ * the state from snapshot and log at every startup, applies committed entries, and takes and
+ * installs snapshots. {@code docs/internals/ratis-and-lmdb.md} lists what Apache Ratis leaves to
+ * its users, and the remaining limitations.
  */
 @NullMarked
 package io.tidemark.replica;

@@ -22,7 +22,7 @@ final class RowOutput {
     this.schema = schema;
   }
 
-  /** Writes the tables' rows, then the cluster's record; answers how many rows the tables have. */
+  /** Writes the tables' rows, then the cluster record. Returns the number of table rows. */
   long write(View view) throws IOException {
     try {
       for (Section<?, ?> section : Section.of(schema)) {

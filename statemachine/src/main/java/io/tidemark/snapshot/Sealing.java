@@ -4,19 +4,21 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 
-/** What becomes of a snapshot's bytes before they reach the disk. */
+/**
+ * Transforms a snapshot's bytes before they are written to disk, for example by encrypting them.
+ */
 @FunctionalInterface
 public interface Sealing {
 
-  /** Writes them as they are. */
+  /** Writes the bytes unchanged. */
   Sealing NONE = (_, out) -> out;
 
   /**
-   * Takes the bytes of a new file.
+   * Wraps the output stream of a new file.
    *
-   * @param file for messages
-   * @param out where they go
-   * @return is closed behind the last one, and closes {@code out}
+   * @param file the path to use in error messages
+   * @param out the destination
+   * @return a stream that the caller closes after the last byte, and that then closes {@code out}
    */
   OutputStream over(Path file, OutputStream out) throws IOException;
 }

@@ -11,23 +11,23 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * One table's rows in a snapshot. A table without rows leaves no trace there, so versions that
- * don't know it can read the file.
+ * One table's rows in a snapshot. An empty table writes nothing, so versions that don't know the
+ * table can still read the file.
  *
  * @param <K> key
  * @param <V> record
  */
 record Section<K extends Comparable<? super K>, V>(TableEncoding<K, V> encoding) {
 
-  /** Stands after the last row. */
+  /** The tag after the last row. */
   static final int END_TAG = 0;
 
-  /** All tables, in the order in which they stand in the file. */
+  /** Returns the sections of all tables, in file order. */
   static List<Section<?, ?>> of(Schema schema) {
     return schema.tables().stream().<Section<?, ?>>map(Section::new).toList();
   }
 
-  /** Stands before each row. */
+  /** Returns the tag that precedes each row. */
   int tag() {
     return encoding.id().tag();
   }
@@ -50,7 +50,9 @@ record Section<K extends Comparable<? super K>, V>(TableEncoding<K, V> encoding)
     return view.table(encoding.id()).rows() == 0;
   }
 
-  /** What puts the row; the bytes are decoded at once, and an encoding exception thrown here. */
+  /**
+   * Returns an action that stores the row. Decodes immediately, so encoding errors are thrown here.
+   */
   Consumer<Tables> put(byte[] key, byte[] record) {
     K decodedKey = encoding.decodeKey(key);
     V decoded = encoding.decode(record);

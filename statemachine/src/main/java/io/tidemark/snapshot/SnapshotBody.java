@@ -11,8 +11,8 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * The bytes of a snapshot file before its trailer, summed up while they are read. Used by one
- * thread.
+ * Streams the bytes of a snapshot file up to its trailer, and computes their checksum. Not
+ * thread-safe.
  */
 final class SnapshotBody extends InputStream {
 
@@ -33,7 +33,7 @@ final class SnapshotBody extends InputStream {
     this.in = source.open();
   }
 
-  /** Size of the whole file. */
+  /** Returns the size of the whole file. */
   long sizeBytes() {
     return sizeBytes;
   }
@@ -58,7 +58,7 @@ final class SnapshotBody extends InputStream {
     return read;
   }
 
-  /** Reads the rest, and the trailer; answers the checksum in hex if the two agree. */
+  /** Reads the rest of the file, verifies the checksum in the trailer, and returns it in hex. */
   String requireChecksum() throws IOException {
     transferTo(OutputStream.nullOutputStream());
     byte[] written = in.readNBytes(Sha256.BYTES);

@@ -5,10 +5,10 @@ import io.tidemark.core.ClusterRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a whole and checked snapshot file tells of itself.
+ * The metadata of a verified snapshot file.
  *
- * @param cluster the record of its cluster
- * @param access who may do what there; null if nobody has ever said
+ * @param cluster the cluster record
+ * @param access the access control settings; null if they were never set
  */
 public record SnapshotContent(
     SnapshotSummary summary, ClusterRecord cluster, @Nullable AccessRecord access) {}

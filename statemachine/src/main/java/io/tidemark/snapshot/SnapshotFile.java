@@ -17,13 +17,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
- * The replicated state as one file. The same state gives the same bytes.
+ * Reads and writes the replicated state as one file. The same state always produces the same bytes.
  *
  * <ol>
- *   <li>A file under its final name is whole: it was synced before it was renamed, and the
- *       directory after.
- *   <li>Nothing of a file is believed before its checksum was compared.
- *   <li>A store that was only half loaded has no record of a cluster, and so can't be used.
+ *   <li>A file with its final name is complete: it was fsynced before the rename, and its directory
+ *       afterwards.
+ *   <li>No content is used before the checksum has been verified.
+ *   <li>A partially loaded store has no cluster record, so it can't be used.
  * </ol>
  */
 public final class SnapshotFile {
@@ -31,15 +31,17 @@ public final class SnapshotFile {
   private SnapshotFile() {}
 
   /**
-   * Writes the view's state, in place of an older file of this name, and makes it durable.
+   * Writes the view's state durably, replacing any existing file.
    *
-   * @throws UncheckedIOException if the disk refuses; then no file of this name is new
+   * @throws UncheckedIOException on a disk error; no partial file is left under this name
    */
   public static SnapshotSummary write(View view, Path file) {
     return write(view, file, Sealing.NONE);
   }
 
-  /** Does the same with bytes that are sealed before they reach the disk. */
+  /**
+   * Writes the state like {@link #write(View, Path)}, passing the bytes through {@code sealing}.
+   */
   public static SnapshotSummary write(View view, Path file, Sealing sealing) {
     return write(view, file, sealing, Schema.CURRENT);
   }
@@ -58,9 +60,9 @@ public final class SnapshotFile {
   }
 
   /**
-   * Reads the whole file and checks all of it.
+   * Reads and verifies the whole file.
    *
-   * @throws BrokenSnapshotException if it can't be believed
+   * @throws BrokenSnapshotException if it is invalid
    * @throws UncheckedIOException if the disk fails
    */
   public static SnapshotSummary verify(Path file) {
@@ -68,24 +70,24 @@ public final class SnapshotFile {
   }
 
   /**
-   * Reads the whole file, checks all of it, and tells what it is of.
+   * Reads and verifies the whole file, and returns its metadata.
    *
-   * @throws BrokenSnapshotException if it can't be believed
+   * @throws BrokenSnapshotException if it is invalid
    * @throws UncheckedIOException if the disk fails
    */
   public static SnapshotContent inspect(Path file) {
     return inspect(SnapshotSource.of(file));
   }
 
-  /** Does the same with bytes that may have to be decrypted first. */
+  /** Like {@link #inspect(Path)}, for a source that may be encrypted. */
   public static SnapshotContent inspect(SnapshotSource source) {
     return read(source, Section::put, Schema.CURRENT);
   }
 
   /**
-   * Which cluster's snapshot a file claims to be; nothing else of it is read or checked.
+   * Returns the cluster id in the file's header, without reading or verifying the rest.
    *
-   * @return empty for a file that does not begin as a snapshot of a known version
+   * @return empty if the file does not start like a snapshot of a known version
    */
   public static Optional<String> claimedCluster(Path file) throws IOException {
     try (DataInputStream in = new DataInputStream(Files.newInputStream(file))) {
@@ -98,18 +100,19 @@ public final class SnapshotFile {
   }
 
   /**
-   * Fills an empty store from the file, in transactions of bounded size, the cluster's record last.
+   * Fills an empty store from the file, in transactions of bounded size. The cluster record is
+   * written last.
    *
    * @throws IllegalArgumentException if the store is not empty
-   * @throws BrokenSnapshotException if the file can't be believed; if that shows only while it is
-   *     loaded, the store holds rows but no cluster
+   * @throws BrokenSnapshotException if the file is invalid; if that is only detected during
+   *     loading, the store has rows but no cluster record
    * @throws UncheckedIOException if the disk fails
    */
   public static SnapshotSummary load(Path file, Store emptyStore) {
     return load(SnapshotSource.of(file), emptyStore);
   }
 
-  /** Does the same with bytes that may have to be decrypted first. */
+  /** Like {@link #load(Path, Store)}, for a source that may be encrypted. */
   public static SnapshotSummary load(SnapshotSource source, Store emptyStore) {
     return load(source, emptyStore, Schema.CURRENT);
   }

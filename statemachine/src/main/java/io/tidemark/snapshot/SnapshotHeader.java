@@ -9,7 +9,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** What stands after the magic: version, and whose state at which place in the log it is. */
+/** The fields after the magic bytes: format version, cluster, epoch and log position. */
 record SnapshotHeader(int version, String clusterId, long epoch, LogPosition applied) {
 
   /** The format version that this node writes, and the highest that it reads. */
@@ -21,7 +21,7 @@ record SnapshotHeader(int version, String clusterId, long epoch, LogPosition app
     return new SnapshotHeader(VERSION, cluster.clusterId(), cluster.epoch(), cluster.applied());
   }
 
-  /** Whether the stream goes on as a snapshot of any version begins. */
+  /** Reads the magic bytes, and returns whether they are those of a snapshot of any version. */
   static boolean skipMagic(InputStream in) throws IOException {
     return Arrays.equals(in.readNBytes(MAGIC.length), MAGIC);
   }

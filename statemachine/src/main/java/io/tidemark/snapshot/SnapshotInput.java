@@ -15,12 +15,12 @@ import java.io.UTFDataFormatException;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** Reads what {@link SnapshotOutput} writes. Used by one thread, for one file. */
+/** Reads what {@link SnapshotOutput} writes. An instance reads one file and is not thread-safe. */
 final class SnapshotInput {
 
   private static final int BUFFER_BYTES = 1 << 16;
 
-  /** Where the rows go that were read, in the order of the file. */
+  /** Receives the rows in file order. */
   @FunctionalInterface
   interface Rows {
 
@@ -41,17 +41,17 @@ final class SnapshotInput {
     this.schema = schema;
   }
 
-  /** Throws unless the file is a snapshot, of any version, with the bytes that were written. */
+  /** Throws unless the file is a snapshot, of any version, with a valid checksum. */
   static void requireIntact(SnapshotSource source) throws IOException {
     try (SnapshotBody body = new SnapshotBody(source)) {
       if (!SnapshotHeader.skipMagic(body)) {
-        throw broken(source.file(), "is no snapshot of Tidemark: it does not begin as one");
+        throw broken(source.file(), "is not a Tidemark snapshot: its header is missing");
       }
       body.requireChecksum();
     }
   }
 
-  /** Reads a file that {@link #requireIntact} has passed; checks it once more on the way. */
+  /** Reads a file that has passed {@link #requireIntact}, verifying the checksum again. */
   static SnapshotContent read(SnapshotSource source, Rows rows, Schema schema) throws IOException {
     Path file = source.file();
     try (SnapshotBody body = new SnapshotBody(source)) {
@@ -59,9 +59,9 @@ final class SnapshotInput {
     } catch (EOFException e) {
       throw BrokenSnapshotException.of(file, "ends too soon", e);
     } catch (UTFDataFormatException e) {
-      throw BrokenSnapshotException.of(file, "has a header that is no text", e);
+      throw BrokenSnapshotException.of(file, "has a header with invalid UTF-8", e);
     } catch (MalformedEncodingException e) {
-      throw BrokenSnapshotException.of(file, "holds what is no row: " + e.getMessage(), e);
+      throw BrokenSnapshotException.of(file, "contains a malformed row: " + e.getMessage(), e);
     } catch (UnsupportedVersionException e) {
       throw BrokenSnapshotException.ofLaterVersion(file, "can't be read: " + e.getMessage());
     }
@@ -137,12 +137,12 @@ final class SnapshotInput {
     ClusterRecord cluster = RecordEncoding.decodeCluster(record);
     if (!Arrays.equals(key, RecordEncoding.clusterKey())
         || !SnapshotHeader.of(cluster).equals(header)) {
-      throw broken(file, "has a header that is not of its content");
+      throw broken(file, "has a header that does not match its content");
     }
     return cluster;
   }
 
-  /** Believes a length only as far as there are bytes. */
+  /** Reads bytes without trusting the length: memory is only allocated for bytes that exist. */
   private byte[] readBytes(int length, int lengthMax) throws IOException {
     if (length < 0 || length > lengthMax) {
       throw broken(file, "claims a length of %d bytes".formatted(length));

@@ -13,14 +13,16 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /**
- * Fills an empty store, some rows at a time: while these are stored, the next ones are read. Used
- * by one thread.
+ * Fills an empty store in batches, reading the next batch while the previous one is stored. Not
+ * thread-safe.
  */
 final class SnapshotLoad implements SnapshotInput.Rows, AutoCloseable {
 
   private static final int BATCH_ROWS_MAX = 10_000;
 
-  /** Few, because each collection copies the decoded rows that are not stored yet. */
+  /**
+   * Kept small, because every garbage collection copies the decoded rows that are not stored yet.
+   */
   private static final int BATCH_BYTES_MAX = 512 << 10;
 
   private final Store store;
@@ -54,14 +56,14 @@ final class SnapshotLoad implements SnapshotInput.Rows, AutoCloseable {
     }
   }
 
-  /** Stores the record that makes the store usable; nothing may follow. */
+  /** Stores the cluster record, which makes the store usable. No rows may follow. */
   void finish(ClusterRecord cluster) {
     flush();
     awaitStored();
     store.writeOnly(tables -> tables.putCluster(cluster));
   }
 
-  /** Waits for what is being stored. */
+  /** Waits for the batch that is being stored. */
   @Override
   public void close() {
     writer.close();

@@ -54,7 +54,7 @@ final class SnapshotOutput {
         HexFormat.of().formatHex(checksum));
   }
 
-  /** Leaves the file open, so that it can be synced behind its last byte. */
+  /** Keeps the file open, so that it can be fsynced after the last byte. */
   private static final class Unclosed extends FilterOutputStream {
 
     Unclosed(OutputStream out) {

@@ -5,23 +5,23 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Where the bytes of a snapshot come from. They are read twice. */
+/** Supplies the bytes of a snapshot. They are read twice. */
 public interface SnapshotSource {
 
-  /** The file that they are in. */
+  /** Returns the underlying file. */
   Path file();
 
-  /** How many there are. */
+  /** Returns the size of the snapshot, after any decryption. */
   long sizeBytes() throws IOException;
 
   /**
-   * Reads them from the beginning.
+   * Opens a stream at the first byte.
    *
-   * @throws BrokenSnapshotException here or later, if the file can't be believed
+   * @throws BrokenSnapshotException now or while reading, if the file is invalid
    */
   InputStream open() throws IOException;
 
-  /** The bytes of a file as they are. */
+  /** Returns a source for an unencrypted file. */
   static SnapshotSource of(Path file) {
     return new SnapshotSource() {
       @Override

@@ -13,14 +13,14 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 
 /**
- * SHA-256 over all rows, as they stand in a snapshot. Two nodes that have applied the log to the
- * same place have the same one.
+ * Computes SHA-256 over all rows in their snapshot encoding. Two nodes that have applied the log to
+ * the same position have the same hash.
  */
 public final class StateHash {
 
   private StateHash() {}
 
-  /** The hash of the view's state, as 64 characters of lower-case hex. */
+  /** Returns the hash of the view's state, as 64 lower-case hex digits. */
   public static String of(View view) {
     MessageDigest digest = Sha256.begin();
     try (DataOutputStream out =

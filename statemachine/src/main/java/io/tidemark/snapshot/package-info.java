@@ -1,6 +1,6 @@
 /**
- * The replicated state as one file: written beside the node's work, checked before a byte of it is
- * believed. {@code docs/internals/encoding.md} describes the format.
+ * Snapshots of the replicated state as one file, written in the background and verified before use.
+ * {@code docs/internals/encoding.md} describes the format.
  */
 @NullMarked
 package io.tidemark.snapshot;

@@ -5,8 +5,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the records of one table, but not the same bytes twice in a row: a busy cluster reads the
- * same rule again and again. Safe for use by many threads.
+ * Decodes the records of one table and caches the last result, because a busy cluster reads the
+ * same rule repeatedly. Thread-safe.
  *
  * @param <V> record, immutable
  */
@@ -28,7 +28,7 @@ final class LastRecord<V> {
     this.decoding = decoding;
   }
 
-  /** These bytes are likely to come next; decoded, they would give exactly this record. */
+  /** Primes the cache. The bytes must decode to exactly this record. */
   void expect(byte[] bytes, V record) {
     last = new Decoded<>(bytes, record);
   }

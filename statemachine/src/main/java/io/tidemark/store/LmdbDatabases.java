@@ -21,7 +21,7 @@ record LmdbDatabases(
     Dbi<ByteBuffer> meta,
     LastRecord<ClusterRecord> cluster,
     List<OfTable<?, ?>> tables) {
-  /** Where a table's rows are, and how they are written. */
+  /** A table's database and encoding. */
   record OfTable<K extends Comparable<? super K>, V>(
       Dbi<ByteBuffer> rows, TableEncoding<K, V> encoding, LastRecord<V> records) {
     OfTable(Dbi<ByteBuffer> rows, TableEncoding<K, V> encoding) {
@@ -39,12 +39,12 @@ record LmdbDatabases(
             .toList());
   }
 
-  /** How many databases {@link #open} opens. */
+  /** Returns how many databases {@link #open} opens. */
   static int count(Schema schema) {
     return schema.tables().size() + 1;
   }
 
-  /** A buffer for one key at a time; LMDB reads keys outside the Java heap only. */
+  /** Allocates a reusable key buffer. LMDB only reads keys from off-heap memory. */
   static ByteBuffer allocateKey() {
     return ByteBuffer.allocateDirect(TableEncoding.KEY_BYTES_MAX);
   }

@@ -10,53 +10,52 @@ import org.lmdbjava.LmdbException;
 import org.lmdbjava.Txn;
 
 /**
- * The transactions of an environment that only read. One that has ended is used again by the next
- * reader: to begin another costs many times what a reader usually does with it. Until then it holds
- * no page back.
+ * A pool of read-only transactions. They are reused because beginning one costs far more than a
+ * typical read. An idle transaction does not pin any pages.
  */
 final class LmdbReaders {
 
-  /** The most readers at once. */
-  private final Semaphore places;
+  /** Limits the number of concurrent readers. */
+  private final Semaphore permits;
 
   private final Env<ByteBuffer> env;
-  private final Queue<Txn<ByteBuffer>> ended = new ConcurrentLinkedQueue<>();
+  private final Queue<Txn<ByteBuffer>> idle = new ConcurrentLinkedQueue<>();
 
   LmdbReaders(Env<ByteBuffer> env, int countMax) {
     this.env = env;
-    this.places = new Semaphore(countMax);
+    this.permits = new Semaphore(countMax);
   }
 
-  /** Reads the last committed moment; waits for another reader to end if there are too many. */
+  /** Reads the latest committed state. Blocks while the maximum number of readers is active. */
   <R> R read(Function<Txn<ByteBuffer>, R> reading) {
-    places.acquireUninterruptibly();
+    permits.acquireUninterruptibly();
     try {
       Txn<ByteBuffer> txn = begin();
       try {
         return reading.apply(txn);
       } finally {
         txn.reset();
-        ended.add(txn);
+        idle.add(txn);
       }
     } finally {
-      places.release();
+      permits.release();
     }
   }
 
-  /** Ends them all for good; nobody may read any more. */
+  /** Closes all pooled transactions. No reads may follow. */
   void close() {
-    for (Txn<ByteBuffer> txn = ended.poll(); txn != null; txn = ended.poll()) {
+    for (Txn<ByteBuffer> txn = idle.poll(); txn != null; txn = idle.poll()) {
       try {
-        txn.renew(); // One that was reset would not be given back.
+        txn.renew(); // Closing a reset transaction would not free it.
         txn.close();
       } catch (LmdbException ignored) {
-        // The environment has failed, as was told then; when it closes, it frees the rest.
+        // The environment has failed, which was already reported. Closing it frees the rest.
       }
     }
   }
 
   private Txn<ByteBuffer> begin() {
-    Txn<ByteBuffer> txn = ended.poll();
+    Txn<ByteBuffer> txn = idle.poll();
     if (txn == null) {
       return env.txnRead();
     }

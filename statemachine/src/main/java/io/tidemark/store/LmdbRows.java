@@ -11,12 +11,12 @@ import org.lmdbjava.GetOp;
 import org.lmdbjava.Txn;
 
 /**
- * The rows of one database inside one transaction, as bytes. LMDB's own buffers point into the map
- * and are good until the next call only, so every row is copied before it leaves.
+ * The encoded rows of one database within one transaction. LMDB's buffers point into the memory map
+ * and are only valid until the next call, so every row is copied before it is returned.
  *
- * <p>LMDB has no checksums, so every value ends in one: CRC-32C over key and record, four bytes. A
- * page that comes back from the disk changed is found when its row is read, before it decides
- * anything or gets into a snapshot.
+ * <p>LMDB has no checksums, so every value ends with a four-byte CRC-32C over key and record. Disk
+ * corruption is thus detected when a row is read, before it affects a decision or gets into a
+ * snapshot.
  */
 final class LmdbRows {
 
@@ -29,7 +29,7 @@ final class LmdbRows {
   private final ByteBuffer keyBuffer;
 
   /**
-   * @param keyBuffer direct, the transaction's own
+   * @param keyBuffer a direct buffer owned by the transaction
    */
   LmdbRows(
       LmdbStore store,
@@ -90,7 +90,7 @@ final class LmdbRows {
     return visitor.test(key, record(key, value));
   }
 
-  /** The record of a value, if its checksum agrees. */
+  /** Verifies a value's checksum and returns the record in it. */
   private byte[] record(byte[] key, ByteBuffer value) {
     int length = value.remaining() - CHECKSUM_BYTES;
     if (length >= 0) {

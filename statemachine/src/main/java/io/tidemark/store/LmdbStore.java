@@ -21,31 +21,31 @@ import org.lmdbjava.LmdbException;
 import org.lmdbjava.Txn;
 
 /**
- * The live store: one LMDB environment, memory-mapped, with a database per table.
+ * The live store: one memory-mapped LMDB environment, with a database per table.
  *
  * <ol>
- *   <li>A cache of snapshot and log. It never syncs, so a file that an earlier process left may be
- *       torn; it is deleted unread, and the store always starts empty.
- *   <li>Readers see one committed moment and never wait for the writer; at most {@link
- *       #READERS_MAX} run at once, further ones wait for one of them to end.
+ *   <li>It is a cache of the snapshot and the log. It is never fsynced, so a file from an earlier
+ *       process may be corrupt. That file is deleted unread, and the store always starts empty.
+ *   <li>Readers see one committed state and never wait for the writer. At most {@link #READERS_MAX}
+ *       run at once; further readers wait.
  *   <li>A write transaction belongs to the platform thread that began it, as LMDB's lock does.
- *   <li>A row that does not come back as it was written fails the transaction.
- *   <li>The map never grows: a full one fails the write transaction with {@link
- *       StoreFailedException}, and nothing of it takes effect.
+ *   <li>A row with a wrong checksum fails the transaction.
+ *   <li>The map never grows. When it is full, the write transaction fails with {@link
+ *       StoreFailedException} and has no effect.
  * </ol>
  */
 public final class LmdbStore implements Store {
 
-  /** The most readers at once. */
+  /** The maximum number of concurrent readers. */
   public static final int READERS_MAX = 120;
 
   /**
-   * What a row may take of the map: twice what the largest one does, as changed pages are written
-   * beside the old ones, which stay while anybody reads them.
+   * The map space budgeted per row: twice the largest row, because pages are copied on write and
+   * the old ones are kept while readers use them.
    */
   private static final long ROW_BYTES_MAX = 20 << 10;
 
-  /** Names the library if it is not to be unpacked. */
+  /** The system property that names a native library to use instead of the bundled one. */
   private static final String NATIVE_LIBRARY = "lmdbjava.native.lib";
 
   private static final String UNPACKED_INTO = "lmdbjava.extract.dir";
@@ -62,7 +62,7 @@ public final class LmdbStore implements Store {
 
   private final Queue<ByteBuffer> keyBuffers = new ConcurrentLinkedQueue<>();
 
-  /** The writer's alone; null until it is needed, and after a transaction that was aborted. */
+  /** Only used by the writer. Null until first needed, and after an aborted transaction. */
   private @Nullable RequestIndex requests;
 
   private LmdbStore(Path directory, long mapSizeBytes, Env<ByteBuffer> env, Schema schema) {
@@ -75,11 +75,11 @@ public final class LmdbStore implements Store {
   }
 
   /**
-   * Opens an empty store, in place of whatever an earlier process left in the directory.
+   * Opens an empty store, replacing any that an earlier process left in the directory.
    *
-   * @param directory made if absent; no other process may use it
-   * @param mapSizeBytes the most bytes that the store may ever take; a sparse file, so that unused
-   *     ones cost nothing; rounded down to whole pages
+   * @param directory created if absent; no other process may use it
+   * @param mapSizeBytes the maximum size of the store, rounded down to whole pages; the file is
+   *     sparse, so unused space costs nothing
    * @throws StoreFailedException if the directory can't be used
    */
   public static LmdbStore openEmpty(Path directory, long mapSizeBytes) {
@@ -127,8 +127,8 @@ public final class LmdbStore implements Store {
   }
 
   /**
-   * LMDB's binding unpacks its library into the directory for temporary files, where a process that
-   * is killed would leave it, each time another. What is in the store's directory goes with it.
+   * Makes lmdbjava unpack its native library into the store's directory, where it is deleted with
+   * the store. By default every killed process would leave a copy in the temporary directory.
    */
   private static void unpackInto(Path directory) {
     if (System.getProperty(NATIVE_LIBRARY) == null && System.getProperty(UNPACKED_INTO) == null) {
@@ -137,8 +137,8 @@ public final class LmdbStore implements Store {
   }
 
   /**
-   * A size of the map at which so many rows fit, whatever they hold, beside those of the tables
-   * with budgets of their own. It costs address space only: the file is as large as what is in it.
+   * Returns a map size that fits this many rows of any size, plus the tables with their own row
+   * limits. It only costs address space: the file grows with its contents.
    */
   public static long mapBytesFor(long rows) {
     return (rows + Schema.CURRENT.ownRowsMax()) * ROW_BYTES_MAX;
@@ -185,8 +185,8 @@ public final class LmdbStore implements Store {
   }
 
   /**
-   * How many bytes of the map are in use, up to the last page that was ever written. Space that was
-   * freed is used again before the map grows, and counts as used.
+   * Returns the bytes of the map in use, up to the highest page ever written. Freed pages count as
+   * used, and are reused before new ones.
    */
   public long mapUsedBytes() {
     return lock.reading(() -> (env.info().lastPageNumber + 1) * pageBytes);
@@ -204,7 +204,7 @@ public final class LmdbStore implements Store {
     }
   }
 
-  /** The index of what the tables of the write transaction hold. */
+  /** Returns the idempotency index of the write transaction's tables, building it if necessary. */
   RequestIndex requests(LmdbTables tables) {
     RequestIndex known = requests;
     if (known == null) {
@@ -214,7 +214,7 @@ public final class LmdbStore implements Store {
     return known;
   }
 
-  /** Runs one call to LMDB; what it throws becomes the one exception of the store. */
+  /** Runs one LMDB call, and translates its exceptions to {@link StoreFailedException}. */
   <R> R storing(Supplier<R> call) {
     try {
       return call.get();
@@ -223,7 +223,7 @@ public final class LmdbStore implements Store {
     }
   }
 
-  /** A row is not as it was written. */
+  /** Returns the exception for a row with a wrong checksum. */
   StoreFailedException changed(byte[] key) {
     return new StoreFailedException(
         "the live store in %s gave back a row other than it was written, under key %s; check the disk and the memory, and start the node again"

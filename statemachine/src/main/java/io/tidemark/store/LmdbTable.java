@@ -15,13 +15,11 @@ final class LmdbTable<K extends Comparable<? super K>, V> implements Table<K, V>
   private final LastRecord<V> records;
   private final @Nullable Watch<K, V> watch;
 
-  /** Takes note of the table's changes. */
+  /** Observes changes to the table. */
   @FunctionalInterface
   interface Watch<K, V> {
 
-    /**
-     * Called before the row is written, so that a look at the table doesn't show the change yet.
-     */
+    /** Called before the row is written, so the table does not show the change yet. */
     void changes(K key, @Nullable V before, @Nullable V after);
   }
 

@@ -23,7 +23,7 @@ final class LmdbTables implements Tables {
   private final ByteBuffer keyBuffer;
   private final LmdbRows meta;
 
-  /** In the schema's order; null until it is asked for. */
+  /** In schema order; each table is opened lazily. */
   private final @Nullable LmdbTable<?, ?>[] tables;
 
   LmdbTables(
@@ -58,7 +58,7 @@ final class LmdbTables implements Tables {
   }
 
   @Override
-  @SuppressWarnings("unchecked") // The schema's encoding of this very id has its types.
+  @SuppressWarnings("unchecked") // The schema's encoding for this id has the same type arguments.
   public <K extends Comparable<? super K>, V> Table<K, V> table(TableId<K, V> id) {
     int index = databases.schema().indexOf(id);
     LmdbTable<?, ?> opened = tables[index];

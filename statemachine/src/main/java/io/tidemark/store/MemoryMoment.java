@@ -8,7 +8,7 @@ import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a {@link MemoryStore} at one committed moment. Its maps are never changed.
+ * One committed version of a {@link MemoryStore}'s content. Its maps are never modified.
  *
  * @param tables the rows of each table, in the schema's order
  */

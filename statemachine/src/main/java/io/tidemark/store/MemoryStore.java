@@ -7,8 +7,8 @@ import io.tidemark.encoding.Schema;
 import java.util.function.Function;
 
 /**
- * The store in memory: for tests and simulation, and for offline work on a snapshot. A committed
- * moment is immutable; a write transaction copies the tables that it changes.
+ * An in-memory store for tests, simulation, and offline work on a snapshot. Committed versions are
+ * immutable; a write transaction copies the tables that it changes.
  */
 public final class MemoryStore implements Store {
 
@@ -16,12 +16,12 @@ public final class MemoryStore implements Store {
   private final Schema schema;
   private volatile MemoryMoment committed;
 
-  /** An empty store, without the record of a cluster. */
+  /** Creates an empty store, without a cluster record. */
   public MemoryStore() {
     this(Schema.CURRENT);
   }
 
-  /** An empty store with these tables. */
+  /** Creates an empty store with these tables. */
   public MemoryStore(Schema schema) {
     this.schema = schema;
     this.committed = MemoryMoment.empty(schema);

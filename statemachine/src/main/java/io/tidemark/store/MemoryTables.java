@@ -32,7 +32,7 @@ final class MemoryTables implements Tables {
     scope.end();
   }
 
-  /** What the transaction leaves behind when it commits. */
+  /** Returns the version that results from committing this transaction. */
   MemoryMoment moment() {
     List<NavigableMap<?, ?>> rows = new ArrayList<>();
     tables.forEach(table -> rows.add(table.rowsByKey()));
@@ -56,12 +56,12 @@ final class MemoryTables implements Tables {
   }
 
   @Override
-  @SuppressWarnings("unchecked") // What stands at the id's place was put there through the id.
+  @SuppressWarnings("unchecked") // The table at this index is only ever written through this id.
   public <K extends Comparable<? super K>, V> Table<K, V> table(TableId<K, V> id) {
     return (MemoryTable<K, V>) tables.get(schema.indexOf(id));
   }
 
-  @SuppressWarnings("unchecked") // As above; the types only come back with the id.
+  @SuppressWarnings("unchecked") // As above: the id restores the real type arguments.
   private MemoryTable<?, ?> tableOf(NavigableMap<?, ?> rows) {
     return new MemoryTable<>(scope, (NavigableMap<String, Object>) rows);
   }

@@ -1,6 +1,6 @@
 package io.tidemark.store;
 
-/** How long the view or the tables of one transaction may be used. Used by one thread. */
+/** Prevents use of a transaction's view or tables after it has ended. Not thread-safe. */
 final class Scope {
 
   private final boolean writable;

@@ -1,6 +1,6 @@
 package io.tidemark.store;
 
-/** The live store can't be read or written. A fault of this node, which must halt. */
+/** Thrown when the live store can't be read or written. The node must halt. */
 public final class StoreFailedException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

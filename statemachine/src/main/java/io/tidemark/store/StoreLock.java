@@ -5,17 +5,17 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 
 /**
- * When a transaction of a store may run.
+ * Coordinates the transactions of a store.
  *
  * <ol>
- *   <li>Any number of readers, beside one writer.
- *   <li>None after {@link #close}, which waits for those that run.
- *   <li>No writer inside a writer: it would wait for itself.
+ *   <li>Any number of readers may run concurrently with one writer.
+ *   <li>No transaction starts after {@link #close}, which waits for running ones.
+ *   <li>Write transactions can't be nested, because that would deadlock.
  * </ol>
  */
 final class StoreLock {
 
-  /** Held shared by every transaction, and alone by closing. */
+  /** Every transaction holds the read lock; closing takes the write lock. */
   private final ReentrantReadWriteLock open = new ReentrantReadWriteLock();
 
   private final ReentrantLock writing = new ReentrantLock();
@@ -50,7 +50,7 @@ final class StoreLock {
         });
   }
 
-  /** Waits for running transactions; the first call releases. */
+  /** Waits for running transactions. Only the first call runs {@code release}. */
   void close(Runnable release) {
     if (open.getReadHoldCount() > 0) {
       throw new IllegalStateException("a store can't be closed by its own transaction");

@@ -1,4 +1,4 @@
-/** The adapters of the port {@link io.tidemark.core.Store}: LMDB, and its twin in memory. */
+/** The implementations of {@link io.tidemark.core.Store}: one on LMDB and one in memory. */
 @NullMarked
 package io.tidemark.store;
 

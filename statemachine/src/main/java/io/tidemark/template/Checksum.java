@@ -5,12 +5,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A check over what is printed before it, or behind it if it {@linkplain #isInFront stands in
- * front}. Characters outside of its alphabet, such as the letters of a prefix before a Luhn digit,
- * and hyphens, are passed over.
+ * A check digit algorithm. It covers the text before the check digits, or the text after them if
+ * {@link #isInFront} is true. Characters outside its alphabet are ignored, such as hyphens, or a
+ * letter prefix before a Luhn digit.
  */
 public enum Checksum {
-  /** ISO/IEC 7812-1: one digit; detects every wrong digit, and swaps of neighbours but 09. */
+  /** ISO/IEC 7812-1: one digit; detects every wrong digit, and adjacent swaps except of 0 and 9. */
   LUHN(1, "0123456789") {
     @Override
     String over(CharSequence text) {
@@ -78,8 +78,9 @@ public enum Checksum {
     }
   },
   /**
-   * GS1 General Specifications, as in GTIN, EAN, GLN and SSCC: one digit; weights 3 and 1 in turn,
-   * from the right; detects every wrong digit, and swaps of neighbours but those that differ by 5.
+   * GS1 General Specifications, as in GTIN, EAN, GLN and SSCC: one digit, with alternating weights
+   * 3 and 1 from the right. Detects every wrong digit, and adjacent swaps unless the digits differ
+   * by 5.
    */
   GS1(1, "0123456789") {
     @Override
@@ -102,8 +103,8 @@ public enum Checksum {
     }
   },
   /**
-   * ISO 11649, the RF creditor reference: two digits in front, as {@link #MOD97} has them for what
-   * follows with {@code RF} behind it.
+   * ISO 11649, the RF creditor reference: two leading digits, computed with {@link #MOD97} over the
+   * following text with {@code RF} appended.
    */
   RF(2, "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ") {
     @Override
@@ -122,7 +123,7 @@ public enum Checksum {
     }
   };
 
-  /** What stands before the digits of {@link #RF}. */
+  /** The literal before the check digits of {@link #RF}. */
   static final String PREFIX_OF_RF = "RF";
 
   /** Damm's quasigroup of order 10, weakly totally antisymmetric. */
@@ -144,43 +145,43 @@ public enum Checksum {
     this.alphabet = alphabet;
   }
 
-  /** The checksum that a template names. */
+  /** Looks up a checksum by its name in templates. */
   static Optional<Checksum> of(String word) {
     return Arrays.stream(values()).filter(check -> check.word().equals(word)).findFirst();
   }
 
-  /** How a template names it. */
+  /** Returns the name used in templates. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** How many digits it prints. */
+  /** Returns the number of check digits. */
   int width() {
     return width;
   }
 
-  /** What it takes note of. */
+  /** Returns the characters that affect the checksum. */
   AsciiSet alphabet() {
     return AsciiSet.of(alphabet);
   }
 
-  /** The digits to print beside a text. */
+  /** Computes the check digits of a text. */
   abstract String over(CharSequence text);
 
-  /** Whether it covers what stands behind it, not what stands before it. */
+  /** Returns whether the check digits precede the text that they cover. */
   boolean isInFront() {
     return false;
   }
 
-  /** Whether the first templates did not have it. */
+  /** Returns whether it was added after the first version of templates. */
   boolean isLater() {
     return false;
   }
 
   /**
-   * The digits to print into an ID.
+   * Computes the check digits of a complete ID.
    *
-   * @param begin where they stand in it
+   * @param begin their offset in the ID
    */
   String within(CharSequence id, int begin) {
     return over(
@@ -198,7 +199,7 @@ public enum Checksum {
     return c >= 'a' && c <= 'z' ? c - 'a' + 10 : digit(c);
   }
 
-  /** The product in the dihedral group of order 10: 0 to 4 are rotations, 5 to 9 reflections. */
+  /** Multiplies in the dihedral group of order 10: 0 to 4 are rotations, 5 to 9 reflections. */
   private static int times(int a, int b) {
     int turn = a < 5 ? a + b % 5 : a - b % 5 + 5;
     return turn % 5 + ((a < 5) == (b < 5) ? 0 : 5);

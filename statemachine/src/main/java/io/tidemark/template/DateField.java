@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A part of a date that a template can print, named by the pattern letters of {@code java.time} as
- * far as it has them: numbers of a fixed width alone.
+ * A date field that a template can print. Only fixed-width numeric fields are supported. They use
+ * the pattern letters of {@code java.time} where it has them.
  */
 enum DateField {
   YEAR(4, "yyyy", "uuuu"),
@@ -33,7 +33,7 @@ enum DateField {
   FIRST_YEAR_OF_CENTURY(2, "FF"),
   LAST_YEAR_OF_CENTURY(2, "ff");
 
-  /** The year that two digits count from. */
+  /** The base year of two-digit years. */
   static final int CENTURY = 2000;
 
   private static final int CENTURY_YEARS = 100;
@@ -41,7 +41,7 @@ enum DateField {
   private final int width;
   private final String pattern;
 
-  /** Another way to write it; the same again if there is none. */
+  /** An alternative pattern; equal to {@link #pattern} if there is none. */
   private final String alias;
 
   DateField(int width, String pattern) {
@@ -64,7 +64,7 @@ enum DateField {
     return width;
   }
 
-  /** Its number in a period that has the field. */
+  /** Returns the field's value in a period that has the field. */
   int of(Period period) {
     return switch (this) {
       case YEAR -> period.firstDay().getYear();
@@ -82,7 +82,7 @@ enum DateField {
     };
   }
 
-  /** The field with all its digits. */
+  /** Returns the four-digit field for a two-digit year, and otherwise this field. */
   DateField whole() {
     return switch (this) {
       case YEAR_OF_CENTURY -> YEAR;
@@ -93,23 +93,23 @@ enum DateField {
     };
   }
 
-  /** Whether it is the last two digits of a year. */
+  /** Returns whether this is a two-digit year. */
   boolean isOfCentury() {
     return whole() != this;
   }
 
-  /** Whether the first templates did not have it. */
+  /** Returns whether it was added after the first version of templates. */
   boolean isLater() {
     return isOfCentury() || this == FIRST_YEAR || this == LAST_YEAR;
   }
 
-  /** Whether the year of the period is one that two digits stand for. */
+  /** Returns whether two digits can represent the period's year. */
   boolean isWithinCentury(Period period) {
     int year = whole().of(period);
     return year >= CENTURY && year < CENTURY + CENTURY_YEARS;
   }
 
-  /** The fields that are the same throughout every period. */
+  /** Returns the fields that are constant within each period. */
   static Set<DateField> knownTo(Recurrence recurrence) {
     Set<DateField> known =
         switch (recurrence.reset()) {
@@ -133,9 +133,10 @@ enum DateField {
   }
 
   /**
-   * Whether the fields tell periods apart, as far as two digits stand for one year.
+   * Returns whether the fields identify a period uniquely, assuming that two-digit years are
+   * unambiguous.
    *
-   * @param fields {@linkplain #knownTo known} ones
+   * @param fields a subset of {@link #knownTo}
    */
   static boolean determine(Reset reset, Set<DateField> fields) {
     return switch (reset) {
@@ -159,7 +160,7 @@ enum DateField {
     return fields.stream().anyMatch(field -> field.whole() == whole);
   }
 
-  /** A pattern that tells the periods apart, for messages. */
+  /** Returns a pattern that identifies the periods uniquely, for error messages. */
   static String example(Recurrence recurrence) {
     boolean calendar = recurrence.yearStart().isJanuary1();
     return switch (recurrence.reset()) {

@@ -1,7 +1,8 @@
 package io.tidemark.template;
 
 /**
- * A template that is none, or that could print one string twice. The message says where and why.
+ * Thrown for a template that is invalid or could produce duplicates. The message says where and
+ * why.
  */
 public final class MalformedTemplateException extends Exception {
 

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** How a number is written. The words of the templates are the names in lower case. */
+/** The base and alphabet in which a number is printed. Templates use the names in lower case. */
 public enum NumberBase {
   BASE10("0123456789"),
   BASE16("0123456789ABCDEF"),
@@ -21,17 +21,16 @@ public enum NumberBase {
     this.symbols = symbols;
   }
 
-  /** The base that a template names. */
+  /** Looks up a base by its name in templates. */
   static Optional<NumberBase> of(String word) {
     return Arrays.stream(values()).filter(base -> base.word().equals(word)).findFirst();
   }
 
-  /** How a template names it. */
+  /** Returns the name used in templates. */
   public String word() {
     return "base" + radix();
   }
 
-  /** How many symbols there are. */
   public int radix() {
     return symbols.length();
   }
@@ -44,12 +43,12 @@ public enum NumberBase {
     return symbols.charAt(digit);
   }
 
-  /** The digit that a symbol stands for; -1 if it is none. */
+  /** Returns the value of a symbol, or -1 if it is not in the alphabet. */
   int digit(char symbol) {
     return symbols.indexOf(symbol);
   }
 
-  /** How many numbers have no more symbols than that; {@link Long#MAX_VALUE} if more. */
+  /** Returns how many numbers fit in the width, capped at {@link Long#MAX_VALUE}. */
   public long capacity(int width) {
     long capacity = 1;
     for (int i = 0; i < width; i++) {
@@ -61,7 +60,7 @@ public enum NumberBase {
     return capacity;
   }
 
-  /** How many symbols 2^63 - 1 has, the most of any number. */
+  /** Returns the width of the largest number, 2^63 - 1. */
   int widthMax() {
     int width = 1;
     for (long rest = Long.MAX_VALUE / radix(); rest > 0; rest /= radix()) {
@@ -88,7 +87,7 @@ public enum NumberBase {
     }
   }
 
-  /** Whether the text has symbols of this base alone. */
+  /** Returns whether the text contains only symbols of this base. */
   boolean parsesEach(CharSequence text) {
     return text.chars().allMatch(c -> digit((char) c) >= 0);
   }

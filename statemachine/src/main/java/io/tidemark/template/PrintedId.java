@@ -5,23 +5,23 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a printed ID says.
+ * The fields parsed from a templated ID.
  *
  * @param period empty if the line never resets
- * @param number the value, or its image under the line's permutation
- * @param check whether its check fits
- * @param node the node that issued it, if it says so
- * @param epoch the cluster's life number, if it says so
+ * @param number the value, or the permuted value if the template is opaque
+ * @param check whether the check digits are correct
+ * @param node the issuing node, if the template prints it
+ * @param epoch the cluster's epoch, if the template prints it
  */
 public record PrintedId(
     Optional<Period> period, long number, Check check, Optional<String> node, OptionalLong epoch) {
 
-  /** Whether the check fits. */
+  /** The result of verifying the check digits. */
   public enum Check {
-    /** The template has none. */
+    /** The template has no check digits. */
     ABSENT,
     VALID,
-    /** The ID was mistyped or tampered with: what it says is not to be believed. */
+    /** The ID was mistyped or tampered with, so its fields can't be trusted. */
     INVALID
   }
 }

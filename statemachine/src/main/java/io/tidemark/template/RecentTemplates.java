@@ -5,13 +5,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Compiles templates, but not the same one again and again: each request with a key needs that of
- * its rule several times, on every node. What is kept changes no result. Safe for use by many
- * threads.
+ * A cache of compiled templates. Each request with an idempotency key needs its rule's template
+ * several times, on every node. Caching never affects results. Thread-safe.
  */
 public final class RecentTemplates {
 
-  /** With so many, all are forgotten; those in use soon come back. */
+  /** The cache is cleared at this size; templates in use are soon compiled again. */
   static final int COUNT_MAX = 1_000;
 
   private final Map<Source, Template> known = new ConcurrentHashMap<>();

@@ -10,38 +10,38 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The compiled form of what the IDs of a sequence look like, such as {@code
+ * The compiled format of a sequence's IDs, such as {@code
  * ORD-{date:yyyyMMdd}-{seq:8}-{check:luhn}}.
  *
  * <ol>
- *   <li>The strings of two (period, value) pairs differ: see {@link UniquenessProof}.
- *   <li>A string is read back as the pair that it was printed from.
- *   <li>A value beyond {@link #valueMax}, or a period that it does not {@linkplain #prints print},
- *       is never printed.
+ *   <li>Different (period, value) pairs produce different strings: see {@link UniquenessProof}.
+ *   <li>Parsing a string returns the pair that it was printed from.
+ *   <li>Values above {@link #valueMax}, and periods that {@link #prints} rejects, are never
+ *       printed.
  * </ol>
  */
 public final class Template {
 
-  /** The most characters of a template. */
+  /** The maximum length of a template. */
   public static final int TEXT_LENGTH_MAX = 200;
 
-  /** The most characters of a printed ID. */
+  /** The maximum length of a printed ID. */
   public static final int ID_LENGTH_MAX = 200;
 
-  /** The most characters of a node's name. */
+  /** The maximum length of a node name. */
   public static final int NODE_LENGTH_MAX = 63;
 
   private final String text;
   private final Recurrence recurrence;
   private final List<Token> tokens;
 
-  /** The years that are printed by two digits. */
+  /** The two-digit year fields. */
   private final List<DateField> ofCentury;
 
   private final Token value;
   private final long valueMax;
 
-  /** For tokens that were proven to tell periods and values apart. */
+  /** The tokens must have passed the {@link UniquenessProof}. */
   Template(String text, Recurrence recurrence, List<Token> tokens) {
     this.text = text;
     this.recurrence = recurrence;
@@ -59,7 +59,7 @@ public final class Template {
     this.valueMax = valueMax(value);
   }
 
-  /** {@link #compile(String, Recurrence)} in the calendar's own years. */
+  /** Calls {@link #compile(String, Recurrence)} for years that begin on January 1. */
   public static Template compile(String text, Reset reset) throws MalformedTemplateException {
     return compile(text, Recurrence.of(reset));
   }
@@ -67,8 +67,8 @@ public final class Template {
   /**
    * Compiles a template.
    *
-   * @param recurrence how often the values start again
-   * @throws MalformedTemplateException if it is none, or could print one string twice
+   * @param recurrence how often the values reset
+   * @throws MalformedTemplateException if it is invalid or could produce duplicates
    */
   public static Template compile(String text, Recurrence recurrence)
       throws MalformedTemplateException {
@@ -86,22 +86,22 @@ public final class Template {
     return new Template(text, recurrence, tokens);
   }
 
-  /** How it was written. */
+  /** Returns the source text. */
   public String text() {
     return text;
   }
 
-  /** The largest value that it prints. */
+  /** Returns the largest value that the template can print. */
   public long valueMax() {
     return valueMax;
   }
 
-  /** Whether the value is permuted. */
+  /** Returns whether the value is permuted. */
   public boolean isOpaque() {
     return value instanceof Token.Opaque;
   }
 
-  /** The base in which the value is printed. */
+  /** Returns the base in which the value is printed. */
   public NumberBase base() {
     return switch (value) {
       case Token.Sequence sequence -> sequence.base();
@@ -110,24 +110,24 @@ public final class Template {
     };
   }
 
-  /** The fewest symbols that the value is printed in; for an opaque one, all that there are. */
+  /** Returns the minimum width of the value; for an opaque value, its exact width. */
   public int width() {
     return value.widthMin();
   }
 
-  /** Whether it can print a period's IDs: two digits of a year stand for 2000 to 2099. */
+  /** Returns whether it can print the period's IDs. Two-digit years only cover 2000 to 2099. */
   public boolean prints(Period period) {
     return ofCentury.isEmpty()
         || ofCentury.stream().allMatch(field -> field.isWithinCentury(period));
   }
 
-  /** Whether a value is printed alike by every node, at any time. */
+  /** Returns whether every node always prints a value the same way. */
   public boolean isRepeatable() {
     return tokens.stream()
         .noneMatch(token -> token instanceof Token.Random || token instanceof Token.Node);
   }
 
-  /** Whether it has anything that the first templates did not have. */
+  /** Returns whether it uses a feature added after the first version of templates. */
   public boolean isLater() {
     return tokens.stream().anyMatch(Token::isLater);
   }
@@ -135,9 +135,9 @@ public final class Template {
   /**
    * Prints an ID.
    *
-   * @param period of the value; null exactly if the line never resets
-   * @throws IllegalArgumentException if the value is beyond {@link #valueMax}, or the period is
-   *     none that it {@linkplain #prints prints}
+   * @param period the value's period; null if and only if the line never resets
+   * @throws IllegalArgumentException if the value is above {@link #valueMax}, or {@link #prints}
+   *     rejects the period
    */
   public String print(@Nullable Period period, long number, Surroundings surroundings) {
     if (number < 0 || number > valueMax) {
@@ -181,16 +181,20 @@ public final class Template {
     return id.toString();
   }
 
-  /** Reads an ID; empty if the template prints no such string, not even with a wrong check. */
+  /**
+   * Parses an ID, even one with wrong check digits; returns empty if it does not match the
+   * template.
+   */
   public Optional<PrintedId> read(String id) {
     return TemplateReading.read(tokens, recurrence, id).filter(this::isPrinted);
   }
 
   /**
-   * The IDs that a string may stand for which people typed, or a spreadsheet kept as a number.
+   * Returns the IDs that a string may mean if it was typed by hand or stored as a number in a
+   * spreadsheet.
    *
-   * @return the string itself if it is an ID; several if it can't be told which was meant; none if
-   *     it looks like no ID of the template
+   * @return the string itself if it is a valid ID; several IDs if it is ambiguous; none if it
+   *     resembles no ID of the template
    */
   public Set<String> spellings(String typed) {
     return TemplateSpelling.of(tokens, this::read, typed);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Takes the text of a template apart. Used by one thread, for one template. */
+/** Parses a template into tokens. An instance parses one template and is not thread-safe. */
 final class TemplateParser {
 
   private static final int RANDOM_WIDTH_MAX = 32;
@@ -91,7 +91,9 @@ final class TemplateParser {
     return written;
   }
 
-  /** {@code {seq}}, {@code {seq:8}}, {@code {seq:8+}}, each also with a base behind. */
+  /**
+   * Parses {@code {seq}}, {@code {seq:8}} or {@code {seq:8+}}, each optionally followed by a base.
+   */
   private static Token sequence(int at, String written, String options)
       throws MalformedTemplateException {
     Options read = Options.of(at, written, options);
@@ -151,7 +153,7 @@ final class TemplateParser {
     return new Token.Check(written, checksum.get());
   }
 
-  /** The pattern's fields and the characters between them, as tokens of their own. */
+  /** Adds a token for each field of a date pattern and for each literal between them. */
   private void date(int begin, String pattern) throws MalformedTemplateException {
     if (pattern.isEmpty()) {
       throw at(begin, "{date} needs a pattern, such as {date:yyyyMMdd}");
@@ -179,7 +181,7 @@ final class TemplateParser {
     endLiteral();
   }
 
-  /** Text in single quotes; two of them in a row are one. */
+  /** Parses text in single quotes. Two consecutive quotes mean one literal quote. */
   private int quoted(int begin, String pattern, int open) throws MalformedTemplateException {
     int at = open + 1;
     if (at < pattern.length() && pattern.charAt(at) == '\'') {
@@ -206,7 +208,7 @@ final class TemplateParser {
     throw at(at, "'%s' %s".formatted(letters, reasonAgainst(letters.charAt(0))));
   }
 
-  /** Why letters that {@code java.time} knows are not taken here. */
+  /** Explains why a {@code java.time} pattern letter is not supported. */
   private static String reasonAgainst(char letter) {
     return switch (letter) {
       case 'y', 'u', 'Y', 'F', 'f' ->
@@ -219,7 +221,7 @@ final class TemplateParser {
       case 'L', 'E', 'e', 'c', 'G', 'q' ->
           "depends on a language or a region; write numbers: yyyy, MM, dd, HH, DDD, YYYY, ww or Q";
       case 'm', 's', 'S', 'n', 'N', 'A' ->
-          "is finer than any period; a line starts again once an hour at most";
+          "is finer than any period; a sequence resets at most once an hour";
       case 'X', 'x', 'Z', 'z', 'O', 'V', 'v' ->
           "is a zone or an offset; a period has one label, also the hour that is repeated when"
               + " summer time ends";
@@ -233,13 +235,13 @@ final class TemplateParser {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
   }
 
-  /** A message that says where; people count from 1. */
+  /** Creates an exception that reports the 1-based position. */
   private static MalformedTemplateException at(int index, String reason) {
     return new MalformedTemplateException("at character %d: %s".formatted(index + 1, reason));
   }
 
   /**
-   * What stands behind the name of a token.
+   * The options after a token's name.
    *
    * @param width 0 if none is given
    * @param grows whether the width may be exceeded

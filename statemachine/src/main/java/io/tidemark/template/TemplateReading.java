@@ -14,8 +14,8 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Divides a string into a template's tokens, in the one way that there is, and reads each. Used by
- * one thread, for one string.
+ * Splits a string into a template's tokens, which is unambiguous, and parses each. An instance
+ * parses one string and is not thread-safe.
  */
 final class TemplateReading {
 
@@ -37,7 +37,10 @@ final class TemplateReading {
     return reading.divide() ? reading.result(recurrence) : Optional.empty();
   }
 
-  /** From the left to the token whose end can't be told there, then from the right to it. */
+  /**
+   * Scans from the left up to the first token whose end is ambiguous, then from the right back to
+   * it.
+   */
   private boolean divide() {
     int middle = UniquenessProof.firstOpenFromLeft(tokens);
     int begin = 0;
@@ -81,7 +84,7 @@ final class TemplateReading {
     return begin >= from ? begin : -1;
   }
 
-  /** Reads what stands between; false if the token can't have printed it. */
+  /** Parses a substring; returns false if the token can't have printed it. */
   private boolean take(Token token, int begin, int end) {
     int width = end - begin;
     if (width < token.widthMin() || width > token.widthMax()) {
@@ -123,7 +126,7 @@ final class TemplateReading {
     return before == null || before == found;
   }
 
-  /** A wrong check is news, not a string of another template, as long as it is digits. */
+  /** Accepts any digits. Wrong check digits are reported as invalid, not as a template mismatch. */
   private boolean takeCheck(Checksum checksum, int begin, String text) {
     boolean fits = checksum.within(id, begin).equals(text);
     check = fits ? PrintedId.Check.VALID : PrintedId.Check.INVALID;
@@ -148,11 +151,11 @@ final class TemplateReading {
           ? Period.ofWeek(recurrence, year(DateField.WEEK_YEAR), field(DateField.WEEK, 0))
           : recurrence.periodOf(day(recurrence), field(DateField.HOUR, 0));
     } catch (DateTimeException | IllegalArgumentException e) {
-      return null; // A day that no month has.
+      return null; // The date does not exist.
     }
   }
 
-  /** A day of the period; what the fields leave open is as on the first one. */
+  /** Returns a day in the period. Missing fields default to those of its first day. */
   private LocalDate day(Recurrence recurrence) {
     int calendarYear = year(DateField.YEAR);
     if (fields.containsKey(DateField.DAY_OF_YEAR) && calendarYear >= 0) {
@@ -173,7 +176,7 @@ final class TemplateReading {
     return LocalDate.of(inFirstYear ? firstYear : firstYear + 1, month, day);
   }
 
-  /** The calendar year in which the rule's year begins, by whatever field tells it. */
+  /** Returns the calendar year in which the fiscal year begins, from whichever field is present. */
   private int firstYear(YearStart yearStart, int calendarYear) {
     int first = year(DateField.FIRST_YEAR);
     int last = year(DateField.LAST_YEAR);
@@ -183,7 +186,7 @@ final class TemplateReading {
     return last < 0 ? calendarYear : yearStart.isJanuary1() ? last : last - 1;
   }
 
-  /** A year, by four digits or by two; -1 if it is not printed. */
+  /** Returns a year from its four-digit or two-digit field; -1 if neither is printed. */
   private int year(DateField whole) {
     if (fields.containsKey(whole)) {
       return field(whole, 0);

@@ -7,35 +7,38 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Finds the IDs of a template that a string may stand for which people typed, or a spreadsheet kept
- * as a number:
+ * Finds the IDs of a template that a string may mean if it was typed by hand or stored as a number
+ * in a spreadsheet. It tolerates:
  *
  * <ol>
- *   <li>in the other case, and with one of {@code 0 O o} or {@code 1 I i L l} for another;
- *   <li>without zeros in front of the value, or with more of them;
- *   <li>if that is none: with other separators than the template's, or without.
+ *   <li>wrong case, and confusion within {@code 0 O o} or {@code 1 I i L l};
+ *   <li>missing or extra leading zeros in the value;
+ *   <li>if that finds nothing, different or missing separators.
  * </ol>
  *
- * <p>Whatever could be two IDs yields both. A check that doesn't fit rules an ID out, unless only
- * characters were exchanged. Used by one thread, for one string.
+ * <p>An ambiguous string yields all candidates. Wrong check digits rule a candidate out, unless it
+ * differs from the string only by substituted characters. An instance handles one string and is not
+ * thread-safe.
  */
 final class TemplateSpelling {
 
-  /** The most IDs that are worth telling apart. */
+  /** A string with more candidates than this yields none. */
   private static final int FOUND_MAX = 8;
 
-  /** What takes longer to tell apart is told to be nothing. */
+  /** A search that takes more steps than this yields no candidates. */
   private static final int STEPS_MAX = 5_000;
 
   private static final List<String> LOOK_ALIKE = List.of("0Oo", "1IiLl");
 
   private static final String SEPARATORS = " \n-_/:|";
 
-  /** How much may be wrong with a string. */
+  /** Which errors the search tolerates. */
   private enum Leniency {
     SYMBOLS,
     SEPARATORS,
-    /** Letters that the template prints stand for digits, which only a check can tell. */
+    /**
+     * Letters that are valid in the template may also mean digits; only check digits can decide.
+     */
     CHECKED_SYMBOLS
   }
 
@@ -61,10 +64,10 @@ final class TemplateSpelling {
   }
 
   /**
-   * The IDs that a string may stand for.
+   * Returns the IDs that a string may mean.
    *
-   * @param reader reads what the tokens print, and nothing else
-   * @return the string itself if it is an ID
+   * @param reader parses exactly the strings that the tokens print
+   * @return the string itself if it is a valid ID
    */
   static Set<String> of(
       List<Token> tokens, Function<String, Optional<PrintedId>> reader, String typed) {
@@ -90,7 +93,9 @@ final class TemplateSpelling {
     if (!typed.isEmpty()
         && typed.length() < widthMin
         && typed.chars().allMatch(c -> c >= '0' && c <= '9')) {
-      accept("0".repeat(widthMin - typed.length()) + typed); // It was a number for a while.
+      accept(
+          "0".repeat(widthMin - typed.length())
+              + typed); // A spreadsheet may have dropped the zeros.
     }
     next(0, 0, new StringBuilder());
     if (steps > STEPS_MAX || valid.size() > FOUND_MAX) {
@@ -111,7 +116,7 @@ final class TemplateSpelling {
     }
   }
 
-  /** Goes on with a token; {@code id} has what the tokens before it print. */
+  /** Matches the token at the index; {@code id} holds the output of the preceding tokens. */
   private void next(int index, int from, StringBuilder id) {
     if (++steps > STEPS_MAX || valid.size() > FOUND_MAX) {
       return;
@@ -124,7 +129,7 @@ final class TemplateSpelling {
     }
     int length = id.length();
     if (tokens.get(index) instanceof Token.Literal(String literal)) {
-      int end = behind(literal, from);
+      int end = literalEnd(literal, from);
       if (end >= 0) {
         next(index + 1, end, id.append(literal));
       }
@@ -134,8 +139,8 @@ final class TemplateSpelling {
     id.setLength(length);
   }
 
-  /** Where a literal ends that begins there; -1 if it doesn't. */
-  private int behind(String literal, int from) {
+  /** Matches a literal at the offset and returns its end, or -1 if it does not match. */
+  private int literalEnd(String literal, int from) {
     int at = from;
     for (int i = 0; i < literal.length(); i++) {
       char c = literal.charAt(i);
@@ -150,7 +155,9 @@ final class TemplateSpelling {
     return at;
   }
 
-  /** Takes one more symbol of a token, which began at {@code start} in the ID, or ends it. */
+  /**
+   * Tries both ending the token that began at {@code start} in the ID, and adding a symbol to it.
+   */
   private void take(int index, int from, int start, StringBuilder id) {
     if (++steps > STEPS_MAX) {
       return;
@@ -172,14 +179,14 @@ final class TemplateSpelling {
     if (at == typed.length() || (width == token.widthMax() && !isValue)) {
       return;
     }
-    String meant = meant(token.alphabet(), typed.charAt(at));
-    for (int i = 0; i < meant.length(); i++) {
-      take(index, at + 1, start, id.append(meant.charAt(i)));
+    String candidates = candidates(token.alphabet(), typed.charAt(at));
+    for (int i = 0; i < candidates.length(); i++) {
+      take(index, at + 1, start, id.append(candidates.charAt(i)));
       id.setLength(length);
     }
   }
 
-  /** A value with as many zeros in front as the template prints. */
+  /** Gives a value the leading zeros that the template prints. */
   private static String padded(Token.Sequence token, String symbols) {
     char zero = token.base().symbol(0);
     int first = 0;
@@ -190,7 +197,7 @@ final class TemplateSpelling {
     return String.valueOf(zero).repeat(zeros) + symbols.substring(first);
   }
 
-  /** Behind separators that the template may not have; never at the beginning. */
+  /** Skips extra separators, except at the start of the string. */
   private int skipped(int from) {
     int at = from;
     while (leniency == Leniency.SEPARATORS
@@ -202,35 +209,37 @@ final class TemplateSpelling {
     return at;
   }
 
-  /** The symbols of an alphabet that a character may stand for. */
-  private String meant(AsciiSet alphabet, char c) {
+  /** Returns the symbols of the alphabet that a typed character may mean. */
+  private String candidates(AsciiSet alphabet, char c) {
     char other = otherCase(c);
     boolean isPrinted = alphabet.contains(c);
     boolean isFolded = !isPrinted && other != c && alphabet.contains(other);
-    StringBuilder meant = new StringBuilder();
+    StringBuilder candidates = new StringBuilder();
     if (isPrinted || isFolded) {
-      meant.append(isPrinted ? c : other);
+      candidates.append(isPrinted ? c : other);
     }
-    // An l among capitals is as likely a 1, and where both cases count, none is for the other.
+    // An l among capitals may just as well be a 1. In a case-sensitive alphabet, the other case is
+    // no more likely than a look-alike.
     boolean isDoubtful =
         isFolded
             && ((hasCapitals && c >= 'a') || (alphabet.contains('a') && alphabet.contains('A')));
     for (String alike : LOOK_ALIKE) {
       if (alike.indexOf(c) >= 0) {
         String others =
-            meant.isEmpty() || isDoubtful
+            candidates.isEmpty() || isDoubtful
                 ? alike
                 : leniency == Leniency.CHECKED_SYMBOLS ? alike.substring(0, 1) : "";
         others
             .chars()
-            .filter(a -> alphabet.contains((char) a) && meant.indexOf(Character.toString(a)) < 0)
-            .forEach(a -> meant.append((char) a));
+            .filter(
+                a -> alphabet.contains((char) a) && candidates.indexOf(Character.toString(a)) < 0)
+            .forEach(a -> candidates.append((char) a));
       }
     }
-    return meant.toString();
+    return candidates.toString();
   }
 
-  /** One character for all that are taken for it in a literal. */
+  /** Maps case variants and look-alikes to one character, for comparing literals. */
   private static char folded(char c) {
     for (String alike : LOOK_ALIKE) {
       if (alike.indexOf(c) >= 0) {

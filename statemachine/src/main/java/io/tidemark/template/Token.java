@@ -3,21 +3,21 @@ package io.tidemark.template;
 /** A part of a template. */
 sealed interface Token {
 
-  /** The fewest characters that it prints; at least 1. */
+  /** Returns the minimum printed width, at least 1. */
   int widthMin();
 
-  /** The most characters that it prints. */
+  /** Returns the maximum printed width. */
   int widthMax();
 
-  /** Every character that it may print. */
+  /** Returns the characters that it may print. */
   AsciiSet alphabet();
 
-  /** Every character that it may begin with. */
+  /** Returns the characters that it may begin with. */
   default AsciiSet first() {
     return alphabet();
   }
 
-  /** Every character that it may end with. */
+  /** Returns the characters that it may end with. */
   default AsciiSet last() {
     return alphabet();
   }
@@ -26,15 +26,17 @@ sealed interface Token {
     return widthMin() == widthMax();
   }
 
-  /** How a template writes it. */
+  /** Returns its source text in the template. */
   String text();
 
-  /** Whether the first templates did not have it, so that older versions refuse it. */
+  /**
+   * Returns whether it was added after the first version of templates, so older nodes reject it.
+   */
   default boolean isLater() {
     return false;
   }
 
-  /** Printed as it is. */
+  /** Literal text. */
   record Literal(String text) implements Token {
 
     @Override
@@ -64,10 +66,10 @@ sealed interface Token {
   }
 
   /**
-   * The value of the line.
+   * The sequence value.
    *
-   * @param widthMin padded to so many symbols
-   * @param widthMax the most symbols; values that need more can't be printed
+   * @param widthMin the width that it is padded to
+   * @param widthMax the maximum width; wider values can't be printed
    */
   record Sequence(String text, int widthMin, int widthMax, NumberBase base) implements Token {
 
@@ -96,7 +98,7 @@ sealed interface Token {
     }
   }
 
-  /** A number of the period's date. */
+  /** A field of the period's date. */
   record Date(String text, DateField field) implements Token {
 
     @Override
@@ -120,7 +122,7 @@ sealed interface Token {
     }
   }
 
-  /** A check over all else. */
+  /** Check digits over the rest of the ID. */
   record Check(String text, Checksum checksum) implements Token {
 
     @Override
@@ -144,7 +146,7 @@ sealed interface Token {
     }
   }
 
-  /** Random symbols, which no uniqueness rests on. */
+  /** Random symbols. Uniqueness does not depend on them. */
   record Random(String text, int width, NumberBase base) implements Token {
 
     @Override
@@ -163,7 +165,7 @@ sealed interface Token {
     }
   }
 
-  /** The name of the node that issues. */
+  /** The name of the issuing node. */
   record Node(String text) implements Token {
 
     private static final AsciiSet ALPHABET = AsciiSet.of("abcdefghijklmnopqrstuvwxyz0123456789._-");
@@ -184,7 +186,7 @@ sealed interface Token {
     }
   }
 
-  /** The cluster's life number. */
+  /** The cluster's epoch. */
   record Epoch(String text) implements Token {
 
     @Override

@@ -10,26 +10,27 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Shows that the strings of a template tell (period, value) apart, whatever random symbols, node
- * names and epochs are printed; or refuses the template.
+ * Proves that a template prints different strings for different (period, value) pairs, whatever
+ * random symbols, node names and epochs it prints. Rejects the template otherwise.
  *
  * <ol>
- *   <li>The value stands in it once, as a number of one base or as its image under a permutation.
- *   <li>The fields of its dates are the same throughout a period, and differ between periods. Two
- *       digits of a year tell it because {@linkplain Template#prints no other century is printed}.
- *   <li>A string can be divided into the tokens in one way only. From the left, a token of fixed
- *       width ends where it must, and one of variable width where the first character stands that
- *       it can't contain, if the next token begins with none that it can; the same from the right.
- *       Between the two walks one token at most is left, and it has what is left.
- *   <li>By 3 the string determines what each token printed; by 2 the dates determine the period; by
- *       1 the digits determine the value.
- *   <li>A check, if any, covers all that varies, in an alphabet that it tells apart. Where a
- *       standard says what stands beside it, that is required too.
+ *   <li>The value appears exactly once, in one base, either plain or permuted.
+ *   <li>The date fields are constant within a period and differ between periods. Two-digit years
+ *       suffice because {@linkplain Template#prints only one century is printed}.
+ *   <li>A string can be split into tokens in only one way. Scanning from the left, a fixed-width
+ *       token ends after its width. A variable-width token ends at the first character outside its
+ *       alphabet, provided that the next token can't begin with a character inside it. The same
+ *       holds from the right. At most one token remains between the two scans, and it gets the
+ *       remaining text.
+ *   <li>By 3, the string determines what each token printed. By 2, the dates determine the period.
+ *       By 1, the digits determine the value.
+ *   <li>Check digits, if any, cover all variable tokens, and distinguish all symbols of their
+ *       alphabets. If their standard prescribes the surrounding format, that is required too.
  * </ol>
  */
 final class UniquenessProof {
 
-  /** How many digits the keys of GS1 have. */
+  /** The valid lengths of GS1 keys. */
   private static final Set<Integer> GS1_WIDTHS = Set.of(8, 12, 13, 14, 17, 18);
 
   private static final int CREDITOR_REFERENCE_WIDTH_MAX = 25;
@@ -37,7 +38,7 @@ final class UniquenessProof {
   private UniquenessProof() {}
 
   /**
-   * @throws MalformedTemplateException if one of the five can't be shown
+   * @throws MalformedTemplateException if one of the five properties does not hold
    */
   static void require(List<Token> tokens, Recurrence recurrence) throws MalformedTemplateException {
     requireOneValue(tokens);
@@ -86,14 +87,14 @@ final class UniquenessProof {
     int right = lastOpenFromRight(tokens);
     if (left < right) {
       throw new MalformedTemplateException(
-          "%s and %s vary in width, and nothing between tells where one ends: two values could"
+          "%s and %s vary in width, and nothing separates them: two values could"
                   .formatted(tokens.get(left).text(), tokens.get(right).text())
-              + " print the same; put a character between that they can't contain, or give a"
+              + " print the same; separate them with a character that they can't contain, or set a"
               + " width");
     }
   }
 
-  /** The first token whose end a walk from the left can't tell. */
+  /** Returns the index of the first token whose end is ambiguous when scanning from the left. */
   static int firstOpenFromLeft(List<Token> tokens) {
     for (int i = 0; i < tokens.size() - 1; i++) {
       Token token = tokens.get(i);
@@ -104,7 +105,7 @@ final class UniquenessProof {
     return tokens.size() - 1;
   }
 
-  /** The last token whose beginning a walk from the right can't tell. */
+  /** Returns the index of the last token whose start is ambiguous when scanning from the right. */
   static int lastOpenFromRight(List<Token> tokens) {
     for (int i = tokens.size() - 1; i > 0; i--) {
       Token token = tokens.get(i);
@@ -133,14 +134,14 @@ final class UniquenessProof {
       Check check = (Check) tokens.get(place);
       if (i > place && !check.checksum().isInFront()) {
         throw new MalformedTemplateException(
-            "%s stands behind %s, which covers what stands before it; move the check to the end"
+            "%s comes after %s, which covers only the text before it; move the check to the end"
                 .formatted(token.text(), check.text()));
       }
-      requireTellsApart(check, token);
+      requireDistinguishable(check, token);
     }
   }
 
-  /** What a check's standard says of the whole. */
+  /** Checks the format that the checksum's standard prescribes for the whole ID. */
   private static void requireStandard(List<Token> tokens) throws MalformedTemplateException {
     for (int i = 0; i < tokens.size(); i++) {
       if (tokens.get(i) instanceof Check(_, Checksum checksum)) {
@@ -162,7 +163,7 @@ final class UniquenessProof {
         || !GS1_WIDTHS.contains(digits)) {
       throw new MalformedTemplateException(
           "is no GTIN, EAN, GLN or SSCC, which has 8, 12, 13, 14, 17 or 18 digits and nothing else,"
-              + " with {check:gs1} at the end; write such as 400638{seq:6}{check:gs1}");
+              + " with {check:gs1} at the end; for example 400638{seq:6}{check:gs1}");
     }
   }
 
@@ -173,8 +174,8 @@ final class UniquenessProof {
         || !tokens.getFirst().text().equals(Checksum.PREFIX_OF_RF)
         || !tokens.stream().allMatch(t -> t.alphabet().isWithin(alphabet))) {
       throw new MalformedTemplateException(
-          "is no RF creditor reference, which has digits and upper-case letters behind"
-              + " RF{check:rf}; write such as RF{check:rf}{seq:8}");
+          "is no RF creditor reference, which has digits and upper-case letters after"
+              + " RF{check:rf}; for example RF{check:rf}{seq:8}");
     }
     if (widthMax(tokens) > CREDITOR_REFERENCE_WIDTH_MAX) {
       throw new MalformedTemplateException(
@@ -187,20 +188,20 @@ final class UniquenessProof {
     return tokens.stream().mapToInt(Token::widthMax).sum();
   }
 
-  private static void requireTellsApart(Check check, Token token)
+  private static void requireDistinguishable(Check check, Token token)
       throws MalformedTemplateException {
     Checksum checksum = check.checksum();
     if (token instanceof Token.Node && checksum == Checksum.MOD97) {
-      return; // Its hyphens and dots are passed over, but no two letters are taken for one.
+      return; // Hyphens and dots are ignored, but all letters of a node name are distinguished.
     }
     if (!token.alphabet().isWithin(checksum.alphabet())) {
       throw new MalformedTemplateException(
-          "%s reads digits alone, but %s prints more; take {check:mod97} or base10"
+          "%s reads digits alone, but %s prints more; use {check:mod97} or base10"
               .formatted(check.text(), token.text()));
     }
     if (checksum == Checksum.MOD97 && hasBothCases(token.alphabet())) {
       throw new MalformedTemplateException(
-          "%s takes upper and lower case for the same, but %s prints both; take base36 or base32"
+          "%s takes upper and lower case for the same, but %s prints both; use base36 or base32"
               .formatted(check.text(), token.text()));
     }
   }

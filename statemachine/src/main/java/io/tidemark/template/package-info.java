@@ -1,7 +1,7 @@
 /**
- * What the IDs of a sequence look like: a template, compiled once. Like the core that judges rules
- * by it, it depends on nothing but its input: not on a locale, a time zone table or a version of
- * the JDK.
+ * Templates, which define the format of a sequence's IDs. The deterministic core uses them to
+ * validate rules, so they depend only on their input: not on the locale, time zone tables or the
+ * JDK version.
  */
 @NullMarked
 package io.tidemark.template;

@@ -171,7 +171,7 @@ final class SnapshotFileTest {
     Files.writeString(file(), "PK and many more bytes that are no snapshot of Tidemark");
     BrokenSnapshotException foreign =
         assertThrows(BrokenSnapshotException.class, () -> SnapshotFile.verify(file()));
-    assertTrue(foreign.toString().contains("is no snapshot of Tidemark"), foreign.toString());
+    assertTrue(foreign.toString().contains("is not a Tidemark snapshot"), foreign.toString());
   }
 
   @Test

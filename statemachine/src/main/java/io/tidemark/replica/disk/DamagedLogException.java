@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * What Ratis has stored can't be what this node acknowledged. It must not vote without it, and not
- * go on from the rest.
+ * Thrown when Ratis' files lack something that this node acknowledged. The node must neither vote
+ * nor continue with the remaining data.
  */
 public final class DamagedLogException extends IOException {
 
@@ -15,6 +15,6 @@ public final class DamagedLogException extends IOException {
     super(
         "%s %s; this replica has lost something it had acknowledged and must not vote: restore the"
                 .formatted(file, found)
-            + " file as it was, or let the node join anew with an empty directory");
+            + " file as it was, or let the node rejoin with an empty directory");
   }
 }

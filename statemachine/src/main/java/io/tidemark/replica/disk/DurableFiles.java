@@ -17,20 +17,20 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * File changes that survive a power cut once the method has returned. A rename is durable only when
- * the directory is forced, too.
+ * File operations that survive a power failure once the method has returned. A rename is only
+ * durable after its directory is fsynced.
  */
 public final class DurableFiles {
 
   private DurableFiles() {}
 
-  /** Port: makes a file's content, or the names in a directory, durable. */
+  /** Port: fsyncs a file or a directory. */
   @FunctionalInterface
   public interface Force {
     void force(Path path) throws IOException;
   }
 
-  /** Replaces a file's content: a reader sees the old one or the new one, whole. */
+  /** Replaces a file's content atomically. */
   static void replace(Path file, byte[] content) throws IOException {
     Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
     try (FileChannel channel = FileChannel.open(temporary, CREATE, TRUNCATE_EXISTING, WRITE)) {
@@ -43,7 +43,7 @@ public final class DurableFiles {
     move(temporary, file);
   }
 
-  /** Renames within a file system, in place of an older file. */
+  /** Renames a file within a file system, replacing any existing target. */
   static void move(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     forceDirectory(parentOf(to));
@@ -52,26 +52,26 @@ public final class DurableFiles {
     }
   }
 
-  /** Forces what was written to a file. */
+  /** Fsyncs a file. */
   static void force(Path file) throws IOException {
     try (FileChannel channel = FileChannel.open(file, WRITE)) {
       channel.force(true);
     }
   }
 
-  /** Forces the name of a file, or that it is gone. */
+  /** Fsyncs the file's directory, which makes its creation or deletion durable. */
   static void forceParent(Path file) throws IOException {
     forceDirectory(parentOf(file));
   }
 
-  /** Forces the names in a directory. */
+  /** Fsyncs a directory. */
   public static void forceDirectory(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory, READ)) {
       channel.force(true);
     }
   }
 
-  /** Forces the files of a directory and the directory itself. */
+  /** Fsyncs a directory and the files in it. */
   static void forceWithFiles(Path directory) throws IOException {
     for (Path file : list(directory)) {
       force(file);
@@ -79,7 +79,7 @@ public final class DurableFiles {
     forceDirectory(directory);
   }
 
-  /** The entries of a directory, sorted by name; none if it does not exist. */
+  /** Returns a directory's entries, sorted by name; empty if it does not exist. */
   public static List<Path> list(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class LogSegmentFile {
 
   /**
-   * The most bytes of an entry with all its wrapping. Never to be lowered: what the log holds above
-   * it can't be read any more.
+   * The maximum size of an entry including its framing. Never lower it: larger entries in existing
+   * logs would become unreadable.
    */
   public static final int RECORD_BYTES_MAX = 2 * EntryEncoding.ENTRY_BYTES_MAX;
 
@@ -36,7 +36,7 @@ public final class LogSegmentFile {
   private long term;
   private @Nullable String trouble;
 
-  /** One entry found whole. */
+  /** An intact entry. */
   private record Frame(int endBytes, long index, long term) {}
 
   private LogSegmentFile(byte[] bytes, long startIndex, long termBefore) {
@@ -46,10 +46,10 @@ public final class LogSegmentFile {
   }
 
   /**
-   * Reads the file as far as it is whole.
+   * Reads the file up to the first damage.
    *
-   * @param startIndex of the first entry
-   * @param termBefore of the entry before it
+   * @param startIndex the index of the first entry
+   * @param termBefore the term of the preceding entry
    */
   static LogSegmentFile read(Path file, long startIndex, long termBefore) throws IOException {
     LogSegmentFile segment = new LogSegmentFile(Files.readAllBytes(file), startIndex, termBefore);
@@ -57,32 +57,32 @@ public final class LogSegmentFile {
     return segment;
   }
 
-  /** The file as far as it is whole. */
+  /** Returns the intact prefix of the file. */
   byte[] wholeBytes() {
     return Arrays.copyOf(bytes, endBytes);
   }
 
-  /** Where the last whole entry ends. */
+  /** Returns the offset after the last intact entry. */
   int endBytes() {
     return endBytes;
   }
 
-  /** The index after the last whole entry. */
+  /** Returns the index after the last intact entry. */
   long nextIndex() {
     return nextIndex;
   }
 
-  /** The term of the last whole entry. */
+  /** Returns the term of the last intact entry. */
   long term() {
     return term;
   }
 
-  /** What is wrong behind the last whole entry; null if nothing is. */
+  /** Describes the damage after the last intact entry; null if there is none. */
   @Nullable String trouble() {
     return trouble;
   }
 
-  /** Whether another entry can be found anywhere behind what is wrong. */
+  /** Returns whether a valid entry exists anywhere after the damage. */
   boolean hasEntryBehindTrouble() {
     for (int at = endBytes; at < bytes.length; at++) {
       Frame frame = bytes[at] == 0 ? null : frameAt(at);
@@ -104,18 +104,23 @@ public final class LogSegmentFile {
         return "an entry is torn or was changed";
       }
       if (frame.index() != nextIndex || frame.term() < term) {
-        return "entry %d of term %d stands where entry %d of term %d or later belongs"
+        return "entry %d of term %d was found where entry %d of term %d or later was expected"
             .formatted(frame.index(), frame.term(), nextIndex, term);
       }
       endBytes = frame.endBytes();
       term = frame.term();
       nextIndex++;
     }
-    int behind = firstAfterZeros(endBytes);
-    return behind == bytes.length ? null : "there is something behind its end, at byte " + behind;
+    int garbageOffset = firstAfterZeros(endBytes);
+    return garbageOffset == bytes.length
+        ? null
+        : "there is data after its last entry, at byte " + garbageOffset;
   }
 
-  /** Where the zeros end that Ratis puts behind the last entry: megabytes, so not one by one. */
+  /**
+   * Skips the zeros that Ratis preallocates after the last entry. They span megabytes, so they are
+   * compared in blocks.
+   */
   private int firstAfterZeros(int begin) {
     for (int at = begin; at < bytes.length; at += ZEROS.length) {
       int end = Math.min(at + ZEROS.length, bytes.length);
@@ -127,7 +132,7 @@ public final class LogSegmentFile {
     return bytes.length;
   }
 
-  /** The entry that begins at the byte; null if none does. */
+  /** Returns the entry at this offset, or null if there is none. */
   private @Nullable Frame frameAt(int begin) {
     int at = begin;
     long length = 0;
@@ -151,7 +156,7 @@ public final class LogSegmentFile {
           LogEntryProto.parseFrom(CodedInputStream.newInstance(bytes, at, (int) length));
       return new Frame((int) end + CHECKSUM_BYTES, entry.getIndex(), entry.getTerm());
     } catch (IOException e) {
-      // With a checksum that agrees this was never an entry of this log.
+      // The checksum matches but the bytes don't parse, so they were never an entry of this log.
       return null;
     }
   }

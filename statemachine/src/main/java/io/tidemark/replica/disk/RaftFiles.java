@@ -28,7 +28,7 @@ public final class RaftFiles {
   private static final Pattern SEGMENT_NAME =
       Pattern.compile("log_(?:inprogress_)?(\\d+)(?:-\\d+)?");
 
-  /** How the name begins of the segment that is written to. */
+  /** The file name prefix of the open segment. */
   private static final String OPEN_SEGMENT = "log_inprogress_";
 
   /** More than Ratis ever writes as one entry. */
@@ -38,10 +38,10 @@ public final class RaftFiles {
   private final Path current;
   private final DurableFiles.Force force;
 
-  /** The segment that was written to when all names were made durable last. */
+  /** The open segment at the time of the last directory fsync. */
   private @Nullable Path forcedSegment;
 
-  /** Where entries were last replaced by another leader's. */
+  /** The index from which entries were last replaced by another leader's. */
   private long replacedFrom = RaftLog.INVALID_LOG_INDEX;
 
   public RaftFiles(RaftStorage storage, DurableFiles.Force force) {
@@ -50,12 +50,12 @@ public final class RaftFiles {
     this.force = force;
   }
 
-  /** The term that this server last voted in or followed. */
+  /** Returns the term that this server last voted in or followed. */
   long term() throws IOException {
     return storage.getMetadataFile().getMetadata().getTerm();
   }
 
-  /** Where the log begins; empty if it holds nothing. */
+  /** Returns the first index of the log; empty if the log is empty. */
   OptionalLong firstIndex() throws IOException {
     List<LogSegmentPath> segments = LogSegmentPath.getLogSegmentPaths(storage);
     return segments.isEmpty()
@@ -63,7 +63,7 @@ public final class RaftFiles {
         : OptionalLong.of(startOf(segments.getFirst().getPath()));
   }
 
-  /** The entry that the log has at the index, or null. Reads one segment of the log. */
+  /** Returns the position of the entry at the index, or null. Reads one log segment. */
   @Nullable LogPosition entryAt(long index) throws IOException {
     LogSegmentPath segment = null;
     for (LogSegmentPath candidate : LogSegmentPath.getLogSegmentPaths(storage)) {
@@ -75,10 +75,10 @@ public final class RaftFiles {
   }
 
   /**
-   * The stored configuration; {@link StoredConfiguration#NONE} if there is none.
+   * Returns the stored configuration, or {@link StoredConfiguration#NONE}.
    *
-   * @throws IOException if the file can't be read. Ratis logs that and goes on with the peers it
-   *     was started with
+   * @throws IOException if the file can't be read. Ratis would only log that, and continue with the
+   *     peers it was started with
    */
   public StoredConfiguration configuration() throws IOException {
     Path file = current.resolve("raft-meta.conf");
@@ -97,18 +97,18 @@ public final class RaftFiles {
   }
 
   /**
-   * Makes the renames in the directory durable: those of {@code raft-meta}, with the term and the
-   * vote, and of {@code raft-meta.conf}. Ratis forces the files, but not their new names.
+   * Fsyncs the directory, which makes the renames of {@code raft-meta} (term and vote) and {@code
+   * raft-meta.conf} durable. Ratis fsyncs the files, but not the directory.
    */
   public void forceNames() throws IOException {
     force.force(current);
   }
 
   /**
-   * Makes the name of a segment durable that was begun or finished since the last call. Called
-   * before every flush of the log, so it usually looks for one name: the log begins no segment
-   * before it has renamed the one that it wrote to. Only one that begins where entries were
-   * replaced may be another one under the same name.
+   * Fsyncs the directory if a segment was opened or closed since the last call. This runs before
+   * every log flush, so it usually only checks that the last open segment still exists: Ratis
+   * renames that one before it opens another. The exception is a segment that starts at a
+   * truncation point, which may be a new file with the same name.
    */
   public synchronized void forceNewNames() throws IOException {
     Path segment = forcedSegment;
@@ -118,7 +118,7 @@ public final class RaftFiles {
     }
   }
 
-  /** The log is about to drop its entries from this one on. */
+  /** Notes that the log is about to be truncated from this index. */
   public synchronized void replaceFrom(long index) {
     replacedFrom = index;
   }
@@ -134,8 +134,7 @@ public final class RaftFiles {
 
   private static @Nullable LogPosition find(LogSegmentPath segment, long index) throws IOException {
     LogPosition[] found = new LogPosition[1];
-    // Damage behind the entry is not this question's matter: Ratis refuses it when it opens the
-    // log.
+    // Damage after the entry does not matter here: Ratis rejects it when it opens the log.
     LogSegment.readSegmentFile(
         segment.getPath().toFile(),
         segment.getStartEnd(),

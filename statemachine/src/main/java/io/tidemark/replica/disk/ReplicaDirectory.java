@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Where a replica keeps its files, apart from Ratis' own directory. They share a file system, as
- * they are renamed into each other.
+ * The paths of a replica's files, other than Ratis' own directory. They must be on one file system,
+ * because files are renamed between them.
  *
  * @param root absolute
  */
@@ -16,22 +16,24 @@ public record ReplicaDirectory(Path root) {
     root = root.toAbsolutePath().normalize();
   }
 
-  /** Finished snapshots. Ratis renames the whole directory away when it installs one. */
+  /**
+   * Returns the directory of finished snapshots. Ratis moves it away when it installs a snapshot.
+   */
   public Path snapshots() {
     return root.resolve("snapshots");
   }
 
-  /** Where Ratis collects the chunks of a snapshot that the leader sends. */
+  /** Returns the directory in which Ratis collects the chunks of a snapshot from the leader. */
   Path incoming() {
     return root.resolve("incoming");
   }
 
-  /** Where a snapshot is written before it is verified. */
+  /** Returns the directory that holds a new snapshot until it is verified. */
   public Path outgoing() {
     return root.resolve("outgoing");
   }
 
-  /** The live stores: a cache, thrown away at every start. */
+  /** Returns the directory of the live stores, a cache that is discarded at every startup. */
   public Path live() {
     return root.resolve("live");
   }
@@ -40,7 +42,7 @@ public record ReplicaDirectory(Path root) {
     return root.resolve("witness");
   }
 
-  /** Entries that could not be applied, or are skipped. */
+  /** Returns the file that lists failed and skipped entries. */
   Path skips() {
     return root.resolve("skips");
   }

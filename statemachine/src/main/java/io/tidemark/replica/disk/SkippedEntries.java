@@ -14,16 +14,16 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way past an entry of the log whose applying is a fault on every replica, so that all halt at
- * every start: all treat it as one without commands.
+ * Lets the cluster recover from a log entry that halts every replica at every startup. All replicas
+ * agree to treat the entry as having no commands.
  *
  * <ol>
- *   <li>What is recorded as skipped here was failed by every member, and all agreed to skip it. So
- *       none has applied it, none has answered it, and no replica's state differs.
- *   <li>It stays recorded: whoever replays the log later skips it, too.
+ *   <li>An entry is only recorded as skipped if it failed on every member and all agreed to skip
+ *       it. So no member has applied it or responded to it, and the replicas don't diverge.
+ *   <li>The record is permanent, so later replays of the log skip the entry too.
  * </ol>
  *
- * <p>One small file, replaced whole and forced. Safe for use by many threads.
+ * <p>The data is one small file, replaced atomically and fsynced. Thread-safe.
  */
 public final class SkippedEntries {
 
@@ -47,10 +47,10 @@ public final class SkippedEntries {
   }
 
   /**
-   * Reads what a replica has recorded, if anything.
+   * Reads a replica's file, if it exists.
    *
-   * @param directory the replica's own
-   * @throws IOException if the file can't be read, is torn or flipped, or of a later version
+   * @param directory the replica's own directory
+   * @throws IOException if the file is unreadable, corrupt, or from a later version
    */
   public static SkippedEntries open(Path directory) throws IOException {
     SkippedEntries entries = new SkippedEntries(new ReplicaDirectory(directory));
@@ -60,24 +60,24 @@ public final class SkippedEntries {
     return entries;
   }
 
-  /** The last entry that could not be applied here. */
+  /** Returns the last entry that could not be applied on this node. */
   public synchronized Optional<LogPosition> failed() {
     return Optional.ofNullable(failed);
   }
 
-  /** The entries that are skipped here, in the order in which they were agreed on. */
+  /** Returns the skipped entries, in the order in which they were agreed on. */
   public synchronized List<LogPosition> skipped() {
     return List.copyOf(skipped);
   }
 
-  /** What this node has offered to skip, and nobody has told it that all do. */
+  /** Returns the entry that this node has offered to skip, while agreement is still unconfirmed. */
   public synchronized Optional<LogPosition> offered() {
     return Optional.ofNullable(offered);
   }
 
   /**
-   * Records, durably, that this node is about to tell the others that it would skip the entry. From
-   * then on they may skip it at any time, so that this node must never apply it.
+   * Records durably that this node is about to offer to skip the entry. The others may then skip it
+   * at any time, so this node must never apply it.
    */
   public synchronized void offer(LogPosition position) throws IOException {
     if (!position.equals(offered)) {
@@ -97,7 +97,7 @@ public final class SkippedEntries {
     }
   }
 
-  /** Writes the file again, if there is anything in it, after its directory was emptied. */
+  /** Rewrites the file after its directory was cleared, if there is anything to record. */
   public synchronized void recordAnew() throws IOException {
     failed = null;
     if (!skipped.isEmpty() || offered != null) {
@@ -105,7 +105,7 @@ public final class SkippedEntries {
     }
   }
 
-  /** Records, durably, that an entry which failed once is being applied after all. */
+  /** Records durably that a previously failed entry is being applied again. */
   public synchronized void retry(LogPosition position) throws IOException {
     if (position.equals(failed)) {
       failed = null;
@@ -134,7 +134,7 @@ public final class SkippedEntries {
     for (String line : sealed.group(1).lines().skip(1).toList()) {
       Matcher matcher = LINE.matcher(line);
       if (!matcher.matches()) {
-        throw new IOException("%s can't be understood: '%s'".formatted(file, line));
+        throw new IOException("%s has an invalid line: '%s'".formatted(file, line));
       }
       LogPosition position =
           new LogPosition(Long.parseLong(matcher.group(2)), Long.parseLong(matcher.group(3)));

@@ -20,24 +20,24 @@ import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshots on disk, and their way in.
+ * Manages the snapshots on disk, both local and received.
  *
  * <ol>
- *   <li>A file named {@code snapshot.TERM_INDEX} was whole, verified and durable before it got the
- *       name.
- *   <li>While Ratis puts an installed snapshot in place, nothing else touches the directory.
- *   <li>What Ratis is told of as the latest snapshot only moves forward.
+ *   <li>A file named {@code snapshot.TERM_INDEX} was complete, verified and durable before it got
+ *       that name.
+ *   <li>While Ratis moves a received snapshot into place, nothing else touches the directory.
+ *   <li>The latest snapshot reported to Ratis only moves forward.
  * </ol>
  *
- * <p>Ratis' {@code SimpleStateMachineStorage} is not used: it answers a directory that it can't
- * read with "no snapshot". No MD5 files are kept: Ratis computes that digest while it sends, the
- * receiver compares it, and the file has a checksum of its own.
+ * <p>Ratis' {@code SimpleStateMachineStorage} is not used, because it treats an unreadable
+ * directory as "no snapshot". No MD5 files are kept: Ratis computes that digest while sending, the
+ * receiver compares it, and the file has its own checksum.
  *
- * <p>Safe for use by many threads.
+ * <p>Thread-safe.
  */
 public final class SnapshotStorage implements StateMachineStorage {
 
-  /** How many snapshots stay; a leader may still be sending the one before the newest. */
+  /** The number of snapshots retained; a leader may still be sending the second newest. */
   static final int SNAPSHOTS_KEPT = 2;
 
   private static final Pattern NAME = Pattern.compile("snapshot\\.(\\d{1,18})_(\\d{1,18})");
@@ -53,7 +53,7 @@ public final class SnapshotStorage implements StateMachineStorage {
     this.directory = directory;
   }
 
-  /** Clears up after an interrupted run and finds the newest snapshot. */
+  /** Cleans up after an interrupted run and finds the newest snapshot. */
   public synchronized void open() throws IOException {
     undoHalfInstall();
     Files.createDirectories(directory.snapshots());
@@ -64,7 +64,7 @@ public final class SnapshotStorage implements StateMachineStorage {
     loadLatest();
   }
 
-  /** The newest snapshot; {@link LogPosition#NOTHING} if there is none. */
+  /** Returns the position of the newest snapshot, or {@link LogPosition#NOTHING}. */
   public LogPosition position() {
     SingleFileSnapshotInfo snapshot = latest;
     return snapshot == null
@@ -72,17 +72,16 @@ public final class SnapshotStorage implements StateMachineStorage {
         : new LogPosition(snapshot.getTerm(), snapshot.getIndex());
   }
 
-  /** The newest snapshot's file, or null. */
+  /** Returns the newest snapshot's file, or null. */
   public @Nullable Path latestFile() {
     SingleFileSnapshotInfo snapshot = latest;
     return snapshot == null ? null : snapshot.getFile().getPath();
   }
 
   /**
-   * Gives a written file its name, if it is newer than what there is and no snapshot is being
-   * installed.
+   * Moves a snapshot to its final name, if it is the newest and no installation is in progress.
    *
-   * @param file verified; taken away in any case
+   * @param file a verified snapshot; it is either moved or deleted
    * @return whether it was published
    */
   public synchronized boolean publish(Path file, LogPosition position) throws IOException {
@@ -99,12 +98,12 @@ public final class SnapshotStorage implements StateMachineStorage {
   }
 
   /**
-   * Prepares for Ratis to put the received directory in place: what has arrived must be whole, and
-   * durable before its name is.
+   * Prepares for Ratis to rename the received directory into place. Its contents must be complete
+   * and durable before the rename.
    *
-   * @param loading whether the last one is still being loaded for all that Ratis knows
-   * @throws RuntimeException if it is not, or the last one is still being loaded; then nothing has
-   *     changed, what was received is gone, and the leader sends another
+   * @param loading whether Ratis considers the previous snapshot to be still loading
+   * @throws RuntimeException if the snapshot is invalid, or the previous one is still loading; the
+   *     received files are then deleted, nothing else has changed, and the leader sends another
    */
   public void beginInstall(boolean loading) {
     if (!startInstall(loading)) {
@@ -141,8 +140,8 @@ public final class SnapshotStorage implements StateMachineStorage {
   }
 
   /**
-   * Deletes what was received, in whole or in part. A leader sends again and again: without this,
-   * each time would take more of the disk. Not to be called while an installation begins.
+   * Deletes all received snapshots, complete or partial. Otherwise each of the leader's retries
+   * would use more disk space. Must not be called while an installation is starting.
    */
   public void deleteReceived() throws IOException {
     for (Path received : DurableFiles.list(directory.incoming())) {
@@ -150,18 +149,18 @@ public final class SnapshotStorage implements StateMachineStorage {
     }
   }
 
-  /** The renamed directory is in place: makes that durable and finds its snapshot. */
+  /** Makes Ratis' rename of the received directory durable, and finds the snapshot in it. */
   public synchronized void endInstall() throws IOException {
     DurableFiles.forceDirectory(directory.root());
     loadLatest();
   }
 
-  /** The snapshot is loaded, or was not put in its place after all: another may come. */
+  /** Allows the next installation, after this one was loaded or abandoned. */
   public synchronized void finishInstall() {
     installing = false;
   }
 
-  /** Leaves what Ratis is about to rename, and nothing else. */
+  /** Deletes everything received except the directory that Ratis is about to rename. */
   private void acceptReceived() throws IOException {
     for (Path received : DurableFiles.list(directory.incoming())) {
       boolean accepted = false;
@@ -187,7 +186,7 @@ public final class SnapshotStorage implements StateMachineStorage {
     return false;
   }
 
-  /** A crash between the two renames of an installation leaves no directory of snapshots. */
+  /** Restores the snapshot directory after a crash between the two renames of an installation. */
   private void undoHalfInstall() throws IOException {
     String movedAway = directory.snapshots().getFileName() + MOVED_AWAY;
     List<Path> old =
@@ -202,7 +201,7 @@ public final class SnapshotStorage implements StateMachineStorage {
     }
   }
 
-  /** The file is checked when it is loaded, which comes next. */
+  /** Finds the newest snapshot. It is verified afterwards, when it is loaded. */
   private void loadLatest() throws IOException {
     List<Path> all = snapshotsIn(directory.snapshots());
     latest = all.isEmpty() ? null : describe(all.getLast());
@@ -215,7 +214,7 @@ public final class SnapshotStorage implements StateMachineStorage {
     }
   }
 
-  /** Oldest first. */
+  /** Lists the snapshots, oldest first. */
   private static List<Path> snapshotsIn(Path home) throws IOException {
     return DurableFiles.list(home).stream()
         .filter(path -> NAME.matcher(path.getFileName().toString()).matches())
@@ -241,7 +240,7 @@ public final class SnapshotStorage implements StateMachineStorage {
         new FileInfo(file, null), TermIndex.valueOf(position.term(), position.index()));
   }
 
-  // What Ratis asks.
+  // Called by Ratis.
 
   @Override
   public @Nullable SingleFileSnapshotInfo getLatestSnapshot() {
@@ -266,7 +265,7 @@ public final class SnapshotStorage implements StateMachineStorage {
   @Override
   public void format() {}
 
-  /** Does nothing: old snapshots go when a new one is published, not on the thread that applies. */
+  /** Does nothing: old snapshots are deleted when a new one is published, off the apply thread. */
   @Override
   public void cleanupOldSnapshots(SnapshotRetentionPolicy snapshotRetentionPolicy) {}
 }

@@ -6,9 +6,9 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares what a replica finds on disk with what it knows to have written. Ratis itself takes a
- * missing snapshot for "begin at zero" and a wiped directory for a new member; a replica that had
- * acknowledged entries must not vote without them.
+ * Checks at startup that the files on disk match the durability marker. Ratis itself treats a
+ * missing snapshot as "start from zero" and a wiped directory as a new member. But a replica that
+ * has lost acknowledged entries must not vote.
  */
 public final class StartCheck {
 
@@ -24,10 +24,10 @@ public final class StartCheck {
   }
 
   /**
-   * Accepts the start or throws.
+   * Throws unless it is safe to start.
    *
-   * @param witness null if the replica has never run
-   * @throws IOException naming what is missing and the way out
+   * @param witness the durability marker; null if the replica has never run
+   * @throws IOException with a message that says what is missing and how to recover
    */
   public void require(@Nullable Witness witness, String clusterId) throws IOException {
     requireLogReachesSnapshot();
@@ -111,7 +111,7 @@ public final class StartCheck {
     return new IOException(
         what
             + "; this replica has lost something it had acknowledged and must not vote: restore its"
-            + " files as they were, or remove it from the cluster and let it join anew with an"
+            + " files as they were, or remove it from the cluster and let it rejoin with an"
             + " empty directory");
   }
 }

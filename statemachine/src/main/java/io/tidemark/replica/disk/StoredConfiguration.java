@@ -10,12 +10,12 @@ import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 
 /**
- * What {@code raft-meta.conf}, which has no checksum of its own, says: a changed one could leave
- * members out, and so make a majority of too few.
+ * The index and a checksum of the configuration in {@code raft-meta.conf}, which has no checksum of
+ * its own. A corrupt file could omit members, and so make the quorum too small.
  *
- * @param index of the configuration's entry in the log; -1 if there is none
- * @param checksum CRC-32C over all that is said of each member, in any order; 8 hexadecimal digits,
- *     or empty if unknown
+ * @param index the log index of the configuration; -1 if there is none
+ * @param checksum an order-independent CRC-32C over all fields of all members, as 8 hex digits;
+ *     empty if unknown
  */
 public record StoredConfiguration(long index, String checksum) {
 
@@ -35,12 +35,12 @@ public record StoredConfiguration(long index, String checksum) {
     return new StoredConfiguration(entry.getIndex(), "%08x".formatted(crc.getValue()));
   }
 
-  /** What is known of the configuration of an index, if this one or a later one is stored. */
+  /** Returns this configuration if it has the index, or else one with an unknown checksum. */
   public StoredConfiguration at(long wanted) {
     return index == wanted ? this : new StoredConfiguration(wanted, "");
   }
 
-  /** Whether this is another one under the same index. */
+  /** Returns whether the other configuration has the same index but a different checksum. */
   boolean contradicts(StoredConfiguration other) {
     return index == other.index
         && !checksum.isEmpty()

@@ -12,24 +12,24 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log as it lies on disk while Ratis does not run, every entry checked.
+ * Validates every entry of the on-disk log while Ratis is not running.
  *
- * <p>Ratis itself deletes a segment whose first bytes are zero, takes a damaged length for the end
- * of the log if it leads beyond the file, and refuses a segment with a torn end, as the space
- * behind it is filled with zeros beforehand. So it is only ever started on a log that was read
- * here:
+ * <p>Ratis deletes a segment whose first bytes are zero, and treats a corrupt length that points
+ * past the end of the file as the end of the log. It also rejects a segment with a torn tail,
+ * because the space after it is preallocated with zeros. So Ratis is only started on a log that has
+ * passed these checks:
  *
  * <ol>
- *   <li>Segments follow one another without a gap. Segments before a gap that a snapshot covers are
- *       what an interrupted purge left.
- *   <li>A finished segment holds exactly the entries that its name says.
- *   <li>The open segment, always the last, may have a torn end: bytes that are no entry, and no
- *       entry anywhere behind them. What they were meant to be was never acknowledged, as an entry
- *       is forced before that. If it was all the same, the other members have seen it held.
+ *   <li>Segments are contiguous. Segments before a gap that a snapshot covers are leftovers of an
+ *       interrupted purge.
+ *   <li>A closed segment contains exactly the entries in its name.
+ *   <li>The open segment, always the last, may have a torn tail: invalid bytes with no valid entry
+ *       after them. Such a write was never acknowledged, because entries are fsynced first. If it
+ *       was acknowledged anyway, the other members have seen that this node held it.
  * </ol>
  *
- * <p>Reading changes nothing; {@link #repair} takes away what is left over or torn, and makes the
- * rest durable.
+ * <p>Reading changes nothing. {@link #repair} removes leftovers and a torn tail, and makes the rest
+ * durable.
  */
 public final class StoredLog {
 
@@ -43,7 +43,7 @@ public final class StoredLog {
   private @Nullable Open open;
   private boolean torn;
 
-  /** A segment by its name; {@code end} is -1 if it is open. */
+  /** A segment's file and the range in its name; {@code end} is -1 if it is open. */
   private record Segment(Path file, long start, long end) {
 
     boolean isOpen() {
@@ -92,27 +92,27 @@ public final class StoredLog {
     return new StoredLog(segments, rewritten, snapshotIndex);
   }
 
-  /** The last whole entry; {@link LogPosition#NOTHING} if there is none. */
+  /** Returns the position of the last intact entry, or {@link LogPosition#NOTHING}. */
   public LogPosition last() {
     return last;
   }
 
-  /** Whether nothing is left over or torn. */
+  /** Returns whether the log has neither leftovers nor a torn tail. */
   public boolean isWhole() {
     return !torn && leftOver.isEmpty();
   }
 
   /**
-   * Takes away what an interrupted purge or repair left, cuts off a torn end, and makes durable
-   * what was read. Ratis takes all that it finds at its start for stored: it would acknowledge it,
-   * and a power cut would take it.
+   * Deletes the leftovers of an interrupted purge or repair, truncates a torn tail, and makes the
+   * rest durable. Ratis assumes that everything it finds at startup is durable, so it could
+   * otherwise acknowledge entries that a power failure would lose.
    *
-   * <p>What a process that was killed had written last may be in the system's cache alone, and
-   * after a failed write the system may even call it stored, so that forcing the file again does
-   * nothing. Only the open segment can be such, as Ratis forces it before it is finished. So it is
-   * written anew from what was read and checked.
+   * <p>The last writes of a killed process may only be in the page cache. After a failed write the
+   * kernel may even mark the pages clean, so that another fsync does nothing. This can only affect
+   * the open segment, because Ratis fsyncs a segment before closing it. So the open segment is
+   * rewritten from the validated bytes.
    *
-   * @throws IOException if the disk refuses; then nothing of the log may be acknowledged
+   * @throws IOException on a disk error; no part of the log may be acknowledged then
    */
   public void repair() throws IOException {
     repair(DurableFiles::force);

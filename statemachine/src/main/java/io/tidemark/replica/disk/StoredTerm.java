@@ -7,15 +7,15 @@ import java.nio.file.Path;
 import java.util.Properties;
 
 /**
- * The term in Ratis' file {@code raft-meta}, which has no checksum. A term that is too high is
- * harmless; below one that it has acknowledged an entry of, a member would vote a second time.
+ * Checks the term in Ratis' file {@code raft-meta}, which has no checksum. A term that is too high
+ * is harmless. With a term below that of an acknowledged entry, the member could vote twice.
  */
 public final class StoredTerm {
 
   private StoredTerm() {}
 
   /**
-   * Accepts the file or throws.
+   * Throws unless the file is valid.
    *
    * @param acknowledged the term of the last entry of the log
    * @throws DamagedLogException if the file is garbled, or older than the log
@@ -29,7 +29,7 @@ public final class StoredTerm {
     }
     String term = properties.getProperty("term", "");
     if (!term.matches("\\d{1,18}") || properties.getProperty("votedFor") == null) {
-      throw new DamagedLogException(meta, "is damaged: it tells no term and vote");
+      throw new DamagedLogException(meta, "is damaged: it contains no valid term and vote");
     }
     if (Long.parseLong(term) < acknowledged) {
       throw new DamagedLogException(

@@ -7,8 +7,9 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * What this replica knows to have on disk, kept outside of the directories that Ratis may format or
- * rename. A log and snapshots that fall short of it have lost something, and must not vote.
+ * The durability marker: a record of what this replica has made durable, kept outside the
+ * directories that Ratis may format or rename. If the log and snapshots are behind it, data was
+ * lost and the replica must not vote.
  *
  * @param clusterId the Raft group, in canonical UUID text
  * @param snapshot the newest snapshot taken or installed
@@ -24,7 +25,7 @@ public record Witness(
   /** The version that this node writes, and the highest that it reads. */
   private static final int VERSION = 2;
 
-  /** A witness of any version. */
+  /** Matches a marker of any version. */
   private static final Pattern SEALED =
       Pattern.compile("(tidemark witness (\\d{1,9})\n(?s:.*))crc32c ([0-9a-f]{8})\n");
 
@@ -39,7 +40,7 @@ public record Witness(
           configuration (-1|\\d{1,18})(?: ([0-9a-f]{8}))?
           """);
 
-  /** Of a replica that has nothing. */
+  /** Returns the marker of an empty replica. */
   public static Witness nothing(String clusterId) {
     return new Witness(
         clusterId, LogPosition.NOTHING, LogPosition.NOTHING, StoredConfiguration.NONE);
@@ -77,7 +78,7 @@ public record Witness(
   }
 
   /**
-   * @throws IllegalArgumentException if the bytes are torn or flipped
+   * @throws IllegalArgumentException if the bytes are truncated or corrupt
    */
   static Witness decode(byte[] bytes) {
     String text = new String(bytes, StandardCharsets.US_ASCII);

@@ -7,9 +7,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The witness on disk, replaced whole and forced. Written seldom: at the first entry applied after
- * a start, with each snapshot and configuration, and at a clean close. Safe for use by many
- * threads.
+ * The file that holds the durability marker, replaced atomically and fsynced. It is written rarely:
+ * at the first entry applied after startup, with each snapshot and configuration, and at a clean
+ * shutdown. Thread-safe.
  */
 public final class WitnessFile {
 
@@ -24,7 +24,7 @@ public final class WitnessFile {
   /**
    * Reads the file, if it exists.
    *
-   * @throws IOException if it can't be read, or is torn or flipped
+   * @throws IOException if it is unreadable or corrupt
    */
   public static WitnessFile open(Path file) throws IOException {
     if (!Files.exists(file)) {
@@ -37,7 +37,7 @@ public final class WitnessFile {
     }
   }
 
-  /** What was last written; null if nothing ever was. */
+  /** Returns the marker last written, or null if there is none. */
   public synchronized @Nullable Witness witness() {
     return current;
   }
@@ -46,7 +46,7 @@ public final class WitnessFile {
     write(witness);
   }
 
-  /** Changes the witness, durably. It must have begun. */
+  /** Updates the marker durably. It must already exist. */
   public synchronized void update(UnaryOperator<Witness> change) throws IOException {
     Witness before = current;
     if (before == null) {

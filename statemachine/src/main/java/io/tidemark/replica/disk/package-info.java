@@ -1,6 +1,6 @@
 /**
- * The files that a replica is rebuilt from: its own, and what Ratis has on disk. Here it is decided
- * what survives a power cut, and whether what is found at a start is whole.
+ * The files that a replica is rebuilt from, both its own and Ratis'. This package makes them
+ * durable and validates them at startup.
  */
 @NullMarked
 package io.tidemark.replica.disk;

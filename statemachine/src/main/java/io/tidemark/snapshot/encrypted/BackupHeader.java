@@ -12,8 +12,8 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * What stands before the encrypted bytes. All of it goes into the key of the content, so that none
- * of it can be changed.
+ * The header of an encrypted backup. All of it is input to the content key's derivation, so none of
+ * it can be tampered with.
  */
 final class BackupHeader {
 
@@ -30,9 +30,9 @@ final class BackupHeader {
   private final byte[] keyId;
 
   /**
-   * @param iterations of PBKDF2; 0 for a key that is no passphrase
-   * @param salt random, another one for every file
-   * @param keyId by which the right key is known
+   * @param iterations the PBKDF2 iteration count; 0 for a raw key
+   * @param salt random, and different for every file
+   * @param keyId identifies the key that the backup was encrypted with
    */
   BackupHeader(int iterations, byte[] salt, byte[] keyId) {
     this.iterations = iterations;
@@ -40,14 +40,14 @@ final class BackupHeader {
     this.keyId = keyId.clone();
   }
 
-  /** Whether a file begins as an encrypted backup. */
+  /** Returns whether the stream starts with the magic bytes of an encrypted backup. */
   static boolean begins(InputStream in) throws IOException {
     return Arrays.equals(in.readNBytes(MAGIC.length), MAGIC);
   }
 
   static BackupHeader read(Path file, InputStream in) throws IOException {
     if (!begins(in)) {
-      throw BrokenSnapshotException.of(file, "is no encrypted backup of Tidemark");
+      throw BrokenSnapshotException.of(file, "is not an encrypted Tidemark backup");
     }
     DataInputStream data = new DataInputStream(in);
     try {
@@ -89,7 +89,7 @@ final class BackupHeader {
     return salt.clone();
   }
 
-  /** Whether this is the key that the backup was encrypted to. */
+  /** Returns whether the backup was encrypted with the key that has this id. */
   boolean isOf(byte[] id) {
     return Arrays.equals(keyId, id);
   }

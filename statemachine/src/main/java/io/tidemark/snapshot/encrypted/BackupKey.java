@@ -17,17 +17,17 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * What backups are encrypted to: 256 random bits, or a passphrase. Every file is encrypted with a
- * key of its own that is derived from it (HKDF, RFC 5869), so that no two files share one.
+ * The master key of backups: 256 random bits, or a passphrase. Each file is encrypted with its own
+ * key, derived from this one with HKDF (RFC 5869).
  */
 public final class BackupKey {
 
-  /** The fewest characters of a passphrase. */
+  /** The minimum length of a passphrase. */
   public static final int PASSPHRASE_LENGTH_MIN = 12;
 
   static final int ITERATIONS_MAX = 10_000_000;
 
-  /** What OWASP advises for PBKDF2 with HMAC-SHA-256. */
+  /** OWASP's recommendation for PBKDF2 with HMAC-SHA-256. */
   private static final int ITERATIONS = 600_000;
 
   private static final int FILE_BYTES_MAX = 4_096;
@@ -43,9 +43,10 @@ public final class BackupKey {
   }
 
   /**
-   * Reads a key: 64 hexadecimal digits, or a passphrase. White space around it doesn't count.
+   * Reads a key file: 64 hex digits, or a passphrase. Surrounding whitespace is ignored.
    *
-   * @throws IllegalArgumentException if the file holds neither; names the file and the way out
+   * @throws IllegalArgumentException if the file contains neither; the message names the file and
+   *     the fix
    */
   public static BackupKey read(Path file) {
     byte[] bytes;
@@ -71,7 +72,7 @@ public final class BackupKey {
     return !text.matches(KEY_GRAMMAR);
   }
 
-  /** Begins a new file. */
+  /** Creates the header of a new file. */
   BackupHeader begin(SecureRandom random) {
     byte[] salt = new byte[BackupHeader.SALT_BYTES];
     random.nextBytes(salt);
@@ -80,9 +81,9 @@ public final class BackupKey {
   }
 
   /**
-   * The key of a file's content.
+   * Derives the key of a file's content.
    *
-   * @throws BrokenSnapshotException if the backup is encrypted to another key
+   * @throws BrokenSnapshotException if the backup was encrypted with another key
    */
   SecretKeySpec contentKey(Path backup, BackupHeader header) {
     if (header.isOfPassphrase() != isPassphrase()) {
@@ -141,7 +142,7 @@ public final class BackupKey {
     }
   }
 
-  /** Without the key. */
+  /** Omits the key. */
   @Override
   public String toString() {
     return "BackupKey[in %s]".formatted(file);

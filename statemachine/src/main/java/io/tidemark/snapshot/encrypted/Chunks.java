@@ -7,14 +7,14 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Encrypts and decrypts pieces of a stream with AES-GCM, so that none can be changed, moved, left
- * out or cut off: the nonce of each holds its place and whether it is the last. That is safe
- * because no two files share a key. The construction is STREAM (Hoang, Reyhanitabar, Rogaway and
- * Vizár, 2015).
+ * Encrypts and decrypts the chunks of a stream with AES-GCM. Each nonce contains the chunk's index
+ * and whether it is the last, so modified, reordered, missing and truncated chunks are detected.
+ * These nonces are safe because no two files share a key. The construction is STREAM (Hoang,
+ * Reyhanitabar, Rogaway and Vizár, 2015).
  */
 final class Chunks {
 
-  /** How many bytes each but the last has. */
+  /** The plaintext size of every chunk but the last. */
   static final int PLAIN_BYTES = 1 << 16;
 
   static final int TAG_BYTES = 16;
@@ -28,24 +28,24 @@ final class Chunks {
     this.key = key;
   }
 
-  byte[] seal(byte[] plain, int length, long place, boolean last) {
+  byte[] seal(byte[] plain, int length, long index, boolean last) {
     try {
-      return cipher(Cipher.ENCRYPT_MODE, place, last).doFinal(plain, 0, length);
+      return cipher(Cipher.ENCRYPT_MODE, index, last).doFinal(plain, 0, length);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("a piece of a backup can't be encrypted", e);
+      throw new IllegalStateException("a chunk of a backup can't be encrypted", e);
     }
   }
 
   /**
-   * @throws GeneralSecurityException if these are not the bytes of this place
+   * @throws GeneralSecurityException if the bytes are not the authentic chunk at this index
    */
-  byte[] open(byte[] sealed, long place, boolean last) throws GeneralSecurityException {
-    return cipher(Cipher.DECRYPT_MODE, place, last).doFinal(sealed);
+  byte[] open(byte[] sealed, long index, boolean last) throws GeneralSecurityException {
+    return cipher(Cipher.DECRYPT_MODE, index, last).doFinal(sealed);
   }
 
-  private Cipher cipher(int mode, long place, boolean last) throws GeneralSecurityException {
+  private Cipher cipher(int mode, long index, boolean last) throws GeneralSecurityException {
     ByteBuffer nonce = ByteBuffer.allocate(NONCE_BYTES);
-    nonce.putLong(NONCE_BYTES - 1 - Long.BYTES, place);
+    nonce.putLong(NONCE_BYTES - 1 - Long.BYTES, index);
     nonce.put(NONCE_BYTES - 1, (byte) (last ? 1 : 0));
     Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
     cipher.init(mode, key, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce.array()));

@@ -7,7 +7,10 @@ import java.io.PushbackInputStream;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 
-/** Reads what {@link EncryptingOutput} wrote, and no byte that it didn't. Used by one thread. */
+/**
+ * Decrypts what {@link EncryptingOutput} wrote, returning only authenticated bytes. Not
+ * thread-safe.
+ */
 final class DecryptingInput extends InputStream {
 
   private final Path file;
@@ -15,11 +18,11 @@ final class DecryptingInput extends InputStream {
   private final Chunks chunks;
   private byte[] plain = new byte[0];
   private int taken;
-  private long place;
+  private long chunkIndex;
   private boolean ended;
 
   /**
-   * @param in behind the header
+   * @param in positioned after the header
    */
   DecryptingInput(Path file, InputStream in, Chunks chunks) {
     this.file = file;
@@ -58,19 +61,22 @@ final class DecryptingInput extends InputStream {
     }
     ended = following == -1;
     try {
-      plain = chunks.open(sealed, place, ended);
+      plain = chunks.open(sealed, chunkIndex, ended);
     } catch (GeneralSecurityException _) {
       throw BrokenSnapshotException.of(
-          file, ended && isWhole(sealed) ? "was cut off" : "is torn or was changed");
+          file, ended && looksTruncated(sealed) ? "was cut off" : "is torn or was changed");
     }
     taken = 0;
-    place++;
+    chunkIndex++;
   }
 
-  /** Whether these are the bytes of this place, with others to follow. */
-  private boolean isWhole(byte[] sealed) {
+  /**
+   * Returns whether the file looks truncated: this is a valid non-final chunk, or shorter than a
+   * tag.
+   */
+  private boolean looksTruncated(byte[] sealed) {
     try {
-      chunks.open(sealed, place, false);
+      chunks.open(sealed, chunkIndex, false);
       return true;
     } catch (GeneralSecurityException _) {
       return sealed.length < Chunks.TAG_BYTES;

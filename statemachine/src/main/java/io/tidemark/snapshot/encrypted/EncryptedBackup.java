@@ -11,7 +11,7 @@ import java.security.SecureRandom;
 /** The snapshot in an encrypted file. */
 public record EncryptedBackup(Path file, BackupKey key) implements SnapshotSource {
 
-  /** Whether a file begins as an encrypted backup. */
+  /** Returns whether the file starts like an encrypted backup. */
   public static boolean isOne(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       return BackupHeader.begins(in);

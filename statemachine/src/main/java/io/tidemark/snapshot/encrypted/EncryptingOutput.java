@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 
 /**
- * Encrypts what is written to it. Only {@link #close} makes it whole: a reader takes anything less
- * for cut off. Used by one thread.
+ * Encrypts a stream. The output is only complete after {@link #close}; a reader rejects anything
+ * less as truncated. Not thread-safe.
  */
 public final class EncryptingOutput extends OutputStream {
 
@@ -15,14 +15,14 @@ public final class EncryptingOutput extends OutputStream {
   private final Chunks chunks;
   private final byte[] plain = new byte[Chunks.PLAIN_BYTES];
   private int filled;
-  private long place;
+  private long chunkIndex;
   private boolean closed;
 
   /**
-   * Begins an encrypted backup.
+   * Starts an encrypted backup.
    *
-   * @param file for messages
-   * @param out closed with this
+   * @param file the path to use in error messages
+   * @param out closed when this stream is closed
    */
   public EncryptingOutput(Path file, OutputStream out, BackupKey key, SecureRandom random)
       throws IOException {
@@ -54,7 +54,7 @@ public final class EncryptingOutput extends OutputStream {
   }
 
   private void seal(boolean last) throws IOException {
-    out.write(chunks.seal(plain, filled, place++, last));
+    out.write(chunks.seal(plain, filled, chunkIndex++, last));
     filled = 0;
   }
 

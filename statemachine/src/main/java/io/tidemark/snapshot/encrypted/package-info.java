@@ -1,4 +1,4 @@
-/** Backups that nobody reads without the key that they were encrypted to. */
+/** Encryption of backups. */
 @NullMarked
 package io.tidemark.snapshot.encrypted;
 

@@ -137,6 +137,6 @@ final class EncryptedBackupTest {
     assertThrows(
         IllegalArgumentException.class, () -> BackupKey.read(directory.resolve("missing")));
     assertFalse(EncryptedBackup.isOne(Files.write(file, plain(100))));
-    assertTrue(refusal(key).contains("no encrypted backup"));
+    assertTrue(refusal(key).contains("not an encrypted Tidemark backup"));
   }
 }
