@@ -105,6 +105,6 @@ final class PeerTlsSettingsTest {
                     "n1",
                     "peer_tls.authority",
                     root.resolve("other/authority.crt").toString()))
-            .contains("no authority in " + root.resolve("other/authority.crt")));
+            .contains("no CA in " + root.resolve("other/authority.crt")));
   }
 }

@@ -22,9 +22,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Acts on what this node has applied: drops what is held by a rule that was changed, has the clock
- * reported when a command was refused for want of time, and halts this process when another one has
- * registered under its name.
+ * Reacts to the entries that this node applies. It drops ranges that were reserved under an
+ * outdated rule, triggers a clock report when a command is rejected because replicated time lags,
+ * and halts this process when another process registers under the same node name.
  */
 final class AppliedWatch implements AppliedListener {
 
@@ -32,25 +32,25 @@ final class AppliedWatch implements AppliedListener {
   private volatile @Nullable Watching watching;
   private volatile @Nullable Gate gate;
 
-  /** For whom is watched. */
+  /** The components that react to applied entries. */
   private record Watching(Issuers issuers, ClockReports clock, OwnIncarnation own) {}
 
-  /** Tells the gate of every change of access from now on. */
+  /** Refreshes the given authorizer now, and after every later change of access control. */
   void judgeBy(Gate next) {
     gate = next;
-    next.renew(); // What came before this.
+    next.renew(); // // Picks up the changes that were applied earlier.
   }
 
-  /** Watches for these from now on; the issuers were made from a state at least this fresh. */
+  /** Starts notifying these components. The issuers must reflect everything applied so far. */
   void watchFor(Issuers issuers, ClockReports clock, OwnIncarnation own) {
     watching = new Watching(issuers, clock, own);
   }
 
   @Override
   public void applied(LogPosition position, Entry entry, List<Reply> replies) {
-    Gate judging = gate;
-    if (judging != null && replies.stream().anyMatch(AppliedWatch::changesAccess)) {
-      judging.renew();
+    Gate authorizer = gate;
+    if (authorizer != null && replies.stream().anyMatch(AppliedWatch::changesAccess)) {
+      authorizer.renew();
     }
     Watching now = watching;
     if (now == null) {
@@ -77,7 +77,9 @@ final class AppliedWatch implements AppliedListener {
     return reply.outcome() instanceof AccessOutcome changed && changed.isOfAccess();
   }
 
-  /** Who raises a mark wants what comes next to lie above it: ranges from below are dropped. */
+  /**
+   * Drops the cached ranges, because IDs issued after a raise are expected to lie above the mark.
+   */
   private static void raised(Issuers watched, Envelope envelope) {
     if (envelope.command() instanceof Command.RaiseHighWaterMark(NamespaceName name, _, _, _)) {
       watched.dropHeld(new NamespaceKey(envelope.tenant(), name));
@@ -86,9 +88,9 @@ final class AppliedWatch implements AppliedListener {
 
   @Override
   public void stateReplaced(ClusterRecord cluster) {
-    Gate judging = gate;
-    if (judging != null) {
-      judging.renew();
+    Gate authorizer = gate;
+    if (authorizer != null) {
+      authorizer.renew();
     }
     Watching now = watching;
     if (now != null) {

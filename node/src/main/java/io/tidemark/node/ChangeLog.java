@@ -20,19 +20,19 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /**
- * Writes into the log what operators have changed, as this node applies it: every node tells of
- * every change, whichever was asked. For the thread that applies.
+ * Logs administrative changes as this node applies them. Every node logs every change, no matter
+ * which node received the request. Confined to the apply thread.
  */
 final class ChangeLog {
 
   private static final Logger LOG = LoggerFactory.getLogger(ChangeLog.class);
 
-  /** As for the lines of the request's own thread. */
+  /** The same MDC key as in log lines of the request thread. */
   private static final String REQUEST_ID = "request_id";
 
   private Membership members = Membership.NOTHING;
 
-  /** Takes note of what came of a command; most are no operator's. */
+  /** Logs the outcome of a command if it is an administrative change; most are not. */
   void applied(Envelope envelope, Outcome outcome) {
     text(envelope, outcome)
         .ifPresent(
@@ -44,15 +44,15 @@ final class ChangeLog {
   }
 
   /**
-   * Takes note of who belongs to the cluster; every new leader says it again.
+   * Logs the membership if it has changed. Every new leader appends it again, changed or not.
    *
-   * @param past whether the log of an earlier run is only read again
+   * @param replaying whether the entry is being replayed after a restart
    */
-  void members(Membership now, boolean past) {
+  void members(Membership now, boolean replaying) {
     boolean changed =
         !members.voters().equals(now.voters()) || !members.listeners().equals(now.listeners());
     members = now;
-    if (changed && !past) {
+    if (changed && !replaying) {
       LOG.info("the members are now {}, as of log index {}", text(now), now.index());
     }
   }
@@ -67,7 +67,7 @@ final class ChangeLog {
         : "%s and the listeners %s".formatted(members.voters(), members.listeners());
   }
 
-  /** What was changed; empty if nothing was that an operator asks for. */
+  /** Describes an administrative change; returns empty for any other outcome. */
   static Optional<String> text(Envelope envelope, Outcome outcome) {
     return switch (outcome) {
       case Outcome.NamespacePut(NamespaceRecord namespace, boolean created) ->
@@ -94,7 +94,7 @@ final class ChangeLog {
               DestinationRecord destination,
               boolean _) ->
           Optional.of(
-              "destination %s of tenant %s lets compensations go to %s"
+              "destination %s of tenant %s now sends compensations to %s"
                   .formatted(name, envelope.tenant(), destination.url()));
       case CompensationOutcome.DestinationDeleted(NamespaceName name) ->
           Optional.of("destination %s of tenant %s was deleted".formatted(name, envelope.tenant()));
@@ -119,7 +119,7 @@ final class ChangeLog {
         : "namespace %s of tenant %s".formatted(name, tenant);
   }
 
-  /** What people look for first; the rest is told by the namespace itself. */
+  /** Summarizes the main settings of a namespace. The API returns the rest. */
   private static String rule(NamespaceRecord namespace) {
     SequenceRule sequence = namespace.rule().sequence();
     String kind = "kind " + namespace.rule().kind().name().toLowerCase(Locale.ROOT);

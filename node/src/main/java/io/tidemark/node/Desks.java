@@ -17,7 +17,7 @@ import io.tidemark.node.service.TokenIssuers;
 import io.tidemark.node.service.Tokens;
 import io.tidemark.node.service.Transactions;
 
-/** What a node does for its callers while it serves, one desk a subject. */
+/** The services of a serving node, one per subject. */
 record Desks(
     Namespaces namespaces,
     Decoding decoding,

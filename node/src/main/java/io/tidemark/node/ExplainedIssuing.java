@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Explains a refusal by what is stored of the namespace. */
+/** Adds details from the stored namespace to the error of a failed issue request. */
 record ExplainedIssuing(IssuingDesk issuing, NamespaceDesk namespaces) implements IdIssuing {
 
   @Override
@@ -30,7 +30,7 @@ record ExplainedIssuing(IssuingDesk issuing, NamespaceDesk namespaces) implement
     CompletableFuture<Answer<Consumer<IdText>>> issued = issuing.issueLater(request);
     return issued == null
         ? null
-        : issued.thenApply(answer -> namespaces.explained(request, answer));
+        : issued.thenApply(result -> namespaces.explained(request, result));
   }
 
   @Override
@@ -43,6 +43,6 @@ record ExplainedIssuing(IssuingDesk issuing, NamespaceDesk namespaces) implement
     CompletableFuture<Answer<OnceIds>> issued = issuing.issueOnceLater(request);
     return issued == null
         ? null
-        : issued.thenApply(answer -> namespaces.explained(request, answer));
+        : issued.thenApply(result -> namespaces.explained(request, result));
   }
 }

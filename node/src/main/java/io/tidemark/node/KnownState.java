@@ -5,7 +5,7 @@ import io.tidemark.core.LineRecord;
 import io.tidemark.node.issue.AppliedState;
 import io.tidemark.node.log.StateReader;
 
-/** What issuers look up in this node's copy of the replicated state. */
+/** Gives issuers access to this node's copy of the replicated state. */
 record KnownState(StateReader state) implements AppliedState {
 
   @Override

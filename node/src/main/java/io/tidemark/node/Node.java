@@ -52,17 +52,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One running member. {@link #run} takes it from a configuration to serving:
+ * A running cluster member. Its life cycle has three steps, the first two in {@link #run}:
  *
  * <ol>
- *   <li>{@link MemberStart} takes the port and the directory, forms a cluster or checks the
- *       directory's past, and starts Raft: a {@link RaftMember}.
- *   <li>{@link Serving} registers this process as the node's incarnation and opens for requests.
- *   <li>{@link #drain} gives back what is held, hands over leadership and closes.
+ *   <li>{@link MemberStart} binds the port, locks the data directory, forms a cluster or validates
+ *       the existing data, and starts Raft. The result is a {@link RaftMember}.
+ *   <li>{@link Serving} registers this process as the node's incarnation and starts accepting
+ *       requests.
+ *   <li>{@link #drain} returns unused ranges, transfers leadership and shuts down.
  * </ol>
  *
- * <p>Until it serves, it answers every request with a problem that says what it waits for. Safe for
- * use by many threads.
+ * <p>Until the node is ready, every request fails with a problem that says what the node is waiting
+ * for. Thread-safe.
  */
 public final class Node implements NodeServices {
 
@@ -71,12 +72,12 @@ public final class Node implements NodeServices {
   private static final long TRANSFER_MILLIS_MAX = 2_000;
   private static final long SCHEDULE_END_MILLIS_MAX = 500;
 
-  /** Between two looks at how full the disk is; peers are told what was seen last. */
+  /** The interval between disk usage checks. Peers get the latest result. */
   private static final long DISK_MILLIS = 5_000;
 
   private static final long CLOCK_MILLIS = 10_000;
 
-  /** The state's limit of rows is reached, and refused by value, long before the store is full. */
+  /** Sized so that commands are rejected at the row limit long before the store is full. */
   private static final long STORE_BYTES_MAX = LmdbStore.mapBytesFor(ClusterRecord.ROWS_MAX_DEFAULT);
 
   private final NodeConfig config;
@@ -87,7 +88,7 @@ public final class Node implements NodeServices {
   private final AppliedWatch applied = new AppliedWatch();
   private final LiveStores stores = new LiveStores(STORE_BYTES_MAX);
   private final ScheduledExecutorService scheduler;
-  private final ScheduledExecutorService dutyThread;
+  private final ScheduledExecutorService drainThread;
   private volatile String progress = "starting";
   private volatile boolean draining;
   private volatile DiskSpace disk = DiskSpace.UNKNOWN;
@@ -99,17 +100,18 @@ public final class Node implements NodeServices {
   private final Admission gate =
       new StartingGate(
           () -> {
-            Serving open = founded();
+            Serving open = servingIfInitialized();
             return open == null ? null : open.gate();
           });
 
   /**
-   * A node that does nothing yet.
+   * Creates a node without starting it.
    *
-   * @param registry where the node's meters go
-   * @param faults stops the process
+   * @param registry receives the node's metrics
+   * @param faults halts the process
    * @param wall wall clock
-   * @param nanos elapsed time, sleep of the machine included: {@link ElapsedTime}
+   * @param nanos elapsed time, including time that the machine was suspended; see {@link
+   *     ElapsedTime}
    */
   public Node(
       NodeConfig config,
@@ -125,16 +127,16 @@ public final class Node implements NodeServices {
     this.scheduler =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("tidemark-node").factory());
-    this.dutyThread =
+    this.drainThread =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("tidemark-duty").factory());
   }
 
   /**
-   * Starts the member and begins to serve. Waits for peers as long as it takes; interrupt the
-   * thread to give up.
+   * Starts the member and begins serving. Waits for peers indefinitely; interrupt the thread to
+   * cancel.
    *
-   * @throws StartRefusedException if this node must not start; nothing on disk was changed then
+   * @throws StartRefusedException if this node must not start; the disk is then unchanged
    */
   public void run() throws StartRefusedException, InterruptedException {
     MemberPorts ports =
@@ -144,7 +146,7 @@ public final class Node implements NodeServices {
             applied,
             new RaftEventMeters(registry),
             new Report(),
-            new OwnDuty(),
+            new LocalDrainControl(),
             nanos,
             new SecureRandom());
     VitalsMeters.register(registry, ports.self()::vitals);
@@ -170,27 +172,27 @@ public final class Node implements NodeServices {
     ClockWatch watch = new ClockWatch(config.name(), started.peers(), nanos);
     clock = watch;
     serving = begun;
-    DutyDesk desk = new DutyDesk(config, begun, started, started.peers(), dutyThread);
-    desk.start();
-    duty = desk;
-    Recurring.run(dutyThread, "compare the clock", CLOCK_MILLIS, watch::look);
+    DutyDesk service = new DutyDesk(config, begun, started, started.peers(), drainThread);
+    service.start();
+    duty = service;
+    Recurring.run(drainThread, "compare the clock", CLOCK_MILLIS, watch::look);
     Recurring.run(
-        dutyThread,
-        "look how full the disk is",
+        drainThread,
+        "check disk usage",
         DISK_MILLIS,
         () -> disk = DiskSpace.of(config.dataDir(), stores));
     begun.start(number -> registered(started, number));
   }
 
   /**
-   * Stops gracefully: no new requests, holdings given back, leadership handed over. Bounded by the
-   * configuration's {@code drainMillisMax}.
+   * Shuts down gracefully: rejects new requests, returns unused ranges and transfers leadership.
+   * Bounded by the configuration's {@code drainMillisMax}.
    *
-   * @return whether all of that was done
+   * @return whether the requests in flight finished in time
    */
   public boolean drain() {
     draining = true;
-    dutyThread.shutdownNow();
+    drainThread.shutdownNow();
     boolean done = true;
     try {
       Serving open = serving;
@@ -200,8 +202,9 @@ public final class Node implements NodeServices {
       RaftMember running = member;
       if (running != null) {
         boolean handedOver = running.leaveLeadership(TRANSFER_MILLIS_MAX).join();
-        LOG.info("node {} is drained{}", config.name(), handedOver ? "" : ", but still leads");
-        endSchedule(); // It reads what closes now.
+        LOG.info(
+            "node {} is drained{}", config.name(), handedOver ? "" : ", but is still the leader");
+        stopScheduler(); // // Scheduled tasks read the state that is closed next.
         running.close();
       }
       return done;
@@ -213,8 +216,8 @@ public final class Node implements NodeServices {
     }
   }
 
-  private void endSchedule() throws InterruptedException {
-    scheduler.shutdown(); // What writes a file now is not interrupted.
+  private void stopScheduler() throws InterruptedException {
+    scheduler.shutdown(); // // Lets a task that is writing a file finish.
     if (!scheduler.awaitTermination(SCHEDULE_END_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
       scheduler.shutdownNow();
     }
@@ -232,7 +235,7 @@ public final class Node implements NodeServices {
 
   @Override
   public @Nullable Answer<IdText> tryIssue(IssueRequest request, IdText text) {
-    Serving open = founded();
+    Serving open = servingIfInitialized();
     return open == null ? Answer.denied(notReady()) : open.issuing().tryIssue(request, text);
   }
 
@@ -248,13 +251,13 @@ public final class Node implements NodeServices {
 
   @Override
   public @Nullable CompletableFuture<Answer<OnceIds>> issueOnceLater(IssueRequest request) {
-    Serving open = founded();
+    Serving open = servingIfInitialized();
     return open == null || draining ? null : open.issuing().issueOnceLater(request);
   }
 
   @Override
   public @Nullable CompletableFuture<Answer<Consumer<IdText>>> issueLater(IssueRequest request) {
-    Serving open = founded();
+    Serving open = servingIfInitialized();
     return open == null || draining ? null : open.issuing().issueLater(request);
   }
 
@@ -273,14 +276,14 @@ public final class Node implements NodeServices {
     return ClusterDesk.health(member, trouble());
   }
 
-  /** What serves; null before it is known who may do what. */
-  private @Nullable Serving founded() {
+  /** Returns the serving part, or null until access control is initialized. */
+  private @Nullable Serving servingIfInitialized() {
     Serving open = serving;
     return open == null || !open.isFounded() ? null : open;
   }
 
   private <T> Answer<T> served(Function<Serving, Answer<T>> call) {
-    Serving open = founded();
+    Serving open = servingIfInitialized();
     if (draining) {
       return Answer.denied(Serving.STOPPING);
     }
@@ -292,14 +295,14 @@ public final class Node implements NodeServices {
         Problem.Code.NOT_READY, "node %s is not ready: %s".formatted(config.name(), trouble()));
   }
 
-  /** Why this node can't issue; empty if it can. */
+  /** Returns why this node can't issue IDs, or an empty string if it can. */
   private String trouble() {
     if (isDraining()) {
       return "draining";
     }
     RaftMember running = member;
     if (running != null && running.isJoining()) {
-      return "it is admitted to the cluster and not added yet; run: tidemark member add %s %s"
+      return "it has been admitted to the cluster but not added yet; run: tidemark member add %s %s"
           .formatted(config.name(), config.peers().get(config.name()));
     }
     Serving open = serving;
@@ -307,10 +310,10 @@ public final class Node implements NodeServices {
     return open == null || watch == null ? progress : watch.explained(open.trouble());
   }
 
-  /** Whether this node is stopping, or was taken off duty. */
+  /** Returns whether this node is stopping or was drained by an operator. */
   private boolean isDraining() {
-    DutyDesk desk = duty;
-    return draining || (desk != null && desk.isOff());
+    DutyDesk service = duty;
+    return draining || (service != null && service.isOff());
   }
 
   private void waiting(String reason) {
@@ -329,7 +332,7 @@ public final class Node implements NodeServices {
     }
   }
 
-  /** What this node says of itself to its peers. */
+  /** The status that this node reports to its peers. */
   private final class Report implements SelfReport {
 
     @Override
@@ -359,26 +362,26 @@ public final class Node implements NodeServices {
     }
   }
 
-  /** What peers ask of this node's duty, also before and after it serves. */
-  private final class OwnDuty implements Duty {
+  /** Handles drain and resume requests from peers, including during startup and shutdown. */
+  private final class LocalDrainControl implements Duty {
 
     @Override
     public CompletableFuture<Result> leave(boolean force) {
-      return asked(desk -> desk.leave(force));
+      return delegate(service -> service.leave(force));
     }
 
     @Override
     public CompletableFuture<Result> resume() {
-      return asked(Duty::resume);
+      return delegate(Duty::resume);
     }
 
-    private CompletableFuture<Result> asked(Function<Duty, CompletableFuture<Result>> change) {
-      DutyDesk desk = duty;
+    private CompletableFuture<Result> delegate(Function<Duty, CompletableFuture<Result>> change) {
+      DutyDesk service = duty;
       String state = draining ? "stopping" : "starting";
-      return draining || desk == null
+      return draining || service == null
           ? CompletableFuture.completedFuture(
               Result.refused(Duty.Verdict.NOT_SERVING, "%s is %s".formatted(config.name(), state)))
-          : change.apply(desk);
+          : change.apply(service);
     }
   }
 }

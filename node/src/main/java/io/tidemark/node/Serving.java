@@ -79,26 +79,26 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a node that serves requests, over a running member: from registration to the last
- * seal.
+ * The part of a node that serves requests on top of a running Raft member, from registration until
+ * the last range is sealed at shutdown.
  */
 public final class Serving implements DutyDesk.Work {
 
-  /** What callers are told from the moment on that the process shall end. */
+  /** The error that clients get once shutdown has begun. */
   static final Problem STOPPING =
-      Problem.unavailable(Problem.Code.DRAINING, "the node is stopping; ask another one");
+      Problem.unavailable(Problem.Code.DRAINING, "the node is stopping; retry on another node");
 
   private static final long SWEEP_MILLIS = 10_000;
 
   private static final long REPLENISH_MILLIS = 100;
-  private static final long CLOCK_LOOK_MILLIS = 200;
+  private static final long CLOCK_CHECK_MILLIS = 200;
 
-  /** One attempt to catch up before the node opens. */
+  /** The timeout of one attempt to catch up before the node accepts requests. */
   private static final long CATCH_UP_MILLIS_MAX = 5_000;
 
   private static final long CATCH_UP_RETRY_MILLIS = 50;
 
-  /** Where copies of the state are written before they are sent. */
+  /** The directory in which backups are staged before they are sent. */
   private static final String BACKUP_WORK = "backup";
 
   private final SequencePrinting printing;
@@ -113,7 +113,7 @@ public final class Serving implements DutyDesk.Work {
   private final StateReader state;
   private final AppliedWatch applied;
   private final ReplicatedLog log;
-  private final LeaderSight sight;
+  private final LeaderSight leaderTracker;
   private final Proposer proposer;
   private final Registration registration;
   private final Founding founding;
@@ -154,7 +154,7 @@ public final class Serving implements DutyDesk.Work {
     this.applied = applied;
     SecureRandom random = new SecureRandom();
     this.log = log;
-    this.sight = new LeaderSight(log, limits, nanos);
+    this.leaderTracker = new LeaderSight(log, limits, nanos);
     VoterClocks clocks = new VoterClocks(name, peers::voterClocks, wall, nanos);
     this.proposer =
         new Proposer(
@@ -169,7 +169,8 @@ public final class Serving implements DutyDesk.Work {
     this.extraReports =
         new ExtraClockReports(name, proposer, state, () -> name.equals(log.leader()), nanos);
     this.registration =
-        new Registration(proposer, scheduler, processNonce, ClusterSecret.of(drawn(random)));
+        new Registration(
+            proposer, scheduler, processNonce, ClusterSecret.of(generateSecret(random)));
     this.founding = new Founding(rootKey, proposer, state, scheduler);
     this.clockReports = new ClockReports(proposer, wall, limits);
     this.printing =
@@ -178,16 +179,16 @@ public final class Serving implements DutyDesk.Work {
             () -> state.read(view -> view.cluster().epoch()),
             random::nextLong,
             () -> state.read(view -> Optional.ofNullable(view.cluster().secret())));
-    this.issuing = new IssuingDesk(limits, sight, log);
-    CallerCommands commands = new CallerCommands(proposer, sight);
+    this.issuing = new IssuingDesk(limits, leaderTracker, log);
+    CallerCommands commands = new CallerCommands(proposer, leaderTracker);
     NamespaceDesk namespaces =
-        new NamespaceDesk(commands, log, peers, state, limits, sight, wall, printing);
-    QuorumRead quorumRead = new QuorumRead(log, sight);
+        new NamespaceDesk(commands, log, peers, state, limits, leaderTracker, wall, printing);
+    QuorumRead quorumRead = new QuorumRead(log, leaderTracker);
     BackupDesk backups =
         new BackupDesk(
             state,
             quorumRead,
-            sight,
+            leaderTracker,
             config.dataDir().resolve(BACKUP_WORK),
             new BackupTelling(commands, nanos));
     this.confirmation = new Confirmation(quorumRead::confirm, nanos, limits.holdMillisMax());
@@ -199,7 +200,7 @@ public final class Serving implements DutyDesk.Work {
             peers,
             state,
             rootKey != null,
-            sight,
+            leaderTracker,
             confirmation,
             random,
             nanos,
@@ -210,7 +211,7 @@ public final class Serving implements DutyDesk.Work {
             log,
             commands,
             state,
-            sight,
+            leaderTracker,
             scheduler,
             new OutboundTrust(config.outboundCaFile()),
             random,
@@ -223,18 +224,20 @@ public final class Serving implements DutyDesk.Work {
             nanos,
             count -> Thread.ofPlatform().daemon().name("tidemark-count").start(count));
     TransactionDesk transactions =
-        new TransactionDesk(commands, state, quorumRead, sight, shares, printing, random::nextLong);
+        new TransactionDesk(
+            commands, state, quorumRead, leaderTracker, shares, printing, random::nextLong);
     this.desks =
         new Desks(
             namespaces,
-            new DecodingDesk(state, sight, log, printing),
-            new DocumentDesk(commands, state, quorumRead, sight, printing),
+            new DecodingDesk(state, leaderTracker, log, printing),
+            new DocumentDesk(commands, state, quorumRead, leaderTracker, printing),
             new GuardedTransactions(transactions, access.gate()),
-            new GapDesk(state, quorumRead, sight, printing),
-            new LeaseDesk(commands, state, quorumRead, sight, shares, clocks, nanos),
-            new EventDesk(commands, state, quorumRead, sight, access::signCheckpoint, nanos),
-            new OperationsDesk(commands, log, peers, sight, nanos, limits.drainMillisMax()),
-            new MembershipDesk(extraReports.around(roster), log, sight, nanos),
+            new GapDesk(state, quorumRead, leaderTracker, printing),
+            new LeaseDesk(commands, state, quorumRead, leaderTracker, shares, clocks, nanos),
+            new EventDesk(
+                commands, state, quorumRead, leaderTracker, access::signCheckpoint, nanos),
+            new OperationsDesk(commands, log, peers, leaderTracker, nanos, limits.drainMillisMax()),
+            new MembershipDesk(extraReports.around(roster), log, leaderTracker, nanos),
             backups,
             access.desk(),
             access.tokens(),
@@ -246,35 +249,39 @@ public final class Serving implements DutyDesk.Work {
     this.backupThread = ScheduledBackup.begin(config, state, backups, wall, registry);
   }
 
-  private static byte[] drawn(SecureRandom random) {
+  private static byte[] generateSecret(SecureRandom random) {
     byte[] bytes = new byte[ClusterSecret.BYTES];
     random.nextBytes(bytes);
     return bytes;
   }
 
-  /** What it does beside issuing. */
+  /** Returns all services other than ID generation. */
   ServingNode desks() {
     return desks;
   }
 
-  /** Issues to those who may have IDs. */
+  /** Returns the ID generation service, which checks permissions. */
   IdIssuing issuing() {
     return guarded;
   }
 
-  /** Whether this node knows who may do what. Until then it must serve nobody. */
+  /**
+   * Returns whether access control is initialized. Until then the node must not serve any request.
+   */
   boolean isFounded() {
     return founding.isDone();
   }
 
-  /** Who may do what. */
   Gate gate() {
     return access.gate();
   }
 
-  /** Registers this process, for as long as it takes, then opens for requests. Never blocks. */
+  /**
+   * Registers this process, retrying indefinitely, and then starts accepting requests. Never
+   * blocks.
+   */
   void start(Consumer<IncarnationNumber> registered) {
-    Recurring.run(scheduler, "propose what waits", REPLENISH_MILLIS, proposer::hurry);
+    Recurring.run(scheduler, "propose pending commands", REPLENISH_MILLIS, proposer::hurry);
     var _ =
         registration
             .start()
@@ -287,8 +294,8 @@ public final class Serving implements DutyDesk.Work {
   }
 
   /**
-   * A node that was away knows neither the namespaces nor the rules of today before it has applied
-   * what was committed meanwhile; until then a balancer should send nobody here.
+   * Starts accepting requests once this node has caught up. A node that was down has outdated
+   * namespaces and rules until then, so a load balancer should not route to it.
    */
   private void openOnceCaughtUp(IncarnationNumber number) {
     var _ =
@@ -309,27 +316,29 @@ public final class Serving implements DutyDesk.Work {
                 scheduler);
   }
 
-  /** Why this node can't issue; empty if it can. */
+  /** Returns why this node can't issue IDs, or an empty string if it can. */
   String trouble() {
     Issuers open = issuers;
     if (open == null) {
       String unregistered = registration.trouble();
       return unregistered.isEmpty() && !founding.isDone()
-          ? "the cluster begins with its root key once all nodes that form it have registered"
+          ? "the root key is installed once all founding nodes have registered"
           : unregistered.isEmpty() ? "catching up with the log" : unregistered;
     }
-    if (!open.timeLine().isStampable() && sight.isLost()) {
-      return "no leader is in sight and nothing is held; a majority of the members is needed";
+    if (!open.timeLine().isStampable() && leaderTracker.isLost()) {
+      return "no leader is known and no IDs are reserved; a majority of the members must be"
+          + " reachable";
     }
     return open.timeLine().hasStarted() ? "" : ClockWatch.WINDOWLESS;
   }
 
   /**
-   * Stops taking requests, lets those that wait finish, and gives back what is held. Calls of
-   * compensations may end too, because the next leader would have to make them again. Bounded.
+   * Rejects new requests, lets pending ones finish and returns unused ranges. Also waits for
+   * compensation calls in flight, because the next leader would have to repeat them. Every wait is
+   * bounded.
    *
-   * @param millisMax how long the requests and the calls may take
-   * @return whether they all ended in time
+   * @param millisMax how long to wait for the requests and the calls
+   * @return whether the requests finished in time
    */
   boolean drain(long millisMax) throws InterruptedException {
     if (backupThread != null) {
@@ -354,7 +363,7 @@ public final class Serving implements DutyDesk.Work {
     return issuers != null;
   }
 
-  /** All else goes on: a voter's clock is needed. */
+  /** Stops only ID generation. Everything else keeps running, because a voter's clock is needed. */
   @Override
   public boolean pause(Problem why, long millisMax) throws InterruptedException {
     issuing.close(why);
@@ -383,7 +392,7 @@ public final class Serving implements DutyDesk.Work {
             number,
             new InstanceField(ClusterKey.of(cluster.lineage())),
             proposer,
-            sight,
+            leaderTracker,
             faults,
             limits,
             known,
@@ -403,9 +412,9 @@ public final class Serving implements DutyDesk.Work {
     own.compareWith(state.read(view -> view.cluster()));
     new ServingMeters(opened, periodClock, state, new LineOutlook(printing, wall), wall)
         .register(registry, number, confirmation);
-    Recurring.run(scheduler, "look at replicated time", CLOCK_LOOK_MILLIS, periodClock::look);
+    Recurring.run(scheduler, "check replicated time", CLOCK_CHECK_MILLIS, periodClock::look);
     Recurring.run(scheduler, "reserve again", REPLENISH_MILLIS, opened::replenish);
-    Recurring.run(scheduler, "end what waits for too long", REPLENISH_MILLIS, issuing::endWaits);
+    Recurring.run(scheduler, "time out waiting requests", REPLENISH_MILLIS, issuing::endWaits);
     clockReports.start(scheduler);
     Recurring.run(
         scheduler,
@@ -414,9 +423,9 @@ public final class Serving implements DutyDesk.Work {
         () -> extraReports.look(periodClock.majorityMillis()));
     access.start(scheduler, proposer);
     compensations.start(scheduler, registry);
-    Recurring.run(scheduler, "drop what is over", SWEEP_MILLIS, opened::sweep);
+    Recurring.run(scheduler, "drop expired holdings", SWEEP_MILLIS, opened::sweep);
     issuing.open(opened);
-    issuers = opened; // Last: who may take this node off duty must not find it half open.
+    issuers = opened; // // Last, so that a concurrent drain never sees a half-open node.
   }
 
   private @Nullable NamespaceRecord liveNamespace(NamespaceKey key) {

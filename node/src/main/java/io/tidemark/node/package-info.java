@@ -1,7 +1,7 @@
 /**
- * One running member of a cluster. {@link io.tidemark.node.Node} takes it from a configuration to
- * serving and back; {@link io.tidemark.node.Serving} wires what answers its callers. All else is in
- * the packages below, one a subject.
+ * A running cluster member. {@link io.tidemark.node.Node} manages its life cycle, and {@link
+ * io.tidemark.node.Serving} wires the services that handle requests. Everything else is in the
+ * subpackages, one per subject.
  */
 @NullMarked
 package io.tidemark.node;

@@ -47,7 +47,7 @@ final class NodeLogIT {
       awaitLine(node, "namespace orders was deleted", "request=r-2");
     }
     assertEquals(200, call(asked, "POST", "/v1/cluster/members/n3/drain", "r-3", "{}").status());
-    awaitLine(asked, "node n3 is off duty, as asked", "request=r-3");
+    awaitLine(asked, "node n3 was drained, as requested", "request=r-3");
     awaitLine(cluster.node(2), "node n3 is drained");
 
     assertEquals(200, call(asked, "POST", "/generate", "r-4", "{}").status());

@@ -27,90 +27,90 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes copies of the state. A copy is finished on disk before it is sent, so a slow reader holds
- * up no reader's view of the live store; and it has no name any more, so it is gone with the
- * process.
+ * Creates backups of the replicated state. A backup is written to disk completely before it is
+ * sent, so a slow client does not keep a read transaction open on the live store. The file is
+ * unlinked first, so it disappears if the process exits.
  */
 public final class BackupDesk implements Backups {
 
-  /** How many copies may be on their way at once; each takes the disk space of a snapshot. */
+  /** The limit on concurrent downloads. Each needs the disk space of a snapshot. */
   static final int COPIES_MAX = 2;
 
   private final StateReader state;
   private final QuorumRead read;
-  private final LeaderSight sight;
+  private final LeaderSight leaderTracker;
   private final Path work;
-  private final Consumer<RequestContext> told;
-  private final Semaphore places = new Semaphore(COPIES_MAX);
+  private final Consumer<RequestContext> onDownload;
+  private final Semaphore permits = new Semaphore(COPIES_MAX);
   private final AtomicLong copies = new AtomicLong();
   private boolean cleared;
 
   /**
-   * @param work directory for copies while they are written; what is in it is deleted
-   * @param told hears of everybody who gets a copy, before they have it
+   * @param work the directory for temporary files; its contents are deleted
+   * @param onDownload is notified of every download before the client receives it
    */
   public BackupDesk(
       StateReader state,
       QuorumRead read,
-      LeaderSight sight,
+      LeaderSight leaderTracker,
       Path work,
-      Consumer<RequestContext> told) {
+      Consumer<RequestContext> onDownload) {
     this.state = state;
     this.read = read;
-    this.sight = sight;
+    this.leaderTracker = leaderTracker;
     this.work = work;
-    this.told = told;
+    this.onDownload = onDownload;
   }
 
   @Override
   public Answer<Backup> backup(RequestContext context) {
-    if (!places.tryAcquire()) {
+    if (!permits.tryAcquire()) {
       return Answer.denied(
           Problem.unavailable(
               Problem.Code.OVERLOADED,
-              "%d copies of the state are on their way from this node".formatted(COPIES_MAX)));
+              "%d backups are already being downloaded from this node".formatted(COPIES_MAX)));
     }
     boolean handedOver = false;
     try {
-      Problem unfit = unfit();
-      if (unfit != null) {
-        return Answer.denied(unfit);
+      Problem problem = checkReady();
+      if (problem != null) {
+        return Answer.denied(problem);
       }
       Backup backup = copy();
-      told.accept(context);
+      onDownload.accept(context);
       handedOver = true;
       return Answer.of(backup);
     } catch (IOException | UncheckedIOException e) {
       return Answer.denied(
           Problem.unavailable(
               Problem.Code.BACKUP_FAILED,
-              "the copy of the state could not be written: %s; check this node's disk"
+              "the backup could not be written: %s; check this node's disk"
                   .formatted(e.getMessage())));
     } finally {
       if (!handedOver) {
-        places.release();
+        permits.release();
       }
     }
   }
 
   /**
-   * Writes a file with all that was acknowledged before the call.
+   * Writes a backup that contains everything acknowledged before the call.
    *
-   * @param sealing before it reaches the disk
-   * @return null if it was written, or why not
-   * @throws UncheckedIOException if the disk refuses
+   * @param sealing is applied to the bytes before they reach the disk
+   * @return null on success, otherwise the problem
+   * @throws UncheckedIOException if writing fails
    */
   @Nullable Problem write(Path file, Sealing sealing) {
-    Problem unfit = unfit();
-    if (unfit == null) {
+    Problem problem = checkReady();
+    if (problem == null) {
       state.read(view -> SnapshotFile.write(view, file, sealing));
     }
-    return unfit;
+    return problem;
   }
 
-  /** Why the state here is not worth a copy; null if it is. */
-  private @Nullable Problem unfit() {
-    Problem unconfirmed = read.confirm(sight.deadlineNanos());
+  /** Returns why this node can't create a backup now, or null if it can. */
+  private @Nullable Problem checkReady() {
+    Problem unconfirmed = read.confirm(leaderTracker.deadlineNanos());
     if (unconfirmed != null) {
       return unconfirmed;
     }
@@ -125,15 +125,15 @@ public final class BackupDesk implements Backups {
     Path file = work.resolve("copy-" + copies.incrementAndGet());
     try {
       SnapshotSummary summary = state.read(view -> SnapshotFile.write(view, file));
-      // The name goes now, the content when the stream is closed.
+      // // The file is unlinked now, and its space is freed when the stream is closed.
       InputStream content = Files.newInputStream(file, StandardOpenOption.DELETE_ON_CLOSE);
-      return new Backup(summary, new Counted(content));
+      return new Backup(summary, new PermitStream(content));
     } finally {
       Files.deleteIfExists(file);
     }
   }
 
-  /** Of what an earlier process left there, when the first copy is made. */
+  /** Deletes the leftovers of an earlier process, before the first backup. */
   private synchronized void clear() throws IOException {
     if (cleared) {
       return;
@@ -147,19 +147,19 @@ public final class BackupDesk implements Backups {
     cleared = true;
   }
 
-  /** Gives its place back when it is closed. */
-  private final class Counted extends FilterInputStream {
+  /** Releases its download permit when it is closed. */
+  private final class PermitStream extends FilterInputStream {
 
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    Counted(InputStream content) {
+    PermitStream(InputStream content) {
       super(content);
     }
 
     @Override
     public void close() throws IOException {
       if (closed.compareAndSet(false, true)) {
-        places.release();
+        permits.release();
         super.close();
       }
     }

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The backups of one node in a directory that may hold other things. Knows its own by name and by
- * what they begin with, and touches nothing else.
+ * Manages one node's backups in a directory that may contain other files. It recognizes them by
+ * file name and header, and touches nothing else.
  */
 public final class BackupRetention {
 
@@ -25,7 +25,6 @@ public final class BackupRetention {
   private final NodeName node;
   private final Pattern name;
 
-  /** The backups of one node of a cluster in a directory. */
   public BackupRetention(Path directory, String clusterId, NodeName node) {
     this.directory = directory;
     this.clusterId = clusterId;
@@ -36,23 +35,23 @@ public final class BackupRetention {
                 .formatted(Pattern.quote(clusterId), Pattern.quote(node.value())));
   }
 
-  /** Where a backup of this place in the log goes. */
+  /** Returns the path for a backup at the given log index. */
   Path file(long index) {
     return directory.resolve("tidemark-%s-%s-%d.snapshot".formatted(clusterId, node, index));
   }
 
-  /** Where a backup is written before its place in the log is known. */
+  /** Returns the temporary path for a backup whose log index is not known yet. */
   Path unfinished() {
     return directory.resolve(".tidemark-%s-%s.unfinished".formatted(clusterId, node));
   }
 
-  /** The newest backup. */
+  /** Returns the newest backup. */
   Optional<Path> newest() throws IOException {
     List<Path> all = all();
     return all.isEmpty() ? Optional.empty() : Optional.of(all.getLast());
   }
 
-  /** Removes the oldest backups until so many are left. */
+  /** Deletes the oldest backups until at most {@code count} remain. */
   void keep(int count) throws IOException {
     List<Path> all = all();
     for (Path old : all.subList(0, Math.max(0, all.size() - count))) {
@@ -60,7 +59,7 @@ public final class BackupRetention {
     }
   }
 
-  /** Oldest first. */
+  /** Returns this node's backups, oldest first. */
   private List<Path> all() throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();
@@ -79,7 +78,7 @@ public final class BackupRetention {
     return own;
   }
 
-  /** An encrypted one shows by its name alone: it may be encrypted to a key that was replaced. */
+  /** An encrypted backup is matched only by name, because its key may have been replaced since. */
   private boolean isOfCluster(Path file) throws IOException {
     return EncryptedBackup.isOne(file)
         || SnapshotFile.claimedCluster(file).filter(clusterId::equals).isPresent();

@@ -28,20 +28,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves backups by a schedule. What fails here is logged and counted and hurts nothing else. Runs
- * on a thread of its own, because it blocks.
+ * Saves backups on a schedule. Failures are logged and counted, and affect nothing else. Runs on
+ * its own thread because it blocks.
  */
 public final class ScheduledBackup {
 
   private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackup.class);
 
-  /** After a failure. */
+  /** The longest pause after a failure. */
   static final long RETRY_MILLIS_MAX = 60_000;
 
   private static final long FIRST_MILLIS = 1_000;
 
   private final BackupSchedule schedule;
-  private final BackupDesk desk;
+  private final BackupDesk backups;
   private final BackupRetention files;
   private final InstantSource wall;
   private final ScheduledExecutorService thread;
@@ -50,36 +50,36 @@ public final class ScheduledBackup {
   private volatile long newestMillis = -1;
 
   /**
-   * @param thread this schedule's alone
+   * @param thread used only by this schedule
    */
   public ScheduledBackup(
       BackupSchedule schedule,
-      BackupDesk desk,
+      BackupDesk backups,
       BackupRetention files,
       InstantSource wall,
       ScheduledExecutorService thread,
       MeterRegistry registry) {
     this.schedule = schedule;
-    this.desk = desk;
+    this.backups = backups;
     this.files = files;
     this.wall = wall;
     this.thread = thread;
     this.saved = counter(registry, "ok");
     this.failed = counter(registry, "failed");
     Gauge.builder("tidemark.backup.age.seconds", this, ScheduledBackup::ageSeconds)
-        .description("How long ago this node's newest scheduled backup was made")
+        .description("Age of this node's newest scheduled backup")
         .register(registry);
   }
 
   /**
-   * Saves backups as the node was told, on a new thread.
+   * Starts the configured backup schedule on a new thread.
    *
-   * @return the thread; null if it was told nothing
+   * @return the thread; null if no schedule is configured
    */
   public static @Nullable ScheduledExecutorService begin(
       NodeConfig config,
       StateReader state,
-      BackupDesk desk,
+      BackupDesk backups,
       InstantSource wall,
       MeterRegistry registry) {
     BackupSchedule schedule = config.backup();
@@ -92,7 +92,7 @@ public final class ScheduledBackup {
     BackupRetention files =
         new BackupRetention(
             schedule.directory(), state.read(view -> view.cluster().clusterId()), config.name());
-    new ScheduledBackup(schedule, desk, files, wall, thread, registry).start();
+    new ScheduledBackup(schedule, backups, files, wall, thread, registry).start();
     return thread;
   }
 
@@ -103,7 +103,7 @@ public final class ScheduledBackup {
         .register(registry);
   }
 
-  /** Begins: soon, or when the newest backup of an earlier process is old enough. */
+  /** Schedules the first backup: soon, or one interval after the newest existing backup. */
   public void start() {
     var _ = thread.schedule(this::first, FIRST_MILLIS, TimeUnit.MILLISECONDS);
   }
@@ -139,7 +139,7 @@ public final class ScheduledBackup {
     var _ = thread.schedule(this::run, pause, TimeUnit.MILLISECONDS);
   }
 
-  /** Makes one backup; answers whether there is one. Whatever goes wrong, the next is tried. */
+  /** Attempts one backup and returns whether it succeeded. A failure does not stop the schedule. */
   boolean attempt() {
     String trouble;
     try {
@@ -157,16 +157,16 @@ public final class ScheduledBackup {
     return false;
   }
 
-  /** Answers why there is none; empty if there is one. */
+  /** Saves a backup. Returns the reason for a failure, or an empty string. */
   private String save() throws IOException {
-    // Each time anew: whoever replaces the file wants the next backup encrypted to the new key.
+    // // Read every time, so that a replaced key applies to the next backup.
     Path keyFile = schedule.encryptTo();
     BackupKey key = keyFile == null ? null : BackupKey.read(keyFile);
     PrivateFiles.createDirectory(schedule.directory());
     Path unfinished = files.unfinished();
     try {
       Problem unconfirmed =
-          desk.write(unfinished, key == null ? Sealing.NONE : EncryptedBackup.to(key));
+          backups.write(unfinished, key == null ? Sealing.NONE : EncryptedBackup.to(key));
       if (unconfirmed != null) {
         return unconfirmed.detail();
       }

@@ -1,4 +1,4 @@
-/** Copies of the replicated state, on request and by schedule. */
+/** On-demand and scheduled backups of the replicated state. */
 @NullMarked
 package io.tidemark.node.backup;
 

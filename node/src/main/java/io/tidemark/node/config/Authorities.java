@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Who vouches for the members. While there are several, certificates of each are good: so one is
- * replaced by another.
+ * The CAs that are trusted for peer certificates. A certificate from any of them is accepted, which
+ * allows CA rotation.
  *
  * @param certificates at least one
  */
@@ -30,18 +30,18 @@ public record Authorities(List<X509Certificate> certificates) {
   /**
    * Reads a PEM file.
    *
-   * @throws IllegalArgumentException if it has none; names the file and the way out
+   * @throws IllegalArgumentException if it has no certificate; the message names the file and a fix
    */
   public static Authorities read(Path file) {
     return new Authorities(TlsFiles.certificates(file));
   }
 
   /**
-   * Makes sure that one of them vouches for a certificate, itself or through others.
+   * Verifies that a certificate chains to one of these CAs.
    *
-   * @param chain the certificate, and behind it those between it and an authority
-   * @param at when it is to be good
-   * @throws CertificateException if nobody does
+   * @param chain the certificate, followed by its intermediates
+   * @param at the time at which it must be valid
+   * @throws CertificateException if there is no valid path
    */
   public void requireVouched(List<X509Certificate> chain, Instant at) throws CertificateException {
     try {
@@ -50,7 +50,7 @@ public record Authorities(List<X509Certificate> certificates) {
       PKIXBuilderParameters parameters =
           new PKIXBuilderParameters(
               certificates.stream()
-                  .map(authority -> new TrustAnchor(authority, null))
+                  .map(ca -> new TrustAnchor(ca, null))
                   .collect(Collectors.toSet()),
               target);
       parameters.addCertStore(
@@ -59,7 +59,7 @@ public record Authorities(List<X509Certificate> certificates) {
       parameters.setDate(Date.from(at));
       var _ = CertPathBuilder.getInstance("PKIX").build(parameters);
     } catch (GeneralSecurityException e) {
-      throw new CertificateException("no authority vouches for it", e);
+      throw new CertificateException("it was not issued by a trusted CA", e);
     }
   }
 }

@@ -6,13 +6,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a node saves backups by itself.
+ * The settings for scheduled backups.
  *
- * @param directory where they go; made if absent
- * @param intervalMillis from the end of one to the begin of the next
- * @param retain how many of this node's backups stay
- * @param encryptTo holds the key or passphrase that they are encrypted to; null to write them in
- *     clear
+ * @param directory the backup directory; created if missing
+ * @param intervalMillis from the end of one backup to the start of the next
+ * @param retain how many of this node's backups to keep
+ * @param encryptTo the file with the encryption key or passphrase; null for unencrypted backups
  */
 public record BackupSchedule(
     Path directory, long intervalMillis, int retain, @Nullable Path encryptTo) {
@@ -35,7 +34,7 @@ public record BackupSchedule(
     Matcher matcher = INTERVAL.matcher(text);
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
-          "'%s' is not a time like 90s, 30m, 6h or 1d".formatted(text));
+          "'%s' is not a duration like 90s, 30m, 6h or 1d".formatted(text));
     }
     long unitMillis =
         switch (matcher.group(2)) {
@@ -52,9 +51,9 @@ public record BackupSchedule(
   }
 
   /**
-   * Reads a count.
+   * Parses a count.
    *
-   * @throws IllegalArgumentException if the text is no number within 1 and 10,000
+   * @throws IllegalArgumentException if the text is not a number from 1 to 10,000
    */
   static int retain(String text) {
     if (!text.matches("\\d{1,5}")

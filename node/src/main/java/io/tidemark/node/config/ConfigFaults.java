@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What is wrong with a configuration.
+ * Collects the errors in a configuration.
  *
- * @param texts for people; grows
+ * @param texts the error messages; mutable
  */
 record ConfigFaults(Map<String, Setting> settings, List<String> texts) {
 
@@ -14,17 +14,17 @@ record ConfigFaults(Map<String, Setting> settings, List<String> texts) {
     return texts.isEmpty();
   }
 
-  /** Takes note of something that is missing. */
+  /** Adds an error for a missing setting. */
   void add(String text) {
     texts.add(text);
   }
 
-  /** Takes note of a setting that is wrong, and of where it was set. */
+  /** Adds an error for an invalid setting, naming where it was set. */
   void add(ConfigKey key, String what) {
     texts.add("%s (from %s): %s".formatted(key, origin(key), what));
   }
 
-  /** Where a setting was made. */
+  /** Returns where a setting was set. */
   String origin(ConfigKey key) {
     Setting setting = settings.get(key.path());
     return setting == null ? "the default" : setting.origin();

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The name of a setting, and how it is written in each place.
+ * The name of a setting, with its spelling as a flag and as an environment variable.
  *
- * @param path where it stands in the file: {@code data_dir}, {@code limits.hold_millis_max}
+ * @param path its path in the file: {@code data_dir}, {@code limits.hold_millis_max}
  */
 record ConfigKey(String path) {
   static final String LIMITS = "limits";
@@ -48,19 +48,19 @@ record ConfigKey(String path) {
     return new ConfigKey(LIMITS + "." + limit.key());
   }
 
-  /** The environment variable: {@code TIDEMARK_DATA_DIR}. */
+  /** Returns the environment variable: {@code TIDEMARK_DATA_DIR}. */
   String variable() {
     return VARIABLE_PREFIX + path.replace('.', '_').toUpperCase(Locale.ROOT);
   }
 
-  /** The flag: {@code --data-dir}, {@code --limit hold_millis_max}. */
+  /** Returns the flag: {@code --data-dir}, {@code --limit hold_millis_max}. */
   String flag() {
     return path.startsWith(LIMITS + ".")
         ? "--limit " + path.substring(LIMITS.length() + 1)
         : "--" + path.replace('_', '-').replace('.', '-');
   }
 
-  /** Whether the value must not be shown: what is called a secret is one. */
+  /** Returns whether the value must be hidden, judging by the suffix of the name. */
   boolean isSecret() {
     return SECRETS.stream().anyMatch(path::endsWith);
   }

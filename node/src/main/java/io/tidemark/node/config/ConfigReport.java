@@ -8,10 +8,10 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * All settings of a node, and what is wrong with them.
+ * All settings of a node, and the result of validating them.
  *
- * @param settings every one, in the order of the documentation
- * @param loaded what a node would make of them
+ * @param settings every setting, in the order of the documentation
+ * @param loaded the resulting configuration, or its errors
  */
 public record ConfigReport(List<EffectiveSetting> settings, LoadedConfig loaded) {
 
@@ -31,7 +31,7 @@ public record ConfigReport(List<EffectiveSetting> settings, LoadedConfig loaded)
     return new ConfigReport(settings, loaded);
   }
 
-  /** What a node runs with, by its name in the file; secrets are hidden. */
+  /** Returns the effective values by their names in the file, with secrets hidden. */
   public static Map<String, String> values(NodeConfig config) {
     Map<String, String> values = new LinkedHashMap<>();
     for (ConfigKey key : ConfigKey.ALL) {
@@ -124,7 +124,7 @@ public record ConfigReport(List<EffectiveSetting> settings, LoadedConfig loaded)
     return (key.equals(ConfigKey.PEER_TLS_KEY) ? own.key() : own.certificate()).toString();
   }
 
-  /** Empty if there is none, or none can be told because of what is wrong. */
+  /** Returns the default; empty if there is none, or it depends on an invalid configuration. */
   private static String defaultOf(ConfigKey key, LoadedConfig loaded) {
     return switch (loaded) {
       case LoadedConfig.Valid(NodeConfig config, _) -> valueOf(key, config);

@@ -9,9 +9,8 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The text of a configuration file, in whatever Unicode encoding an editor has saved it: UTF-8, or
- * UTF-16 by its byte-order mark or, as YAML has it (section 5.2), by the zero in its first
- * character.
+ * Decodes a configuration file as UTF-8 or UTF-16. UTF-16 is detected by a byte-order mark or by a
+ * zero byte in the first character, as YAML specifies (section 5.2).
  */
 final class ConfigText {
 
@@ -19,7 +18,7 @@ final class ConfigText {
 
   private ConfigText() {}
 
-  /** Says which line is in none of these encodings. */
+  /** Reports the line that could not be decoded. */
   static final class NotUnicodeException extends IOException {
     private static final long serialVersionUID = 1;
 

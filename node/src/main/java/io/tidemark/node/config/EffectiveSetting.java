@@ -3,13 +3,12 @@ package io.tidemark.node.config;
 import io.tidemark.access.Redaction;
 
 /**
- * A setting as a node takes it.
+ * The effective value of a setting.
  *
  * @param key as in the file: {@code limits.hold_millis_max}
- * @param value as it was written, or the default; empty if it is required and missing; hidden if it
- *     is a secret
- * @param source which of the three places it is from
- * @param origin {@code --http}, {@code TIDEMARK_HTTP}, {@code node.yaml:3}; {@code default}
+ * @param value as written, or the default; empty if required and missing; hidden if secret
+ * @param source the kind of source that set it
+ * @param origin {@code --http}, {@code TIDEMARK_HTTP}, {@code node.yaml:3} or {@code default}
  */
 public record EffectiveSetting(String key, String value, Source source, String origin) {
 
@@ -33,7 +32,7 @@ public record EffectiveSetting(String key, String value, Source source, String o
     return new EffectiveSetting(key.path(), shown(key, value), Source.DEFAULT, DEFAULT);
   }
 
-  /** What may be shown of a value. */
+  /** Returns the value with secrets redacted. */
   static String shown(ConfigKey key, String value) {
     return key.isSecret() && !value.isEmpty() ? HIDDEN : Redaction.apply(value);
   }

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Writes what somebody typed as it is to be written: {@code 6h} for {@code 6 hours}. Shown as an
- * example and never taken, because it is a guess.
+ * Suggests a valid spelling for an invalid value: {@code 6h} for {@code 6 hours}. The suggestion is
+ * a guess, so it is only shown in the error message and never applied.
  */
 final class FittingExample {
 
@@ -29,9 +29,9 @@ final class FittingExample {
   private FittingExample() {}
 
   /**
-   * The value of a setting.
+   * Suggests a value for a setting.
    *
-   * @param otherwise if it can't be guessed what was meant
+   * @param otherwise returned if there is no plausible guess
    */
   static String of(ConfigKey key, String typed, String otherwise) {
     if (key.equals(ConfigKey.NAME)) {
@@ -52,7 +52,7 @@ final class FittingExample {
     return otherwise;
   }
 
-  /** One of the peers, of a part without a name, without an address, or with a colon between. */
+  /** Suggests a peer for an entry that lacks the name or the address, or has ':' instead of '='. */
   static String peer(String typed) {
     if (NodeName.isValid(typed) && !typed.contains(".")) {
       return typed + "=" + PEER;
@@ -64,9 +64,9 @@ final class FittingExample {
   }
 
   /**
-   * A time as {@link BackupSchedule#interval} reads it.
+   * Suggests a duration for {@link BackupSchedule#interval}.
    *
-   * @param otherwise if it can't be guessed what was meant
+   * @param otherwise returned if there is no plausible guess
    */
   private static String interval(String typed, String otherwise) {
     long millis = millis(typed).orElse(0L);
@@ -84,9 +84,9 @@ final class FittingExample {
   }
 
   /**
-   * A number in the unit of a limit.
+   * Suggests a number in the unit of a limit.
    *
-   * @return empty if it can't be guessed what was meant, or that is out of bounds
+   * @return empty if there is no plausible guess within the limit's bounds
    */
   static Optional<Long> number(Limit limit, String typed) {
     Optional<Long> number =
@@ -98,7 +98,7 @@ final class FittingExample {
     return number.filter(value -> value >= limit.min() && value <= limit.max());
   }
 
-  /** A count, whatever it is of: 28 for {@code 28 files}. */
+  /** Parses a count and ignores its unit: 28 for {@code 28 files}. */
   private static Optional<Long> count(String typed) {
     Matcher amount = AMOUNT.matcher(typed.toLowerCase(Locale.ROOT));
     return amount.matches() && amount.group(1).matches("\\d+")
@@ -107,9 +107,9 @@ final class FittingExample {
   }
 
   /**
-   * An address with host and port.
+   * Suggests an address with host and port.
    *
-   * @param otherwise what a part is taken from that was not typed
+   * @param otherwise supplies a missing host or port
    */
   private static String address(String typed, String otherwise) {
     HostPort usual = HostPort.parse(otherwise);
@@ -131,14 +131,14 @@ final class FittingExample {
     return host.matches("[A-Za-z0-9._-]+") ? new HostPort(host, port).toString() : otherwise;
   }
 
-  /** The name of a node. */
+  /** Suggests a node name. */
   private static String name(String typed) {
     String name =
         typed.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9._-]+", "-").replaceAll("^[._-]+", "");
     return name.isEmpty() || name.length() > 63 ? NAME : name;
   }
 
-  /** One or several amounts with their units: {@code 6 hours}, {@code 1h 30min}, {@code PT6H}. */
+  /** Parses one or more amounts with units: {@code 6 hours}, {@code 1h 30min}, {@code PT6H}. */
   private static Optional<Long> millis(String typed) {
     String text = typed.toLowerCase(Locale.ROOT).replaceFirst("^pt?(?=\\d)", "").strip();
     Matcher amount = AMOUNT.matcher(text);

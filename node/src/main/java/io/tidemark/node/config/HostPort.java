@@ -4,10 +4,9 @@ import java.net.InetAddress;
 import java.util.Set;
 
 /**
- * An address as people write it: {@code 127.0.0.1:7400}, {@code n1.example:7400}, {@code
- * [::1]:7400}.
+ * A network address: {@code 127.0.0.1:7400}, {@code n1.example:7400}, {@code [::1]:7400}.
  *
- * @param host a name or an address, IPv6 without brackets; not resolved here
+ * @param host a name or an IP address, IPv6 without brackets; not resolved here
  * @param port 1 to 65,535
  */
 public record HostPort(String host, int port) {
@@ -45,14 +44,12 @@ public record HostPort(String host, int port) {
     }
   }
 
-  /**
-   * Whether this is every address of a machine: good for listening, and nobody gets there by it.
-   */
+  /** Returns whether this is a wildcard address, which can be bound but not connected to. */
   public boolean isWildcard() {
     return WILDCARDS.contains(host);
   }
 
-  /** Whether only callers on the same machine get there, as far as the text tells. */
+  /** Returns whether this is a loopback address, without resolving names. */
   public boolean isLoopback() {
     if (host.equalsIgnoreCase("localhost")) {
       return true;
@@ -60,7 +57,7 @@ public record HostPort(String host, int port) {
     try {
       return InetAddress.ofLiteral(host).isLoopbackAddress();
     } catch (IllegalArgumentException e) {
-      return false; // A name, which can lead anywhere.
+      return false; // // A host name, which may resolve to anything.
     }
   }
 

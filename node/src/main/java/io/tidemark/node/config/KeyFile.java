@@ -18,8 +18,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * A file that holds a key. Whoever saved it may have saved the key alone, as a line of settings, or
- * as the answer that told it, in whichever encoding their editor writes.
+ * Reads and writes a file that contains an API key. The file may hold the bare key, a settings
+ * line, or the whole response that returned the key, in UTF-8 or UTF-16.
  */
 public final class KeyFile {
 
@@ -33,7 +33,9 @@ public final class KeyFile {
     write(file, key, "rw-------");
   }
 
-  /** Writes a new file, which its owner's group can read, too: for a program that shows the key. */
+  /**
+   * Writes a new file that its owner's group can also read, for an application that uses the key.
+   */
   public static void writeForGroup(Path file, KeyText key) throws IOException {
     write(file, key, "rw-r-----");
   }
@@ -52,10 +54,10 @@ public final class KeyFile {
   }
 
   /**
-   * The key in the file, as it stands there.
+   * Returns the key in the file, without validating it.
    *
-   * @throws IllegalArgumentException if there is none, or more than one; names the file and the way
-   *     out
+   * @throws IllegalArgumentException unless the file has exactly one key; the message names the
+   *     file and a fix
    */
   public static String read(Path file) {
     byte[] bytes;
@@ -79,9 +81,10 @@ public final class KeyFile {
   }
 
   /**
-   * What the root key of a new cluster will be known by.
+   * Returns the id and hash of a new cluster's root key.
    *
-   * @throws IllegalArgumentException also if the key has a letter wrong: nobody could ever show it
+   * @throws IllegalArgumentException also if the key is mistyped, because no client could present
+   *     it
    */
   public static RootKey readRoot(Path file) {
     KeyText key =
@@ -89,12 +92,12 @@ public final class KeyFile {
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        "the key in %s has a letter wrong; draw one with 'tidemark access draw'"
+                        "the key in %s is mistyped; generate one with 'tidemark access draw'"
                             .formatted(file)));
     return new RootKey(key.id(), key.hash());
   }
 
-  /** By the byte-order mark, which only UTF-16 needs. */
+  /** Detects UTF-16 by its byte-order mark. Keys are ASCII, so no other encoding matters. */
   private static Charset charset(byte[] bytes) {
     int mark = bytes.length < 2 ? 0 : (bytes[0] & 0xFF) << Byte.SIZE | (bytes[1] & 0xFF);
     return mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1;

@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.function.ToLongFunction;
 
 /**
- * One bound of {@link NodeLimits}, in the order of its components: how people write it, and within
- * what it may lie. The unit is in the name; what has none is a count.
+ * The name and allowed range of each component of {@link NodeLimits}, in the same order. The unit
+ * is in the name; a limit without a unit is a count.
  */
 public enum Limit {
   REQUEST_MILLIS_MAX(10, 600_000),
@@ -37,32 +37,32 @@ public enum Limit {
     this.max = max;
   }
 
-  /** How people write it: {@code request_millis_max}. */
+  /** Returns the name of the setting: {@code request_millis_max}. */
   public String key() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** The smallest value that makes sense. */
+  /** Returns the smallest allowed value. */
   public long min() {
     return min;
   }
 
-  /** The largest value that makes sense. */
+  /** Returns the largest allowed value. */
   public long max() {
     return max;
   }
 
-  /** The limit that a setting is about. */
+  /** Returns the limit that a setting configures. */
   static Limit named(ConfigKey key) {
     for (Limit limit : values()) {
       if (ConfigKey.of(limit).equals(key)) {
         return limit;
       }
     }
-    throw new IllegalArgumentException(key + " is no limit");
+    throw new IllegalArgumentException(key + " is not a limit");
   }
 
-  /** Its value among the given limits. */
+  /** Returns this limit's value in the given limits. */
   public long of(NodeLimits limits) {
     return switch (this) {
       case REQUEST_MILLIS_MAX -> limits.requestMillisMax();
@@ -87,12 +87,11 @@ public enum Limit {
     };
   }
 
-  /** What a node uses unless told otherwise. */
   public long defaultValue() {
     return of(NodeLimits.DEFAULT);
   }
 
-  /** Limits whose every component is chosen by the given function, within its bounds. */
+  /** Creates limits from a function, which must return a value within each limit's bounds. */
   static NodeLimits limits(ToLongFunction<Limit> choice) {
     return new NodeLimits(
         choice.applyAsLong(REQUEST_MILLIS_MAX),

@@ -5,21 +5,21 @@ import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Turns settings into limits, each within its bounds and all fitting together. */
+/** Parses the limit settings, and validates their bounds and mutual constraints. */
 final class LimitsCheck {
 
   private static final long WINDOW_AND_REPORT_MILLIS_MAX =
       ReplicatedState.WINDOW_AHEAD_MILLIS_MAX - 5_000;
 
   private final Map<String, Setting> settings;
-  private final ConfigFaults faults;
+  private final ConfigFaults errors;
 
-  LimitsCheck(Map<String, Setting> settings, ConfigFaults faults) {
+  LimitsCheck(Map<String, Setting> settings, ConfigFaults errors) {
     this.settings = settings;
-    this.faults = faults;
+    this.errors = errors;
   }
 
-  /** The limits; null if one of them is wrong. */
+  /** Returns the limits, or null if any is malformed or out of bounds. */
   @Nullable NodeLimits limits() {
     Map<Limit, Long> values = new EnumMap<>(Limit.class);
     for (Limit limit : Limit.values()) {
@@ -49,9 +49,9 @@ final class LimitsCheck {
         return value;
       }
     } catch (NumberFormatException e) {
-      // Said below, together with what would be right.
+      // // Reported below, together with the allowed range.
     }
-    faults.add(
+    errors.add(
         key,
         "'%s' is not a whole number within %d..%d; the default is %d%s"
             .formatted(
@@ -73,7 +73,7 @@ final class LimitsCheck {
       return;
     }
     if (smallValue > largeValue || (!equalAllowed && smallValue.equals(largeValue))) {
-      faults.add(
+      errors.add(
           ConfigKey.of(small),
           "%d must be %s %s, which is %d (from %s); lower the one or raise the other"
               .formatted(
@@ -81,26 +81,26 @@ final class LimitsCheck {
                   equalAllowed ? "at most" : "below",
                   ConfigKey.of(large),
                   largeValue,
-                  faults.origin(ConfigKey.of(large))));
+                  errors.origin(ConfigKey.of(large))));
     }
   }
 
   /**
-   * Replicated time, which windows are granted by, may lag by a whole report, by the report's own
-   * way, and by what the clocks differ.
+   * Windows are granted by replicated time, which may lag by a report interval, plus the report's
+   * latency, plus clock skew.
    */
   private void requireWindowsInTime(Map<Limit, Long> values) {
     Long ahead = values.get(Limit.WINDOW_AHEAD_MILLIS);
     Long report = values.get(Limit.CLOCK_REPORT_MILLIS);
     if (ahead != null && report != null && ahead + report > WINDOW_AND_REPORT_MILLIS_MAX) {
-      faults.add(
+      errors.add(
           ConfigKey.of(Limit.WINDOW_AHEAD_MILLIS),
           "%d and %s, which is %d (from %s), are together more than %d; lower one of them"
               .formatted(
                   ahead,
                   ConfigKey.of(Limit.CLOCK_REPORT_MILLIS),
                   report,
-                  faults.origin(ConfigKey.of(Limit.CLOCK_REPORT_MILLIS)),
+                  errors.origin(ConfigKey.of(Limit.CLOCK_REPORT_MILLIS)),
                   WINDOW_AND_REPORT_MILLIS_MAX));
     }
   }

@@ -2,13 +2,13 @@ package io.tidemark.node.config;
 
 import java.util.List;
 
-/** What came of reading a node's configuration. */
+/** The result of loading a node's configuration. */
 public sealed interface LoadedConfig {
 
   /**
    * The node may start.
    *
-   * @param warnings what is allowed but hardly meant, a line each
+   * @param warnings one line for each setting that is allowed but probably unintended
    */
   record Valid(NodeConfig config, List<String> warnings) implements LoadedConfig {
     public Valid {
@@ -19,8 +19,7 @@ public sealed interface LoadedConfig {
   /**
    * The node must not start.
    *
-   * @param faults everything that is wrong, a line each, with the key, where it was set, the value
-   *     and the way out
+   * @param faults one line per error, with the key, where it was set, the value and a fix
    */
   record Refused(List<String> faults) implements LoadedConfig {
     public Refused {

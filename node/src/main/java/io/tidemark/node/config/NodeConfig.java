@@ -12,29 +12,27 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one member is told. Immutable and valid.
+ * The configuration of a member. Immutable and valid.
  *
  * @param name this node; one of the peers
- * @param dataDir where everything durable of this node lives
- * @param http where HTTP is served
- * @param raft where this node listens for its peers; for a name that resolves differently outside,
- *     see {@code peers}
- * @param peers all members of a new cluster, or some of the one to join; this node included, with
- *     the addresses by which they reach one another
- * @param join the id of a cluster that exists and that this node is to join, canonical UUID text;
- *     {@link #JOIN_EXISTING} for the one that the peers belong to; null to form a new one. Without
- *     meaning once the directory belongs to a cluster
- * @param limits every bound
- * @param backup how this node saves backups by itself; null if it does not
- * @param tls what HTTP clients know this node by; null to serve them in clear text
- * @param peerTls how this node and its peers know one another
- * @param corsOrigins the web pages that may call this node from a browser, by their origins; {@code
- *     *} for all
- * @param skipEntry an entry of the log that fails on every member, and is to be skipped
+ * @param dataDir the directory for all durable state of this node
+ * @param http the HTTP listen address
+ * @param raft the listen address for peers; the advertised address is in {@code peers}
+ * @param peers all members of a new cluster, or some members of the cluster to join, with their
+ *     advertised addresses; includes this node
+ * @param join the id of an existing cluster to join, as a canonical UUID; {@link #JOIN_EXISTING}
+ *     for the peers' cluster; null to form a new one. Has no effect once the directory belongs to a
+ *     cluster
+ * @param limits timeouts and size limits
+ * @param backup the backup schedule; null for no scheduled backups
+ * @param tls the certificate and key for HTTPS; null for plaintext
+ * @param peerTls TLS between this node and its peers
+ * @param corsOrigins the origins that may call this node from a browser; {@code *} for all
+ * @param skipEntry a log entry to skip because it fails on every member
  * @param move whether addresses in {@code peers} are meant to differ from the recorded ones
- * @param rootKeyFile holds the key by which a new cluster begins; null to let everybody in. Read
- *     only when a cluster is formed
- * @param redis where clients of Redis are served; null to serve none
+ * @param rootKeyFile the file with a new cluster's root key; null for no authentication. Read only
+ *     when a cluster is formed
+ * @param redis the listen address for the Redis protocol; null to disable it
  * @param outboundCaFile CAs that outgoing HTTPS requests trust besides the JDK's; null for none
  */
 public record NodeConfig(
@@ -71,8 +69,7 @@ public record NodeConfig(
   }
 
   /**
-   * A node that saves no backups by itself, serves HTTP in clear text alone, no web pages, skips
-   * nothing, and has no root key.
+   * Creates a configuration without scheduled backups, TLS, CORS, a skipped entry or a root key.
    */
   public NodeConfig(
       NodeName name,
@@ -102,16 +99,16 @@ public record NodeConfig(
   }
 
   /**
-   * Where others reach {@link #http}: on the host by which they reach this node, if it serves on
-   * all of its addresses.
+   * Returns the advertised HTTP address. If {@link #http} is a wildcard, its host is replaced with
+   * this node's host in the peer list.
    */
   public HostPort httpAddress() {
     HostPort self = peers.get(name);
     return http.isWildcard() && self != null ? new HostPort(self.host(), http.port()) : http;
   }
 
-  /** This member, told how to talk to its peers. */
-  public NodeConfig withPeerTls(PeerTls told) {
+  /** Returns a copy with the given peer TLS settings. */
+  public NodeConfig withPeerTls(PeerTls settings) {
     return new NodeConfig(
         name,
         dataDir,
@@ -122,7 +119,7 @@ public record NodeConfig(
         limits,
         backup,
         tls,
-        told,
+        settings,
         corsOrigins,
         skipEntry,
         move,
@@ -131,7 +128,7 @@ public record NodeConfig(
         outboundCaFile);
   }
 
-  /** This member, told to skip an entry. */
+  /** Returns a copy that skips the given entry. */
   public NodeConfig withSkipEntry(LogPosition position) {
     return new NodeConfig(
         name,
@@ -152,7 +149,7 @@ public record NodeConfig(
         outboundCaFile);
   }
 
-  /** This member, with permission to move. */
+  /** Returns a copy that allows the given move. */
   public NodeConfig withMove(Move allowed) {
     return new NodeConfig(
         name,
@@ -173,7 +170,7 @@ public record NodeConfig(
         outboundCaFile);
   }
 
-  /** This member, told the root key by which a new cluster begins. */
+  /** Returns a copy with the given root key file. */
   public NodeConfig withRootKeyFile(Path file) {
     return new NodeConfig(
         name,

@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Turns settings into a configuration, or says everything that is wrong with them. */
+/** Builds a configuration from settings, or reports all of their errors. */
 final class NodeConfigCheck {
   static final String HTTP_DEFAULT = "127.0.0.1:8080";
 
@@ -28,19 +28,19 @@ final class NodeConfigCheck {
   private static final Pattern POSITION = Pattern.compile("(\\d{1,18}):(\\d{1,18})");
 
   private final Map<String, Setting> settings;
-  private final ConfigFaults faults;
+  private final ConfigFaults errors;
   private final Set<String> misspelt;
   private final List<String> warnings = new ArrayList<>();
 
   /**
-   * @param faults what is known to be wrong already
-   * @param misspelt settings that were meant by a name that is none; of these it is said already
-   *     why they are not set
+   * @param errors the errors found so far
+   * @param misspelt settings that were already reported as misspelt, and so are not reported as
+   *     missing
    */
-  NodeConfigCheck(Map<String, Setting> settings, List<String> faults, Set<String> misspelt) {
+  NodeConfigCheck(Map<String, Setting> settings, List<String> errors, Set<String> misspelt) {
     this.settings = settings;
     this.misspelt = Set.copyOf(misspelt);
-    this.faults = new ConfigFaults(settings, new ArrayList<>(faults));
+    this.errors = new ConfigFaults(settings, new ArrayList<>(errors));
   }
 
   LoadedConfig result() {
@@ -53,9 +53,9 @@ final class NodeConfigCheck {
             ? parsed(ConfigKey.JOIN, NodeConfigCheck::clusterId, CLUSTER_ID_EXAMPLE)
             : null;
     SortedMap<NodeName, HostPort> peers =
-        new PeersCheck(settings, misspelt, faults, warnings).result();
+        new PeersCheck(settings, misspelt, errors, warnings).result();
     HostPort raft = raft(name, peers);
-    NodeLimits limits = new LimitsCheck(settings, faults).limits();
+    NodeLimits limits = new LimitsCheck(settings, errors).limits();
     LogPosition skipEntry =
         settings.containsKey(ConfigKey.SKIP_ENTRY.path())
             ? parsed(ConfigKey.SKIP_ENTRY, NodeConfigCheck::position, "--skip-entry 7:123456")
@@ -69,18 +69,18 @@ final class NodeConfigCheck {
             ? parsed(ConfigKey.ROOT_KEY_FILE, NodeConfigCheck::path, "--root-key-file root.key")
             : null;
     if (name != null && !peers.isEmpty() && !peers.containsKey(name)) {
-      faults.add(
+      errors.add(
           ConfigKey.NAME,
           "'%s' is not among the peers %s (from %s); name one of them, or add %s=HOST:PORT to the peers"
-              .formatted(name, peers.keySet(), faults.origin(ConfigKey.PEERS), name));
+              .formatted(name, peers.keySet(), errors.origin(ConfigKey.PEERS), name));
     }
     HostPort redis =
         settings.containsKey(ConfigKey.REDIS.path())
             ? parsed(ConfigKey.REDIS, HostPort::parse, "127.0.0.1:6379")
             : null;
-    requireApart(name, http, raft, peers);
-    requireApart(redis, http, "http");
-    requireApart(redis, raft, "raft");
+    requireNoCollision(name, http, raft, peers);
+    requireNoCollision(redis, http, "http");
+    requireNoCollision(redis, raft, "raft");
     BackupSchedule backup = backup();
     TlsFiles tls = tls();
     Path outboundCaFile = outboundCaFile();
@@ -88,15 +88,15 @@ final class NodeConfigCheck {
         new PeerTlsCheck(
                 settings,
                 NodeConfigCheck::path,
-                faults::add,
+                errors::add,
                 (key, what) ->
-                    warnings.add("%s (from %s): %s".formatted(key, faults.origin(key), what)))
+                    warnings.add("%s (from %s): %s".formatted(key, errors.origin(key), what)))
             .result(name);
     SortedSet<String> corsOrigins =
         settings.containsKey(ConfigKey.CORS_ORIGINS.path())
             ? parsed(ConfigKey.CORS_ORIGINS, WebOrigins::parse, "https://app.example.com")
             : new TreeSet<>();
-    if (faults.isEmpty()
+    if (errors.isEmpty()
         && name != null
         && dataDir != null
         && http != null
@@ -124,7 +124,7 @@ final class NodeConfigCheck {
               outboundCaFile),
           warnings);
     }
-    return new LoadedConfig.Refused(faults.texts());
+    return new LoadedConfig.Refused(errors.texts());
   }
 
   private static Path path(String text) {
@@ -134,7 +134,7 @@ final class NodeConfigCheck {
       String why =
           text.chars().allMatch(letter -> letter < 128)
               ? "'%s' is not a path"
-              : "'%s' has letters that file names can't have in this locale; set LC_ALL=C.UTF-8";
+              : "'%s' has characters that file names can't have in this locale; set LC_ALL=C.UTF-8";
       throw new IllegalArgumentException(why.formatted(text), e);
     }
   }
@@ -149,10 +149,10 @@ final class NodeConfigCheck {
         return text;
       }
     } catch (IllegalArgumentException e) {
-      // Said below, together with what would be right.
+      // // Reported below, together with the allowed values.
     }
     throw new IllegalArgumentException(
-        "'%s' is neither '%s' nor a cluster id, which 'tidemark cluster status -o json' tells"
+        "'%s' is neither '%s' nor a cluster id, which 'tidemark cluster status -o json' prints"
             .formatted(text, NodeConfig.JOIN_EXISTING));
   }
 
@@ -171,7 +171,7 @@ final class NodeConfigCheck {
         : parsed(ConfigKey.HTTP, HostPort::parse, HTTP_DEFAULT);
   }
 
-  /** By default a node listens where its peers look for it. */
+  /** By default a node listens on its own address in the peer list. */
   private @Nullable HostPort raft(@Nullable NodeName name, SortedMap<NodeName, HostPort> peers) {
     if (settings.containsKey(ConfigKey.RAFT.path())) {
       return parsed(ConfigKey.RAFT, HostPort::parse, "127.0.0.1:7400");
@@ -196,7 +196,7 @@ final class NodeConfigCheck {
           List.of(
               ConfigKey.BACKUP_INTERVAL, ConfigKey.BACKUP_RETAIN, ConfigKey.BACKUP_ENCRYPT_TO)) {
         if (settings.containsKey(key.path())) {
-          faults.add(
+          errors.add(
               key, "is set, but %s is not; give both or neither".formatted(ConfigKey.BACKUP_DIR));
         }
       }
@@ -206,7 +206,7 @@ final class NodeConfigCheck {
         : new BackupSchedule(directory, interval, retain, encryptTo);
   }
 
-  /** What backups are encrypted to; null also after a fault. */
+  /** Returns the file with the backup encryption key; null if it is not set or invalid. */
   private @Nullable Path backupKey() {
     if (!settings.containsKey(ConfigKey.BACKUP_ENCRYPT_TO.path())) {
       return null;
@@ -222,7 +222,7 @@ final class NodeConfigCheck {
     if (certified != settings.containsKey(ConfigKey.TLS_KEY.path())) {
       ConfigKey given = certified ? ConfigKey.TLS_CERTIFICATE : ConfigKey.TLS_KEY;
       ConfigKey missing = certified ? ConfigKey.TLS_KEY : ConfigKey.TLS_CERTIFICATE;
-      faults.add(given, "is set, but %s is not; give both or neither".formatted(missing));
+      errors.add(given, "is set, but %s is not; give both or neither".formatted(missing));
       return null;
     }
     if (!certified) {
@@ -234,7 +234,7 @@ final class NodeConfigCheck {
       return null;
     }
     TlsFiles files = new TlsFiles(certificate, key);
-    // Both are looked at, so that all that is wrong is said at once.
+    // // Checks both files, so that all errors are reported at once.
     boolean hasChain = isUsable(ConfigKey.TLS_CERTIFICATE, files::chain);
     boolean hasKey = isUsable(ConfigKey.TLS_KEY, files::privateKey);
     return hasChain && hasKey && isUsable(ConfigKey.TLS_KEY, files::read) ? files : null;
@@ -255,7 +255,7 @@ final class NodeConfigCheck {
       var _ = reading.get();
       return true;
     } catch (IllegalArgumentException e) {
-      faults.add(key, String.valueOf(e.getMessage()));
+      errors.add(key, String.valueOf(e.getMessage()));
       return false;
     }
   }
@@ -272,7 +272,7 @@ final class NodeConfigCheck {
       return null;
     }
     if (setting == null) {
-      faults.add(
+      errors.add(
           "%s is not set; give %s, %s or '%s:' in the file, for example %s"
               .formatted(key, key.flag(), key.variable(), key, example));
       return null;
@@ -280,7 +280,7 @@ final class NodeConfigCheck {
     try {
       return parse.apply(setting.value());
     } catch (IllegalArgumentException e) {
-      faults.add(
+      errors.add(
           key,
           "%s; for example %s"
               .formatted(e.getMessage(), FittingExample.of(key, setting.value(), example)));
@@ -288,8 +288,8 @@ final class NodeConfigCheck {
     }
   }
 
-  /** HTTP must not be served where Raft listens. */
-  private void requireApart(
+  /** Checks that the HTTP address does not collide with a Raft address. */
+  private void requireNoCollision(
       @Nullable NodeName name,
       @Nullable HostPort http,
       @Nullable HostPort raft,
@@ -298,13 +298,13 @@ final class NodeConfigCheck {
       return;
     }
     if (raft != null && http.port() == raft.port() && overlap(http, raft)) {
-      faults.add(
+      errors.add(
           ConfigKey.HTTP, "%s collides with raft %s; give each its own port".formatted(http, raft));
     }
     peers.forEach(
         (peer, address) -> {
           if (!peer.equals(name) && address.equals(http)) {
-            faults.add(
+            errors.add(
                 ConfigKey.HTTP,
                 "%s is the Raft address of peer %s; give HTTP a port of its own"
                     .formatted(http, peer));
@@ -312,9 +312,9 @@ final class NodeConfigCheck {
         });
   }
 
-  private void requireApart(@Nullable HostPort redis, @Nullable HostPort other, String what) {
+  private void requireNoCollision(@Nullable HostPort redis, @Nullable HostPort other, String what) {
     if (redis != null && other != null && redis.port() == other.port() && overlap(redis, other)) {
-      faults.add(
+      errors.add(
           ConfigKey.REDIS,
           "%s collides with %s %s; give each its own port".formatted(redis, what, other));
     }

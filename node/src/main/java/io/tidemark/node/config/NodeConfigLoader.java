@@ -15,15 +15,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads what a node is told: flags over {@code TIDEMARK_*} variables over a YAML file. Collects
- * everything that is wrong before it refuses, and refuses what it does not know: a misspelt bound
- * must not silently be the default.
+ * Loads a node's configuration. Flags override {@code TIDEMARK_*} variables, which override a YAML
+ * file. All errors are reported together. Unknown settings are errors, so that a misspelt limit
+ * does not silently fall back to its default.
  */
 public final class NodeConfigLoader {
-  /** Where the file is; not a setting of the file itself. */
+  /** Names the configuration file, and so can't be set in that file. */
   private static final String FILE_VARIABLE = ConfigKey.VARIABLE_PREFIX + "CONFIG";
 
-  /** Variables of Tidemark that are not about a node. */
+  /** Tidemark variables that are not node settings. */
   static final Set<String> OTHER_VARIABLES =
       Set.of(
           FILE_VARIABLE,
@@ -36,7 +36,7 @@ public final class NodeConfigLoader {
           ConfigKey.VARIABLE_PREFIX + "LOG",
           ConfigKey.VARIABLE_PREFIX + "LOG_FORMAT",
           ConfigKey.VARIABLE_PREFIX + "LOG_REQUESTS",
-          // A restart that is told by these which node it is about may hand them down to it.
+          // // A restart command gets these to identify its node, and the node may inherit them.
           ConfigKey.VARIABLE_PREFIX + "NODE",
           ConfigKey.VARIABLE_PREFIX + "NODE_HTTP",
           ConfigKey.VARIABLE_PREFIX + "NODE_RAFT",
@@ -44,32 +44,33 @@ public final class NodeConfigLoader {
           ConfigKey.VARIABLE_PREFIX + "TRACES_TO");
 
   /**
-   * What Kubernetes puts into every container once a Service is called {@code tidemark} or {@code
-   * tidemark-anything}.
+   * Variables that Kubernetes injects into every container if a Service is named {@code tidemark}
+   * or {@code tidemark-anything}.
    */
-  private static final Pattern OF_KUBERNETES =
+  private static final Pattern KUBERNETES_VARIABLE =
       Pattern.compile(
           "TIDEMARK_(\\w+_)?(SERVICE_HOST|SERVICE_PORT(_\\w+)?|PORT|PORT_\\d+_(TCP|UDP|SCTP)(_\\w+)?)");
 
-  /** Of settings and of their sections in the file. */
+  /** The names of all settings and of their sections in the file. */
   private static final List<String> NAMES =
       Stream.concat(
               ConfigKey.ALL.stream().map(ConfigKey::path),
               Stream.of(ConfigKey.LIMITS, ConfigKey.BACKUP, ConfigKey.TLS, ConfigKey.PEER_TLS))
           .toList();
 
-  private final List<String> faults = new ArrayList<>();
+  private final List<String> errors = new ArrayList<>();
   private final Set<String> misspelt = new HashSet<>();
   private final Map<String, Setting> settings = new LinkedHashMap<>();
 
   private NodeConfigLoader() {}
 
   /**
-   * Reads and checks a configuration. Reads the file and those of {@code tls}; changes nothing.
+   * Loads and validates a configuration. Reads the configuration file and the TLS files, and
+   * changes nothing.
    *
-   * @param file the flag {@code --config}, or empty for the variable {@code TIDEMARK_CONFIG}
-   * @param flags what was given on the command line, by its name in the file: {@code data_dir},
-   *     {@code limits.hold_millis_max}
+   * @param file the flag {@code --config}, or empty to use the variable {@code TIDEMARK_CONFIG}
+   * @param flags the command-line settings, by their names in the file: {@code data_dir}, {@code
+   *     limits.hold_millis_max}
    * @param environment all variables of the process
    */
   public static LoadedConfig load(
@@ -77,23 +78,21 @@ public final class NodeConfigLoader {
     return report(file, flags, environment).loaded();
   }
 
-  /**
-   * Reads and checks a configuration as {@link #load} does, and tells where each setting is from.
-   */
+  /** Loads a configuration like {@link #load}, and also reports the source of each setting. */
   public static ConfigReport report(
       String file, Map<String, String> flags, Map<String, String> environment) {
     NodeConfigLoader loader = new NodeConfigLoader();
     String path = file.isEmpty() ? environment.getOrDefault(FILE_VARIABLE, "") : file;
     boolean whole =
         path.isEmpty() || loader.takeFile(path, file.isEmpty() ? FILE_VARIABLE : "--config");
-    List<String> ofFile = List.copyOf(loader.faults);
+    List<String> ofFile = List.copyOf(loader.errors);
     loader.takeVariables(environment);
     loader.takeFlags(flags);
     return ConfigReport.of(
         loader.settings,
-        // What a file lacks that could not be read is no fault of its own.
+        // // If the file is unreadable, don't also report its settings as missing.
         whole
-            ? new NodeConfigCheck(loader.settings, loader.faults, loader.misspelt).result()
+            ? new NodeConfigCheck(loader.settings, loader.errors, loader.misspelt).result()
             : new LoadedConfig.Refused(ofFile));
   }
 
@@ -103,10 +102,10 @@ public final class NodeConfigLoader {
     try {
       file = Path.of(path);
     } catch (InvalidPathException e) {
-      faults.add("%s: '%s' is not a path: %s".formatted(origin, path, e.getReason()));
+      errors.add("%s: '%s' is not a path: %s".formatted(origin, path, e.getReason()));
       return false;
     }
-    Optional<Map<String, Setting>> inFile = YamlSettings.read(file, faults);
+    Optional<Map<String, Setting>> inFile = YamlSettings.read(file, errors);
     Set<String> known = ConfigKey.ALL.stream().map(ConfigKey::path).collect(Collectors.toSet());
     inFile
         .orElse(Map.of())
@@ -115,7 +114,7 @@ public final class NodeConfigLoader {
               if (known.contains(key)) {
                 settings.put(key, setting);
               } else {
-                faults.add(unknown(setting.origin(), key));
+                errors.add(unknown(setting.origin(), key));
               }
             });
     return inFile.isPresent();
@@ -146,26 +145,26 @@ public final class NodeConfigLoader {
             (variable, value) -> {
               String key = keyByVariable.get(variable);
               if (key == null) {
-                refuseStranger(variable);
+                rejectUnknownVariable(variable);
               } else if (value.isBlank()) {
-                faults.add("%s is empty; give it a value or unset it".formatted(variable));
+                errors.add("%s is empty; give it a value or unset it".formatted(variable));
               } else {
                 settings.put(key, new Setting(value.strip(), variable));
               }
             });
   }
 
-  private void refuseStranger(String variable) {
+  private void rejectUnknownVariable(String variable) {
     if (variable.startsWith(ConfigKey.VARIABLE_PREFIX)
         && !OTHER_VARIABLES.contains(variable)
-        && !OF_KUBERNETES.matcher(variable).matches()) {
+        && !KUBERNETES_VARIABLE.matcher(variable).matches()) {
       Optional<ConfigKey> meant =
           Spelling.meant(
                   variable.substring(ConfigKey.VARIABLE_PREFIX.length()),
                   ConfigKey.ALL.stream().map(ConfigKey::path).toList())
               .map(ConfigKey::new);
       meant.ifPresent(key -> misspelt.add(key.path()));
-      faults.add(
+      errors.add(
           "%s is not a variable of Tidemark; unset it or correct its name. %s"
               .formatted(
                   variable,
@@ -187,9 +186,9 @@ public final class NodeConfigLoader {
         (path, value) -> {
           ConfigKey key = keys.get(path);
           if (key == null) {
-            faults.add(unknown(new ConfigKey(path).flag(), path));
+            errors.add(unknown(new ConfigKey(path).flag(), path));
           } else if (value.isBlank()) {
-            faults.add("%s is empty; give it a value or leave it out".formatted(key.flag()));
+            errors.add("%s is empty; give it a value or leave it out".formatted(key.flag()));
           } else {
             settings.put(path, new Setting(value.strip(), key.flag()));
           }

@@ -6,25 +6,25 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 
-/** How a certificate says which node it is for: {@code tidemark:node:n1}. */
+/** The URI that identifies a node in its certificate: {@code tidemark:node:n1}. */
 public final class NodeUri {
 
   private static final String URI_PREFIX = "tidemark:node:";
 
-  /** The kind of a subject alternative name that is a URI (RFC 5280, section 4.2.1.6). */
+  /** The type of a subject alternative name that is a URI (RFC 5280, section 4.2.1.6). */
   private static final int URI = 6;
 
   private NodeUri() {}
 
   /**
-   * The subject alternative name, a URI, by which a certificate is that of a member. No certificate
-   * for a host has one, so that an authority may vouch for web servers, too.
+   * Returns the subject alternative name of a member's certificate. Host certificates have no such
+   * name, so the same CA can safely issue certificates for web servers.
    */
   public static String of(NodeName node) {
     return URI_PREFIX + node;
   }
 
-  /** Whose certificate this is; empty unless it names exactly one node. */
+  /** Returns the node that a certificate identifies; empty unless it names exactly one. */
   public static Optional<NodeName> in(X509Certificate certificate) {
     try {
       List<String> names =

@@ -4,24 +4,24 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node proves itself by to its peers, and whom it believes.
+ * The settings for mutual TLS between peers.
  *
- * @param own the node's own certificate, which names it as {@link NodeUri} says, and its key; null
- *     for a node that has none, which is then {@link PeerTlsMode#OFF}
- * @param authority a PEM file with all authorities that vouch for members; null like {@code own}
+ * @param own the node's certificate, with its {@link NodeUri}, and its key; null only in mode
+ *     {@link PeerTlsMode#OFF}
+ * @param authority a PEM file with all trusted CAs; null only in mode {@link PeerTlsMode#OFF}
  */
 public record PeerTls(PeerTlsMode mode, @Nullable TlsFiles own, @Nullable Path authority) {
 
-  /** Clear text, and nothing to prove oneself by. */
+  /** Plaintext, without certificates. */
   public static final PeerTls OFF = new PeerTls(PeerTlsMode.OFF, null, null);
 
   /**
-   * @throws IllegalArgumentException if there is TLS without the files for it
+   * @throws IllegalArgumentException if the mode needs TLS and a file is missing
    */
   public PeerTls {
     if (mode != PeerTlsMode.OFF && (own == null || authority == null)) {
       throw new IllegalArgumentException(
-          "mode %s needs a certificate, its key and an authority".formatted(mode));
+          "mode %s needs a certificate, its key and a CA certificate".formatted(mode));
     }
   }
 }

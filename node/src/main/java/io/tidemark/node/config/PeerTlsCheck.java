@@ -14,34 +14,34 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads how a node is to talk to its peers, or says everything that is wrong with it. */
+/** Parses the peer TLS settings and reports all of their errors. */
 final class PeerTlsCheck {
   private static final List<ConfigKey> FILES =
       List.of(ConfigKey.PEER_TLS_CERTIFICATE, ConfigKey.PEER_TLS_KEY, ConfigKey.PEER_TLS_AUTHORITY);
 
   private final Map<String, Setting> settings;
   private final Function<String, Path> paths;
-  private final BiConsumer<ConfigKey, String> faults;
+  private final BiConsumer<ConfigKey, String> errors;
   private final BiConsumer<ConfigKey, String> warnings;
   private boolean failed;
 
   /**
-   * @param paths reads a path
+   * @param paths parses a path
    */
   PeerTlsCheck(
       Map<String, Setting> settings,
       Function<String, Path> paths,
-      BiConsumer<ConfigKey, String> faults,
+      BiConsumer<ConfigKey, String> errors,
       BiConsumer<ConfigKey, String> warnings) {
     this.settings = settings;
     this.paths = paths;
-    this.faults = faults;
+    this.errors = errors;
     this.warnings = warnings;
   }
 
   /**
-   * @param node who is to be proven; null if that is not known
-   * @return {@link PeerTls#OFF} also after a fault
+   * @param node the node that the certificate must name; null if unknown
+   * @return {@link PeerTls#OFF} if TLS is disabled or a setting is invalid
    */
   PeerTls result(@Nullable NodeName node) {
     PeerTlsMode mode = mode();
@@ -52,7 +52,7 @@ final class PeerTlsCheck {
       return PeerTls.OFF;
     }
     if (certificate == null || key == null || authority == null) {
-      fault(
+      error(
           ConfigKey.PEER_TLS_MODE,
           "%s needs %s, too; 'tidemark certs issue' makes the files"
               .formatted(
@@ -65,7 +65,7 @@ final class PeerTlsCheck {
       return PeerTls.OFF;
     }
     TlsFiles own = new TlsFiles(certificate, key);
-    // All are looked at, so that all that is wrong is said at once.
+    // // Checks all files, so that all errors are reported at once.
     List<X509Certificate> chain = read(ConfigKey.PEER_TLS_CERTIFICATE, own::chain);
     boolean hasKey = read(ConfigKey.PEER_TLS_KEY, own::privateKey) != null;
     Authorities authorities = read(ConfigKey.PEER_TLS_AUTHORITY, () -> Authorities.read(authority));
@@ -82,7 +82,7 @@ final class PeerTlsCheck {
       requireNamed(certificate, chain.getFirst(), node);
     }
     if (chain != null && authorities != null) {
-      requireVouched(certificate, chain, authority, authorities);
+      requireValidChain(certificate, chain, authority, authorities);
     }
     return failed ? PeerTls.OFF : new PeerTls(mode, own, authority);
   }
@@ -95,16 +95,16 @@ final class PeerTlsCheck {
           .findFirst()
           .ifPresent(
               given ->
-                  fault(
+                  error(
                       given,
-                      "is set, but %s is not; give 'required' to the nodes of a new cluster, and 'accept' first to those of one that runs in clear text"
+                      "is set, but %s is not; give 'required' to the nodes of a new cluster, and 'accept' first to those of one that runs in plaintext"
                           .formatted(ConfigKey.PEER_TLS_MODE)));
       return null;
     }
     try {
       return PeerTlsMode.parse(setting.value());
     } catch (IllegalArgumentException e) {
-      fault(ConfigKey.PEER_TLS_MODE, String.valueOf(e.getMessage()));
+      error(ConfigKey.PEER_TLS_MODE, String.valueOf(e.getMessage()));
       return null;
     }
   }
@@ -112,12 +112,12 @@ final class PeerTlsCheck {
   private void requireNamed(Path file, X509Certificate certificate, NodeName node) {
     NodeName named = NodeUri.in(certificate).orElse(null);
     if (named == null) {
-      fault(
+      error(
           ConfigKey.PEER_TLS_CERTIFICATE,
           "%s names no node; it needs the subject alternative name URI:%s, and 'tidemark certs issue %s' makes one with it"
               .formatted(file, NodeUri.of(node), node));
     } else if (!named.equals(node)) {
-      fault(
+      error(
           ConfigKey.PEER_TLS_CERTIFICATE,
           "%s is the certificate of node %s, and this is node %s; give each node its own"
               .formatted(file, named, node));
@@ -125,9 +125,9 @@ final class PeerTlsCheck {
   }
 
   /**
-   * One that has ended is no fault: a new one may be on its way, and is taken without a restart.
+   * An expired certificate is only a warning, because its replacement is loaded without a restart.
    */
-  private void requireVouched(
+  private void requireValidChain(
       Path file, List<X509Certificate> chain, Path authority, Authorities authorities) {
     Instant end = chain.getFirst().getNotAfter().toInstant();
     Instant now = Instant.now();
@@ -136,13 +136,13 @@ final class PeerTlsCheck {
       if (end.isBefore(now)) {
         warnings.accept(
             ConfigKey.PEER_TLS_CERTIFICATE,
-            "%s ended at %s, and no peer takes it any more; renew it: tidemark certs renew"
+            "%s expired at %s, and peers no longer accept it; renew it: tidemark certs renew"
                 .formatted(file, end));
       }
     } catch (CertificateException e) {
-      fault(
+      error(
           ConfigKey.PEER_TLS_CERTIFICATE,
-          "no authority in %s vouches for %s now; give the authority that issued it"
+          "no CA in %s currently validates %s; give the CA that issued it"
               .formatted(authority, file));
     }
   }
@@ -164,13 +164,13 @@ final class PeerTlsCheck {
     try {
       return reading.get();
     } catch (IllegalArgumentException e) {
-      fault(key, String.valueOf(e.getMessage()));
+      error(key, String.valueOf(e.getMessage()));
       return null;
     }
   }
 
-  private void fault(ConfigKey key, String what) {
+  private void error(ConfigKey key, String what) {
     failed = true;
-    faults.accept(key, what);
+    errors.accept(key, what);
   }
 }

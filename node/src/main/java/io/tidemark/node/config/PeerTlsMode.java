@@ -5,21 +5,21 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * How a node talks to its peers on the Raft port. The order leads a running cluster from clear text
- * to TLS: members that are at most one step apart reach one another, so each step is one rolling
+ * The TLS mode of the Raft port. The modes are ordered for migrating a running cluster from
+ * plaintext to TLS: members at most one step apart can communicate, so each step is one rolling
  * restart.
  */
 public enum PeerTlsMode {
-  /** Clear text. */
+  /** Plaintext only. */
   OFF(0),
-  /** Takes both, and calls in clear text. */
+  /** Accepts both, and connects in plaintext. */
   ACCEPT(1),
-  /** Takes both, and calls by TLS. */
+  /** Accepts both, and connects with TLS. */
   PREFER(2),
   /** TLS only. */
   REQUIRED(3);
 
-  /** How far on the way; its place among the modes. */
+  /** The position in the migration order. */
   private final int step;
 
   PeerTlsMode(int step) {
@@ -27,9 +27,9 @@ public enum PeerTlsMode {
   }
 
   /**
-   * Reads a mode as people write it.
+   * Parses a mode.
    *
-   * @throws IllegalArgumentException if the text is none
+   * @throws IllegalArgumentException if the text is not a mode
    */
   public static PeerTlsMode parse(String text) {
     for (PeerTlsMode mode : values()) {
@@ -46,32 +46,32 @@ public enum PeerTlsMode {
                     .collect(Collectors.joining(", "))));
   }
 
-  /** Whether a node takes calls by TLS. */
+  /** Returns whether a node accepts TLS connections. */
   public boolean takesTls() {
     return this != OFF;
   }
 
-  /** Whether a node takes calls in clear text. */
+  /** Returns whether a node accepts plaintext connections. */
   public boolean takesClear() {
     return this != REQUIRED;
   }
 
-  /** Whether a node calls its peers by TLS. */
+  /** Returns whether a node connects to its peers with TLS. */
   public boolean callsByTls() {
     return this == PREFER || this == REQUIRED;
   }
 
-  /** Whether a node of this mode and one of another can call each other. */
+  /** Returns whether nodes with this mode and the other one can connect to each other. */
   public boolean fits(PeerTlsMode other) {
     return Math.abs(step - other.step) <= 1;
   }
 
-  /** The next mode on the way to another one. */
+  /** Returns the next mode in the direction of the other one. */
   public PeerTlsMode towards(PeerTlsMode other) {
     return values()[step + Integer.signum(other.step - step)];
   }
 
-  /** As it is written in settings and answers. */
+  /** Returns the spelling used in settings and responses. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);

@@ -8,32 +8,32 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads the list of the peers, or says everything that is wrong with it. */
+/** Parses the peer list and reports all of its errors. */
 final class PeersCheck {
   static final int PEERS_MAX = 7;
 
   private final Map<String, Setting> settings;
   private final Set<String> misspelt;
-  private final ConfigFaults faults;
+  private final ConfigFaults errors;
   private final List<String> warnings;
 
   /**
-   * @param misspelt settings of which it is said already why they are not set
-   * @param faults takes what is wrong
-   * @param warnings takes what is unwise
+   * @param misspelt settings that were already reported as misspelt
+   * @param errors receives errors
+   * @param warnings receives warnings
    */
   PeersCheck(
       Map<String, Setting> settings,
       Set<String> misspelt,
-      ConfigFaults faults,
+      ConfigFaults errors,
       List<String> warnings) {
     this.settings = settings;
     this.misspelt = misspelt;
-    this.faults = faults;
+    this.errors = errors;
     this.warnings = warnings;
   }
 
-  /** The peers that could be taken; empty if none is known. */
+  /** Returns the peers that could be parsed, which may be none. */
   SortedMap<NodeName, HostPort> result() {
     SortedMap<NodeName, HostPort> peers = new TreeMap<>();
     Map<HostPort, NodeName> byAddress = new HashMap<>();
@@ -42,7 +42,7 @@ final class PeersCheck {
       return peers;
     }
     if (setting == null) {
-      faults.add(
+      errors.add(
           "peers is not set; give --peers, TIDEMARK_PEERS or 'peers:' in the file, for example"
               + " --peers n1=10.0.0.1:7400,n2=10.0.0.2:7400,n3=10.0.0.3:7400");
       return peers;
@@ -52,7 +52,7 @@ final class PeersCheck {
       whole &= addPeer(part.strip(), peers, byAddress);
     }
     if (peers.size() > PEERS_MAX) {
-      faults.add(
+      errors.add(
           ConfigKey.PEERS,
           "%d members are more than %d; every reservation waits for a majority, so use 3 or 5"
               .formatted(peers.size(), PEERS_MAX));
@@ -64,12 +64,12 @@ final class PeersCheck {
     return peers;
   }
 
-  /** Returns whether the part could be taken. */
+  /** Returns whether the entry could be parsed. */
   private boolean addPeer(
       String part, SortedMap<NodeName, HostPort> peers, Map<HostPort, NodeName> byAddress) {
     int equals = part.indexOf('=');
     if (equals < 0) {
-      faults.add(
+      errors.add(
           ConfigKey.PEERS,
           "'%s' is not NAME=HOST:PORT; for example %s".formatted(part, FittingExample.peer(part)));
       return false;
@@ -78,25 +78,25 @@ final class PeersCheck {
       NodeName peer = new NodeName(part.substring(0, equals).strip());
       HostPort address = HostPort.parse(part.substring(equals + 1).strip());
       if (address.isWildcard()) {
-        faults.add(
+        errors.add(
             ConfigKey.PEERS,
             "%s=%s can't be reached by the others; give the address by which they reach it"
                 .formatted(peer, address));
       }
       if (peers.put(peer, address) != null) {
-        faults.add(
+        errors.add(
             ConfigKey.PEERS, "'%s' is named twice; every peer needs its own name".formatted(peer));
       }
       NodeName other = byAddress.put(address, peer);
       if (other != null && !other.equals(peer)) {
-        faults.add(
+        errors.add(
             ConfigKey.PEERS,
             "%s and %s have the same address %s; every peer needs its own"
                 .formatted(other, peer, address));
       }
       return true;
     } catch (IllegalArgumentException e) {
-      faults.add(ConfigKey.PEERS, "'%s': %s".formatted(part, e.getMessage()));
+      errors.add(ConfigKey.PEERS, "'%s': %s".formatted(part, e.getMessage()));
       return false;
     }
   }

@@ -1,7 +1,7 @@
 package io.tidemark.node.config;
 
 /**
- * A value as it was written, and where.
+ * The raw value of a setting, and its source.
  *
  * @param origin {@code --http}, {@code TIDEMARK_HTTP}, {@code node.yaml:3}
  */

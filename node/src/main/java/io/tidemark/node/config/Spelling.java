@@ -5,20 +5,20 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds the name that somebody meant. */
+/** Suggests the correct name for a misspelt one. */
 final class Spelling {
 
-  /** Shorter words begin many others. */
-  private static final int BEGINNING_MIN = 4;
+  /** The shortest prefix that counts as a match; shorter ones match too many names. */
+  private static final int PREFIX_MIN = 4;
 
   private Spelling() {}
 
   /**
-   * The known name that is most like what was typed, by itself or by its part behind the section:
-   * {@code peers} for {@code peeers}, {@code data_dir} for {@code dataDir}, {@code
-   * limits.waiters_max} for {@code waiters_max}.
+   * Returns the closest known name, compared with and without its section: {@code peers} for {@code
+   * peeers}, {@code data_dir} for {@code dataDir}, {@code limits.waiters_max} for {@code
+   * waiters_max}.
    *
-   * @return empty if none is close enough to be what was meant
+   * @return empty if no name is close enough
    */
   static Optional<String> meant(String typed, Collection<String> known) {
     String section = typed.substring(0, typed.indexOf('.') + 1);
@@ -44,12 +44,12 @@ final class Spelling {
   }
 
   /**
-   * How many letters have to be put in, taken out, changed, or swapped with the next one; 1 for the
-   * beginning of a word.
+   * Returns the number of insertions, deletions, substitutions and adjacent swaps between two
+   * words, or 1 if one is a prefix of the other.
    */
   private static int edits(String from, String to) {
     if (!from.equals(to)
-        && Math.min(from.length(), to.length()) >= BEGINNING_MIN
+        && Math.min(from.length(), to.length()) >= PREFIX_MIN
         && (from.startsWith(to) || to.startsWith(from))) {
       return 1;
     }

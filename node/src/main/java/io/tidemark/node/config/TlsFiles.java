@@ -79,10 +79,10 @@ public record TlsFiles(Path certificate, Path key) {
   }
 
   /**
-   * Reads both.
+   * Reads both files.
    *
-   * @return with the key, and its certificates, as the only entry; there is no password
-   * @throws IllegalArgumentException if they can't be used; names the file and the way out
+   * @return a key store without a password, with the key and its certificates as the only entry
+   * @throws IllegalArgumentException if they can't be used; the message names the file and a fix
    */
   public KeyStore read() {
     return identity().keyStore();
@@ -91,7 +91,7 @@ public record TlsFiles(Path certificate, Path key) {
   /**
    * Reads both files, and puts the certificates in order.
    *
-   * @throws IllegalArgumentException if they can't be used; names the file and the way out
+   * @throws IllegalArgumentException if they can't be used; the message names the file and a fix
    */
   public Identity identity() {
     List<X509Certificate> certificates = chain();
@@ -105,7 +105,7 @@ public record TlsFiles(Path certificate, Path key) {
     return new Identity(secret, chain);
   }
 
-  /** As {@link #read}, but only the certificates: at least one, in the order of the file. */
+  /** Reads only the certificates, in file order. There is at least one. */
   List<X509Certificate> chain() {
     return certificates(certificate);
   }
@@ -114,7 +114,7 @@ public record TlsFiles(Path certificate, Path key) {
    * Reads the distinct certificates of a PEM or DER file. Keys and other PEM blocks are skipped.
    *
    * @return at least one
-   * @throws IllegalArgumentException if there is none; names the file and the way out
+   * @throws IllegalArgumentException if there is none; the message names the file and a fix
    */
   public static List<X509Certificate> certificates(Path file) {
     byte[] content = bytes(file);
@@ -147,13 +147,13 @@ public record TlsFiles(Path certificate, Path key) {
             .toList();
   }
 
-  /** As {@link #read}, but for the key alone. */
+  /** Reads only the private key. */
   PrivateKey privateKey() {
     for (PemObject object : keyObjects()) {
       if (object.getType().equals("ENCRYPTED PRIVATE KEY")
-          || !object.getHeaders().isEmpty()) { // The older way to say so.
+          || !object.getHeaders().isEmpty()) { // // The legacy marker of encryption.
         throw new IllegalArgumentException(
-            "%s is encrypted, and a node has nobody to ask for the password; decrypt it by 'openssl pkey -in %s -out FILE', for this user's eyes only"
+            "%s is encrypted, and a node can't prompt for a password; decrypt it with 'openssl pkey -in %s -out FILE' and make the result readable only by this user"
                 .formatted(key, key));
       }
       if (object.getType().endsWith("PRIVATE KEY")) {
@@ -170,7 +170,7 @@ public record TlsFiles(Path certificate, Path key) {
         "%s has no private key; give a PEM file with '-----BEGIN PRIVATE KEY-----'".formatted(key));
   }
 
-  /** The forms that are named after their algorithm are older than the common one (PKCS #8). */
+  /** Converts the legacy algorithm-specific formats to PKCS #8. */
   private static PrivateKeyInfo keyInfo(PemObject object) throws IOException {
     return switch (object.getType()) {
       case "RSA PRIVATE KEY" ->
@@ -230,7 +230,7 @@ public record TlsFiles(Path certificate, Path key) {
           "there is no file %s; give the path of one, as this machine sees it".formatted(file), e);
     } catch (AccessDeniedException e) {
       throw new IllegalArgumentException(
-          "%s may not be read by the user '%s'; give that user the right to"
+          "%s may not be read by the user '%s'; give that user read permission"
               .formatted(file, System.getProperty("user.name")),
           e);
     } catch (IOException e) {

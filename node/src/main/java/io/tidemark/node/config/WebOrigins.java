@@ -6,10 +6,10 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the origins of web pages, and writes them as browsers do (RFC 6454 section 6.2). */
+/** Parses CORS origins and normalizes them as browsers do (RFC 6454 section 6.2). */
 final class WebOrigins {
 
-  /** Stands for every origin. */
+  /** Matches every origin. */
   static final String ANY = "*";
 
   private static final Pattern ORIGIN =
@@ -18,9 +18,9 @@ final class WebOrigins {
   private WebOrigins() {}
 
   /**
-   * Reads a list that is separated by commas.
+   * Parses a comma-separated list.
    *
-   * @throws IllegalArgumentException if one of them is no origin
+   * @throws IllegalArgumentException if an element is not an origin
    */
   static SortedSet<String> parse(String text) {
     SortedSet<String> origins = new TreeSet<>();
@@ -28,12 +28,13 @@ final class WebOrigins {
       origins.add(origin(part.strip()));
     }
     if (origins.contains(ANY) && origins.size() > 1) {
-      throw new IllegalArgumentException("'*' stands for all origins, so give it alone");
+      throw new IllegalArgumentException(
+          "'*' stands for all origins, so it can't be combined with others");
     }
     return origins;
   }
 
-  /** Browsers write neither capital letters nor a port that goes without saying. */
+  /** Browsers send origins in lower case and without a default port. */
   private static String origin(String text) {
     if (text.equals(ANY)) {
       return text;

@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Flattens a YAML file into settings: {@code limits: {hold_millis_max: 1000}} is the setting {@code
- * limits.hold_millis_max}, and peers written as a map or as a list become {@code n1=h:p,n2=h:p}, as
- * do other lists. Knows each setting's line.
+ * Flattens a YAML file into settings and records the line of each. {@code limits: {hold_millis_max:
+ * 1000}} becomes the setting {@code limits.hold_millis_max}. Lists become comma-separated values,
+ * and peers written as a map or a list become {@code n1=h:p,n2=h:p}.
  */
 final class YamlSettings {
   private static final long FILE_BYTES_MAX = 1 << 20;
@@ -32,36 +32,36 @@ final class YamlSettings {
   private static final Set<String> SECTIONS =
       Set.of(ConfigKey.LIMITS, ConfigKey.BACKUP, ConfigKey.TLS, ConfigKey.PEER_TLS);
 
-  /** Of whose values something can be said. */
+  /** The names whose values are validated here. */
   private static final Set<String> KNOWN =
       Stream.concat(SECTIONS.stream(), ConfigKey.ALL.stream().map(ConfigKey::path))
           .collect(Collectors.toUnmodifiableSet());
 
   private final Path file;
-  private final List<String> faults;
+  private final List<String> errors;
   private final Map<String, Setting> settings = new LinkedHashMap<>();
 
-  private YamlSettings(Path file, List<String> faults) {
+  private YamlSettings(Path file, List<String> errors) {
     this.file = file;
-    this.faults = faults;
+    this.errors = errors;
   }
 
   /**
    * Reads a file.
    *
-   * @param faults gets a line for everything that can't be read as settings
-   * @return with settings that are not known, too; empty if the file can't be read to its end, so
-   *     that nothing can be said of what it lacks
+   * @param errors receives one line for each part that can't be read as settings
+   * @return the settings, including unknown ones; empty if the file can't be read to its end, in
+   *     which case missing settings can't be determined
    */
-  static Optional<Map<String, Setting>> read(Path file, List<String> faults) {
-    YamlSettings reading = new YamlSettings(file, faults);
+  static Optional<Map<String, Setting>> read(Path file, List<String> errors) {
+    YamlSettings reading = new YamlSettings(file, errors);
     try {
       if (Files.isDirectory(file)) {
-        faults.add("%s is a directory; name a file".formatted(file));
+        errors.add("%s is a directory; name a file".formatted(file));
         return Optional.empty();
       }
       if (Files.size(file) > FILE_BYTES_MAX) {
-        faults.add(
+        errors.add(
             "%s is larger than %d bytes: not a configuration".formatted(file, FILE_BYTES_MAX));
         return Optional.empty();
       }
@@ -71,15 +71,15 @@ final class YamlSettings {
       return Optional.of(reading.settings);
     } catch (JsonProcessingException e) {
       int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
-      faults.add("%s:%d: %s".formatted(file, line, oneLine(e.getOriginalMessage())));
+      errors.add("%s:%d: %s".formatted(file, line, oneLine(e.getOriginalMessage())));
     } catch (ConfigText.NotUnicodeException e) {
-      faults.add(
+      errors.add(
           "%s:%d: there is a character that is not in UTF-8; save the file as UTF-8"
               .formatted(file, e.line()));
     } catch (NoSuchFileException e) {
-      faults.add("%s: there is no such file; check --config or TIDEMARK_CONFIG".formatted(file));
+      errors.add("%s: there is no such file; check --config or TIDEMARK_CONFIG".formatted(file));
     } catch (IOException e) {
-      faults.add("%s can't be read: %s".formatted(file, e));
+      errors.add("%s can't be read: %s".formatted(file, e));
     }
     return Optional.empty();
   }
@@ -122,11 +122,11 @@ final class YamlSettings {
       settings.put(path, new Setting("", origin));
     } else if (value.isStructStart()) {
       parser.skipChildren();
-      faults.add("%s (%s) must be a single value, not a list or a map".formatted(path, origin));
+      errors.add("%s (%s) must be a single value, not a list or a map".formatted(path, origin));
     } else if (value == JsonToken.VALUE_NULL || parser.getText().isBlank()) {
-      faults.add("%s (%s) has no value; give it one or remove the line".formatted(path, origin));
+      errors.add("%s (%s) has no value; give it one or remove the line".formatted(path, origin));
     } else if (SECTIONS.contains(path)) {
-      faults.add(
+      errors.add(
           "%s (%s) must have 'key: value' lines below it, not a value".formatted(path, origin));
     } else {
       settings.put(path, new Setting(parser.getText().strip(), origin));
@@ -138,7 +138,7 @@ final class YamlSettings {
     while (parser.nextToken() != JsonToken.END_ARRAY) {
       if (parser.currentToken().isStructStart()) {
         parser.skipChildren();
-        faults.add("%s (%s) must be a list of single values".formatted(path, origin));
+        errors.add("%s (%s) must be a list of single values".formatted(path, origin));
       } else {
         values.add(parser.getText());
       }
@@ -156,7 +156,7 @@ final class YamlSettings {
         name = parser.currentName();
       } else if (token.isStructStart()) {
         parser.skipChildren();
-        faults.add(
+        errors.add(
             "peers (%s) must be 'name: host:port' lines or a list of name=host:port"
                 .formatted(origin));
       } else {
@@ -168,7 +168,7 @@ final class YamlSettings {
   }
 
   private static String oneLine(String text) {
-    // The library says first what it was at, then where, and then what is wrong.
+    // // The parser's message has the context first, then the location, then the problem.
     return text.replaceFirst("(?s)^while .*\\R(?=\\S)", "")
         .replaceFirst("(?s)\\s+in '?(reader|string)'?, line .*", "")
         .replaceFirst(

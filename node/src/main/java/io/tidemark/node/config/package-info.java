@@ -1,6 +1,6 @@
 /**
- * What a node is told at its start: flags over environment over file, validated before anything
- * happens.
+ * A node's configuration. Flags override environment variables, which override the file. Everything
+ * is validated before the node starts.
  */
 @NullMarked
 package io.tidemark.node.config;

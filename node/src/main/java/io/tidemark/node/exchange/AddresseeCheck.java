@@ -72,7 +72,8 @@ final class AddresseeCheck implements ServerInterceptor {
   /**
    * Closes the call if it is meant for another node.
    *
-   * @param isProbe a probe asks which cluster this node is in, so only its name must match
+   * @param isProbe a probe is how the caller learns this node's cluster, so only the name must
+   *     match
    */
   private boolean accept(ServerCall<?, ?> call, PeerId addressee, boolean isProbe) {
     PeerId self = identity.self();

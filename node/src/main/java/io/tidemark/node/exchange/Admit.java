@@ -6,23 +6,23 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * You are not a member of this cluster, and may start Raft in it, to become one.
+ * Allows a node that is not a member to start Raft in order to join the cluster.
  *
- * <p>Asked by the leader of a node whose directory is empty, after it made sure that the committed
- * configuration does not contain the node. Before that, a node that lost its disk must not run
- * Raft: it would vote, and acknowledge, without knowing what its old self did.
+ * <p>The leader sends this to a node with an empty directory, after verifying that the committed
+ * configuration does not contain the node. A node that lost its disk must not run Raft earlier,
+ * because it would vote and acknowledge entries without remembering its earlier state.
  */
 public final class Admit {
 
   private Admit() {}
 
   /**
-   * @param clusterId the asking leader's cluster
-   * @param node whom the leader means
+   * @param clusterId the leader's cluster
+   * @param node the node to admit
    * @param members names and addresses of the members
-   * @param listeners those of them that don't vote
+   * @param listeners the non-voting members
    * @param membersIndex the log index of the configuration that does not contain the node
-   * @param listener whether the node is only to listen
+   * @param listener whether the node joins as a non-voting member
    */
   public record Request(
       String clusterId,
@@ -39,8 +39,8 @@ public final class Admit {
   }
 
   /**
-   * @param admitted whether the node is ready to run Raft, durably
-   * @param detail why not; empty if it is
+   * @param admitted whether the node has durably recorded its admission
+   * @param detail the reason for a refusal; otherwise empty
    */
   public record Answer(boolean admitted, String detail) {}
 }

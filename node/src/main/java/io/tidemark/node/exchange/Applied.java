@@ -1,12 +1,12 @@
 package io.tidemark.node.exchange;
 
-/** Answer once you have applied this much of the log. */
+/** Waits until the receiver has applied a log index. */
 public final class Applied {
 
   private Applied() {}
 
   /**
-   * @param clusterId the asking node's cluster
+   * @param clusterId the sender's cluster
    * @param index a committed log index
    * @param timeoutMillis how long to wait
    */
@@ -14,7 +14,7 @@ public final class Applied {
 
   /**
    * @param reached whether the index was applied in time
-   * @param appliedIndex what is applied; -1 if Raft does not run
+   * @param appliedIndex the receiver's applied index; -1 if Raft is not running
    */
   public record Answer(boolean reached, long appliedIndex) {}
 }

@@ -13,19 +13,19 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor.MethodType;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * The calls of the exchange, each a unary gRPC method with CBOR payloads. The protocol's version is
- * part of the service's name, so a node of another version answers UNIMPLEMENTED; fields may be
- * added within a version, unknown ones are ignored.
+ * The RPCs of the peer exchange, each a unary gRPC method with CBOR payloads. The protocol version
+ * is part of the service name, so a node with another version returns UNIMPLEMENTED. Fields may be
+ * added within a version, because unknown fields are ignored.
  *
  * @param <Q> request
- * @param <A> answer
+ * @param <A> response
  */
 public final class Call<Q, A> {
 
   /** The name of the service, with the protocol's version. */
   static final String SERVICE = "tidemark.exchange.v1";
 
-  /** The largest payload: an entry and what is around it. */
+  /** The largest payload: a log entry plus the other fields of its request. */
   static final int PAYLOAD_BYTES_MAX = 5 << 20;
 
   private static final ObjectMapper CBOR =
@@ -78,14 +78,14 @@ public final class Call<Q, A> {
   private Call(
       String name,
       Class<Q> request,
-      Class<A> answer,
+      Class<A> response,
       BiFunction<PeerExchange, Q, CompletableFuture<A>> handler) {
     this.descriptor =
         MethodDescriptor.<Q, A>newBuilder()
             .setType(MethodType.UNARY)
             .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, name))
             .setRequestMarshaller(new CborMarshaller<>(request))
-            .setResponseMarshaller(new CborMarshaller<>(answer))
+            .setResponseMarshaller(new CborMarshaller<>(response))
             .build();
     this.handler = handler;
   }

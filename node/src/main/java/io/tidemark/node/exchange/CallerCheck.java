@@ -15,12 +15,12 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may call what on the Raft port.
+ * Authorizes calls on the Raft port.
  *
  * <ol>
- *   <li>Ratis' services for its clients and administrators are closed: this node uses them without
- *       the network, and whoever reached them could write to the log.
- *   <li>A caller by TLS speaks for itself alone: the name in a request is the certificate's.
+ *   <li>Ratis' client and admin services are blocked. This node calls them in-process, and any
+ *       remote caller could use them to write to the log.
+ *   <li>With TLS, the sender named in a request must match the caller's certificate.
  * </ol>
  */
 final class CallerCheck implements ServerInterceptor {
@@ -45,7 +45,7 @@ final class CallerCheck implements ServerInterceptor {
         : new Named<>(call, next.startCall(call, headers), caller.get());
   }
 
-  /** Whom a request says it is from; null if it says nothing. */
+  /** Returns the sender that a request names, or null if it names none. */
   private static @Nullable String claimed(Object request) {
     if (request instanceof Probe.Request probe) {
       return probe.node();
@@ -54,7 +54,7 @@ final class CallerCheck implements ServerInterceptor {
     return header == null ? null : header.getRequestorId().toStringUtf8();
   }
 
-  /** Lets requests pass that are from whom they say. */
+  /** Forwards only the requests whose sender matches the certificate. */
   private static final class Named<Q> extends SimpleForwardingServerCallListener<Q> {
 
     private final ServerCall<Q, ?> call;
@@ -79,13 +79,13 @@ final class CallerCheck implements ServerInterceptor {
         refused = true;
         call.close(
             Status.PERMISSION_DENIED.withDescription(
-                "the certificate is that of node %s, the request is in the name of %s"
+                "the certificate belongs to node %s, but the request claims to be from %s"
                     .formatted(caller, claimed)),
             new Metadata());
       }
     }
 
-    /** Whoever waits for the end of the requests would answer a call that is closed. */
+    /** After a refusal, the handler would otherwise respond on a closed call. */
     @Override
     public void onHalfClose() {
       if (!refused) {

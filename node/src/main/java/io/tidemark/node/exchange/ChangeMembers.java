@@ -3,7 +3,7 @@ package io.tidemark.node.exchange;
 import io.tidemark.node.peer.MemberChange;
 import org.jspecify.annotations.Nullable;
 
-/** Change who belongs to the cluster, if you lead. */
+/** Requests a membership change from the leader. */
 public final class ChangeMembers {
 
   private ChangeMembers() {}
@@ -11,8 +11,8 @@ public final class ChangeMembers {
   /**
    * See {@link MemberChange}.
    *
-   * @param clusterId the asking node's cluster
-   * @param timeoutMillis how long the answer may take
+   * @param clusterId the sender's cluster
+   * @param timeoutMillis how long the sender waits for the response
    */
   public record Request(
       String clusterId,

@@ -2,19 +2,19 @@ package io.tidemark.node.exchange;
 
 import io.tidemark.node.peer.Duty;
 
-/** Go off duty, or come back. */
+/** Drains or resumes the receiver. */
 public final class Drain {
 
   private Drain() {}
 
   /**
-   * @param clusterId the asking node's cluster
-   * @param drained whether to go off duty; otherwise come back
-   * @param force go off duty also if no other member serves
+   * @param clusterId the sender's cluster
+   * @param drained true to drain, false to resume
+   * @param force drain even if no other member is serving
    */
   public record Request(String clusterId, boolean drained, boolean force) {}
 
-  /** What came of it. */
+  /** The result of the request. */
   public record Answer(Duty.Verdict verdict, String detail) {
 
     public static Answer of(Duty.Result change) {

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests to peers, and returns only responses that come from the addressee. One connection
- * per address is kept; every request has a deadline, so a dead peer slows nobody else. Names are
- * resolved anew whenever a connection is made. Thread-safe.
+ * per address is kept. Every request has a deadline, so a dead peer does not delay other requests.
+ * Host names are resolved again for every new connection. Thread-safe.
  */
 public final class ExchangeClient implements AutoCloseable {
 
@@ -33,7 +33,7 @@ public final class ExchangeClient implements AutoCloseable {
   private final Map<HostPort, ManagedChannel> channels = new ConcurrentHashMap<>();
 
   /** The latest probe of each address where an older version runs. */
-  private final Map<HostPort, Response<Probe.Answer>> probed = new ConcurrentHashMap<>();
+  private final Map<HostPort, Received<Probe.Answer>> probed = new ConcurrentHashMap<>();
 
   private final PeerTransport transport;
   private final PeerIdentity identity;
@@ -43,10 +43,10 @@ public final class ExchangeClient implements AutoCloseable {
    * @param responder null if the response names none
    * @param socket the local end of the connection; gRPC keeps one instance for each connection
    */
-  private record Response<A>(A body, @Nullable PeerId responder, @Nullable SocketAddress socket) {
+  private record Received<A>(A body, @Nullable PeerId responder, @Nullable SocketAddress socket) {
 
     @SuppressWarnings("ReferenceEquality") // A later connection can get an equal address.
-    boolean sharesConnectionWith(Response<?> other) {
+    boolean sharesConnectionWith(Received<?> other) {
       return socket != null && socket == other.socket;
     }
   }
@@ -75,7 +75,7 @@ public final class ExchangeClient implements AutoCloseable {
       channel.resetConnectBackoff();
     }
     if (closed) {
-      // Closed while the channel was being made: nobody else would end it.
+      // // The client was closed concurrently, and close() may have missed this channel.
       channel.shutdownNow();
     }
     Attempt attempt = new Attempt(identity.member(node), address, channel, deadlineMillis);
@@ -89,7 +89,7 @@ public final class ExchangeClient implements AutoCloseable {
     channels.clear();
   }
 
-  /** Keeps gRPC's pool of threads: what hangs on an answer may submit an entry, and so block. */
+  /** Keeps gRPC's thread pool, because a response callback may submit an entry and block. */
   private ManagedChannel connect(HostPort peer) {
     return transport
         .call(NettyChannelBuilder.forAddress(peer.host(), peer.port()))
@@ -117,8 +117,8 @@ public final class ExchangeClient implements AutoCloseable {
           CallOptions.DEFAULT.withDeadline(Deadline.after(deadlineMillis, TimeUnit.MILLISECONDS));
     }
 
-    <Q, A> CompletableFuture<Response<A>> send(Call<Q, A> method, Q request) {
-      CompletableFuture<Response<A>> response = new CompletableFuture<>();
+    <Q, A> CompletableFuture<Received<A>> send(Call<Q, A> method, Q request) {
+      CompletableFuture<Received<A>> response = new CompletableFuture<>();
       ClientCall<Q, A> call = channel.newCall(method.descriptor(), options);
       Metadata headers = new Metadata();
       headers.put(PeerId.ADDRESSEE, addressee);
@@ -129,7 +129,7 @@ public final class ExchangeClient implements AutoCloseable {
       return response;
     }
 
-    <A> CompletableFuture<A> verify(Response<A> response) {
+    <A> CompletableFuture<A> verify(Received<A> response) {
       return responderOf(response)
           .thenApply(
               responder -> {
@@ -146,14 +146,14 @@ public final class ExchangeClient implements AutoCloseable {
     }
 
     /** An older version names itself only in probes, so one is sent over the same connection. */
-    private CompletableFuture<PeerId> responderOf(Response<?> response) {
+    private CompletableFuture<PeerId> responderOf(Received<?> response) {
       if (response.responder() != null) {
         return CompletableFuture.completedFuture(response.responder());
       }
       if (response.body() instanceof Probe.Answer probe) {
         return CompletableFuture.completedFuture(authorOf(probe));
       }
-      Response<Probe.Answer> known = probed.get(address);
+      Received<Probe.Answer> known = probed.get(address);
       if (known != null && known.sharesConnectionWith(response)) {
         return CompletableFuture.completedFuture(authorOf(known.body()));
       }
@@ -186,11 +186,11 @@ public final class ExchangeClient implements AutoCloseable {
     private final class Receiver<A> extends ClientCall.Listener<A> {
 
       private final ClientCall<?, A> call;
-      private final CompletableFuture<Response<A>> future;
+      private final CompletableFuture<Received<A>> future;
       private @Nullable PeerId responder;
-      private @Nullable Response<A> response;
+      private @Nullable Received<A> response;
 
-      Receiver(ClientCall<?, A> call, CompletableFuture<Response<A>> future) {
+      Receiver(ClientCall<?, A> call, CompletableFuture<Received<A>> future) {
         this.call = call;
         this.future = future;
       }
@@ -203,7 +203,7 @@ public final class ExchangeClient implements AutoCloseable {
       @Override
       public void onMessage(A body) {
         response =
-            new Response<>(
+            new Received<>(
                 body, responder, call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR));
       }
 
@@ -222,9 +222,9 @@ public final class ExchangeClient implements AutoCloseable {
           return mismatch(rejectedBy, true);
         }
         return switch (status.getCode()) {
-          case OK -> new IllegalStateException("an answer without content");
+          case OK -> new IllegalStateException("a response without a body");
           case DEADLINE_EXCEEDED ->
-              new TimeoutException("no answer within %d ms".formatted(deadlineMillis));
+              new TimeoutException("no response within %d ms".formatted(deadlineMillis));
           default -> status.asRuntimeException(trailers);
         };
       }

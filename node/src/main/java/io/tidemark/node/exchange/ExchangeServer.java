@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.io.grpc.Server;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 
-/** Answers the exchange on the Raft port while Raft does not run. */
+/** Serves the peer exchange on the Raft port while Raft is not running. */
 public final class ExchangeServer implements AutoCloseable {
 
   private static final long CLOSE_MILLIS_MAX = 2_000;
@@ -20,9 +20,9 @@ public final class ExchangeServer implements AutoCloseable {
   }
 
   /**
-   * Binds the port and serves.
+   * Binds the port and starts serving.
    *
-   * @throws IOException if the port is taken, or the host is not one of this machine
+   * @throws IOException if the port is in use, or the host is not a local address
    */
   public static ExchangeServer start(
       HostPort address, PeerExchange exchange, PeerTransport transport, PeerIdentity identity)
@@ -37,12 +37,12 @@ public final class ExchangeServer implements AutoCloseable {
         ExchangeService.addTo(builder, exchange, transport, identity).build().start());
   }
 
-  /** The port that it listens on. */
+  /** Returns the bound port. */
   public int port() {
     return server.getPort();
   }
 
-  /** Frees the port; calls that are being answered fail. */
+  /** Releases the port. Calls in progress fail. */
   @Override
   public void close() {
     server.shutdownNow();

@@ -10,10 +10,10 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 
-/** The exchange as a gRPC service, for our own server and for Ratis' one. */
+/** The peer exchange as a gRPC service, for both {@link ExchangeServer} and Ratis' server. */
 public final class ExchangeService {
 
-  /** Peers may ask whether a silent connection is alive this often. */
+  /** The shortest keepalive interval that peers may use. */
   private static final long KEEP_ALIVE_PERMITTED_MILLIS_MIN = 1_000;
 
   private ExchangeService() {}
@@ -27,7 +27,7 @@ public final class ExchangeService {
             : builder;
   }
 
-  /** Keeps gRPC's pool of threads: Ratis' own calls, which the server also takes, may block. */
+  /** Keeps gRPC's thread pool, because the server also handles Ratis' calls, which may block. */
   static NettyServerBuilder addTo(
       NettyServerBuilder builder,
       PeerExchange exchange,
@@ -58,7 +58,8 @@ public final class ExchangeService {
     return builder.build();
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // The observer is told of every end.
+  @SuppressWarnings(
+      "FutureReturnValueIgnored") // // The observer receives both success and failure.
   private static <Q, A> void addMethod(
       ServerServiceDefinition.Builder builder, Call<Q, A> call, PeerExchange exchange) {
     builder.addMethod(
@@ -67,9 +68,9 @@ public final class ExchangeService {
             (Q request, StreamObserver<A> observer) ->
                 call.answer(exchange, request)
                     .whenComplete(
-                        (answer, thrown) -> {
+                        (response, thrown) -> {
                           if (thrown == null) {
-                            observer.onNext(answer);
+                            observer.onNext(response);
                             observer.onCompleted();
                           } else {
                             observer.onError(failure(thrown));

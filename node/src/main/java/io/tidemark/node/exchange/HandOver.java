@@ -2,21 +2,21 @@ package io.tidemark.node.exchange;
 
 import org.jspecify.annotations.Nullable;
 
-/** Make another voter the leader, if you lead. */
+/** Requests that the leader transfer leadership to another voter. */
 public final class HandOver {
 
   private HandOver() {}
 
   /**
-   * @param clusterId the asking node's cluster
-   * @param to the voter that is to lead; null for the one that holds most of the log
-   * @param timeoutMillis how long it may take
+   * @param clusterId the sender's cluster
+   * @param to the new leader; null for the voter with the most up-to-date log
+   * @param timeoutMillis how long the transfer may take
    */
   public record Request(String clusterId, @Nullable String to, long timeoutMillis) {}
 
   /**
-   * @param leader who leads now; null if leadership was not handed over
-   * @param detail why it was not; empty if it was
+   * @param leader the new leader; null if the transfer failed
+   * @param detail the reason for a failure; otherwise empty
    */
   public record Answer(@Nullable String leader, String detail) {}
 }

@@ -3,27 +3,27 @@ package io.tidemark.node.exchange;
 import io.tidemark.node.peer.Vitals;
 import org.jspecify.annotations.Nullable;
 
-/** How are you? */
+/** Requests the receiver's status. */
 public final class Inquiry {
 
   private Inquiry() {}
 
   /**
-   * @param clusterId the asking node's cluster
+   * @param clusterId the sender's cluster
    */
   public record Request(String clusterId) {}
 
   /**
-   * @param clusterId the answering node's cluster; null while it has none
-   * @param raftRole {@code leader}, {@code follower}, {@code candidate}, {@code listener}; null
-   *     while Raft does not run
-   * @param leader whom it follows, null if nobody
+   * @param clusterId the responder's cluster; null while it has none
+   * @param raftRole {@code leader}, {@code follower}, {@code candidate} or {@code listener}; null
+   *     while Raft is not running
+   * @param leader the leader that it knows, or null
    * @param term -1 if unknown
    * @param commitIndex -1 if unknown
    * @param appliedIndex -1 if unknown
-   * @param trouble why it can't issue; empty if it can
+   * @param trouble why it can't issue IDs; empty if it can
    * @param clockMillis its wall clock
-   * @param vitals null if the answering node is of a version that has none
+   * @param vitals null if the responder's version does not report them
    */
   public record Answer(
       @Nullable String clusterId,

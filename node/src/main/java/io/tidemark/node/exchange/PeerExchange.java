@@ -3,8 +3,8 @@ package io.tidemark.node.exchange;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Port: what a node answers to its peers. No method blocks. A future that fails reaches the asking
- * node as a failed call with the exception's message.
+ * Handles requests from peers. No method blocks. If a future fails, the sender gets a failed call
+ * with the exception's message.
  */
 public interface PeerExchange {
 

@@ -25,12 +25,12 @@ public record PeerId(String node, @Nullable String clusterId, boolean removed) {
     this(node, clusterId, false);
   }
 
-  /** From the fields of a Raft message. */
+  /** Creates an id from the fields of a Raft message. */
   static PeerId of(ByteString node, RaftGroupIdProto group) {
     return new PeerId(node.toStringUtf8(), ProtoUtils.toRaftGroupId(group).getUuid().toString());
   }
 
-  /** Whether both are the same node. An unknown cluster matches any. */
+  /** Returns whether both are the same node. An unknown cluster matches any. */
   boolean matches(PeerId other) {
     return node.equals(other.node)
         && removed == other.removed

@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who this node is on the Raft port, and where it reports requests that reached the wrong node.
+ * Identifies this node on the Raft port, and reports requests that reached the wrong node.
  *
  * <p>An address proves nothing. With a stale DNS record, a reused IP address or a wrong port
  * forward, one node responds for two members, and a minority could commit. So every request names
@@ -47,13 +47,15 @@ public final class PeerIdentity {
   private volatile PeerId self;
   private volatile @Nullable Raft raft;
 
-  /** Port: this node's Raft server. No method blocks. */
+  /** This node's Raft server. No method blocks. */
   public interface Raft {
 
-    /** The log index of the configuration that this process started with. */
+    /** Returns the log index of the configuration that this process started with. */
     long startedAtIndex();
 
-    /** The log index of the configuration that a member was admitted under; -1 if unknown. */
+    /**
+     * Returns the log index of the configuration that a member was admitted under; -1 if unknown.
+     */
     long admittedAtIndex(String node);
 
     /** Drops Raft's connection to a member; the next request resolves its name again. */
@@ -87,7 +89,7 @@ public final class PeerIdentity {
     }
   }
 
-  /** Who sent a response with these headers; null for an older version, which does not say. */
+  /** Returns the responder named in these headers; null for an older version, which names none. */
   @Nullable PeerId responderOf(Metadata headers) {
     PeerId named = headers.get(PeerId.RESPONDER);
     String startedAt = headers.get(STARTED_AT);
@@ -100,7 +102,7 @@ public final class PeerIdentity {
         : named;
   }
 
-  /** Whether a connection to the wrong node may be replaced now: at most once a second. */
+  /** Returns whether a connection to the wrong node may be replaced now: at most once a second. */
   boolean mayReconnect(Object connection) {
     long now = System.nanoTime();
     reconnectedNanos.values().removeIf(last -> now - last >= RECONNECT_INTERVAL_NANOS);
@@ -119,7 +121,7 @@ public final class PeerIdentity {
     return self;
   }
 
-  /** The member of this node's cluster that has the given name. */
+  /** Returns the id of the member of this node's cluster that has the given name. */
   PeerId member(NodeName name) {
     return new PeerId(name.value(), self.clusterId());
   }

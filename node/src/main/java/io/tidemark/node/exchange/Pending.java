@@ -6,19 +6,19 @@ import io.tidemark.node.peer.PendingMember;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Whom do you let in? The leader alone knows. */
+/** Requests the node that is currently being added, which only the leader knows. */
 public final class Pending {
 
   private Pending() {}
 
   /**
-   * @param clusterId the asking node's cluster
-   * @param timeoutMillis how long the newcomer may take to say how far it is
+   * @param clusterId the sender's cluster
+   * @param timeoutMillis how long to wait for the joining node to report its progress
    */
   public record Request(String clusterId, long timeoutMillis) {}
 
   /**
-   * @param node null if nobody
+   * @param node null if no node is being added
    */
   public record Answer(
       @Nullable String node,
@@ -27,7 +27,7 @@ public final class Pending {
       @Nullable String inPlaceOf,
       long lagEntries) {
 
-    /** Nobody. */
+    /** No node is being added. */
     public static final Answer NONE = new Answer(null, null, null, null, -1);
 
     public static Answer of(Optional<PendingMember> pending) {

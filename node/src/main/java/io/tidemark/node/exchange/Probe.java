@@ -8,33 +8,32 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Who are you, and what have you seen of me? */
+/** Requests the receiver's identity, and the progress that it has observed for the sender. */
 public final class Probe {
 
   private Probe() {}
 
   /**
-   * Asked by a node that forms, or that checks itself before it votes.
+   * Sent during formation, and by a starting node that validates its disk before it votes.
    *
-   * @param node the asking node
+   * @param node the sender
    */
   public record Request(String node) {}
 
   /**
-   * What the answering node has durably recorded.
+   * What the responder has durably recorded.
    *
    * @param node its name
-   * @param phase how far it is
-   * @param clusterId the cluster that it is prepared for or a member of, or was told to join; null
-   *     while empty
-   * @param peers names and addresses of the members, as it was told or has recorded
-   * @param listeners those of them that don't vote
-   * @param membersIndex the log index of the configuration that says so; -1 for a list that it was
-   *     told
-   * @param seen what it has seen of the asking node
-   * @param skips which entries of the log it skips; null from a node that knows of no such thing
-   * @param rootKey by which a cluster is to begin that it founds, as {@link RootKey#text} writes
-   *     it; null for none
+   * @param phase its formation phase
+   * @param clusterId the cluster that it is prepared for, belongs to or is configured to join; null
+   *     if there is none
+   * @param peers names and addresses of the members, as configured or recorded
+   * @param listeners the non-voting members
+   * @param membersIndex the log index of that configuration; -1 for a configured peer list
+   * @param seen the progress that it has observed for the sender
+   * @param skips the log entries that it skips; null from a version that can't skip entries
+   * @param rootKey the root key for a cluster that it founds, as {@link RootKey#text}; null for
+   *     none
    */
   public record Answer(
       String node,
@@ -54,14 +53,15 @@ public final class Probe {
   }
 
   /**
-   * Entries of the log, each as {@code TERM:INDEX}, that could not be applied.
+   * Log entries that could not be applied, each as {@code TERM:INDEX}.
    *
-   * @param offered that the node failed, and skips once all members offer it; null if there is none
-   * @param agreed that all members have agreed to skip
+   * @param offered the entry that failed on this node and is skipped once all members offer it;
+   *     null if there is none
+   * @param agreed the entries that all members have agreed to skip
    */
   public record Skips(@Nullable String offered, List<String> agreed) {
 
-    /** None. */
+    /** No skipped entries. */
     public static final Skips NONE = new Skips(null, List.of());
 
     public Skips {
@@ -69,38 +69,39 @@ public final class Probe {
     }
   }
 
-  /** How far a node is with forming. */
+  /** A node's phase in forming or joining a cluster. */
   public enum Phase {
     /** The process is up, but has not read its directory yet. */
     STARTING,
     /** Nothing is recorded. */
     EMPTY,
-    /** Nothing is recorded, and the node was told to join a cluster. */
+    /** Nothing is recorded, and the node is configured to join a cluster. */
     APPLICANT,
-    /** The leader has admitted the node; it is no member yet. */
+    /** The leader has admitted the node, but it is not a member yet. */
     JOINING,
     /** A cluster is being formed; the node has never run Raft. */
     PREPARED,
-    /** The state of a backup was put here for a new cluster; the node has never run Raft. */
+    /** A backup was restored here for a new cluster; the node has never run Raft. */
     RESTORED,
     /** A member of a cluster. */
     FORMED
   }
 
   /**
-   * The latest that is known of a node by another. What it knows itself must not fall short of it.
+   * The latest progress of one node as observed by another. The node's own disk must not be behind
+   * it.
    *
-   * @param incarnation the node's current incarnation number; 0 if none was seen
-   * @param processNonce of that incarnation; empty if none was seen
-   * @param heldIndex the highest committed log index that the node has acknowledged to hold; -1 if
-   *     none was seen
+   * @param incarnation the node's current incarnation number; 0 if none was observed
+   * @param processNonce the nonce of that incarnation; empty if none was observed
+   * @param heldIndex the highest committed log index that the node has acknowledged as stored; -1
+   *     if none was observed
    */
   public record Sighting(long incarnation, String processNonce, long heldIndex) {
 
-    /** Nothing was seen. */
+    /** Nothing was observed. */
     public static final Sighting NOTHING = new Sighting(0, "", -1);
 
-    /** The later of each. */
+    /** Returns the later incarnation and the higher index of the two. */
     public Sighting or(Sighting other) {
       Sighting newer = other.incarnation > incarnation ? other : this;
       return new Sighting(

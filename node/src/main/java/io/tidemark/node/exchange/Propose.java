@@ -2,36 +2,36 @@ package io.tidemark.node.exchange;
 
 import org.jspecify.annotations.Nullable;
 
-/** Submit this entry to your own Raft server, if you lead. */
-@SuppressWarnings("ArrayRecordComponent") // Bytes on their way; nobody compares them.
+/** Forwards an entry to the leader, which submits it to its Raft server. */
+@SuppressWarnings("ArrayRecordComponent") // // The arrays are only transported, never compared.
 public final class Propose {
 
   private Propose() {}
 
   /**
    * @param clusterId the cluster that the entry is meant for
-   * @param entry encoded
-   * @param timeoutMillis how long the asking node waits for the answer
+   * @param entry the encoded entry
+   * @param timeoutMillis how long the sender waits for the response
    */
   public record Request(String clusterId, byte[] entry, long timeoutMillis) {}
 
   /**
-   * @param verdict what became of the entry
+   * @param verdict the outcome of the entry
    * @param term of the committed entry; -1 otherwise
    * @param index of the committed entry; -1 otherwise
-   * @param replies encoded, of the committed entry; null otherwise
-   * @param detail why not, for people; empty if committed
+   * @param replies the encoded replies to the committed entry; null otherwise
+   * @param detail a human-readable reason; empty if committed
    */
   public record Answer(
       Verdict verdict, long term, long index, byte @Nullable [] replies, String detail) {}
 
-  /** What the asking node may conclude. */
+  /** What the sender may conclude about the entry. */
   public enum Verdict {
     /** Committed and applied. */
     COMMITTED,
     /** Never reached a log, and never will. */
     REFUSED,
-    /** May have been committed, or may be still. */
+    /** May have been committed, or may still be committed later. */
     UNKNOWN
   }
 }

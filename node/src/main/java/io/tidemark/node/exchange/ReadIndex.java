@@ -1,20 +1,22 @@
 package io.tidemark.node.exchange;
 
-/** Up to where must I have applied the log, so that I show all that was committed by now? */
+/**
+ * Requests a read index: the log index that a node must have applied to serve a linearizable read.
+ */
 public final class ReadIndex {
 
   private ReadIndex() {}
 
   /**
-   * Asked of the leader.
+   * Sent to the leader.
    *
-   * @param clusterId the asking node's cluster
-   * @param timeoutMillis how long the asking node waits for the answer
+   * @param clusterId the sender's cluster
+   * @param timeoutMillis how long the sender waits for the response
    */
   public record Request(String clusterId, long timeoutMillis) {}
 
   /**
-   * @param index of the log, confirmed; -1 if the answering node could not prove that it leads
+   * @param index the confirmed log index; -1 if the responder could not confirm its leadership
    */
   public record Answer(long index) {}
 }

@@ -2,16 +2,16 @@ package io.tidemark.node.exchange;
 
 import io.tidemark.node.peer.SnapshotTake;
 
-/** Take a snapshot of yours, now. */
+/** Requests that the receiver take a snapshot now. */
 public final class TakeSnapshot {
 
   private TakeSnapshot() {}
 
   /**
-   * @param clusterId the asking node's cluster
+   * @param clusterId the sender's cluster
    */
   public record Request(String clusterId) {}
 
-  /** What came of it. */
+  /** The result of the request. */
   public record Answer(SnapshotTake take) {}
 }

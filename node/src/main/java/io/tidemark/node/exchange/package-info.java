@@ -1,6 +1,6 @@
 /**
- * Calls between nodes beside Raft, on the same port. Before Raft runs a small server of our own
- * answers them; afterwards they are one more service of Ratis' server.
+ * The peer exchange: Tidemark's own RPCs between nodes, on the Raft port. A small standalone server
+ * handles them until Raft starts; after that they are an additional service of Ratis' server.
  */
 @NullMarked
 package io.tidemark.node.exchange;

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes this node from an empty directory to membership, one durable step at a time, by {@link
- * FormationRules}. Killed after any write, it goes on from there. One thread.
+ * Takes this node from an empty directory to membership, in durable steps that {@link
+ * FormationRules} decides. After a crash it resumes from the last write. Not thread-safe.
  */
 public final class Formation {
 
@@ -22,40 +22,42 @@ public final class Formation {
   private final SortedMap<NodeName, HostPort> peers;
   private final FormationDisk disk;
   private final Supplier<String> clusterIds;
-  private final @Nullable RootKey told;
+  private final @Nullable RootKey configuredKey;
   private final FormationRules rules;
 
   /**
-   * @param peers all members of the new cluster, {@code self} included
-   * @param clusterIds draws random ids
-   * @param told the root key by which a new cluster is to begin; null to let everybody in
+   * @param peers all members of the new cluster, including {@code self}
+   * @param clusterIds generates random ids
+   * @param configuredKey the configured root key; null for a cluster without authentication
    */
   public Formation(
       NodeName self,
       SortedMap<NodeName, HostPort> peers,
       FormationDisk disk,
       Supplier<String> clusterIds,
-      @Nullable RootKey told) {
+      @Nullable RootKey configuredKey) {
     this.self = self;
     this.peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
     this.disk = disk;
     this.clusterIds = clusterIds;
-    this.told = told;
+    this.configuredKey = configuredKey;
     this.rules = new FormationRules(self, peers);
   }
 
-  /** What the disk says. */
+  /** Returns the stage that is recorded on disk. */
   public Stage stage() {
     return stageOf(disk.identity());
   }
 
-  /** The root key that this node goes by: what it has recorded outlives what it is told. */
+  /**
+   * Returns this node's root key. Once an identity is recorded, it overrides the configured key.
+   */
   public @Nullable RootKey rootKey() {
     Identity known = disk.identity().orElse(null);
-    return known == null ? told : known.rootKey();
+    return known == null ? configuredKey : known.rootKey();
   }
 
-  /** What a disk with this identity says. */
+  /** Returns the stage of a disk with this identity. */
   public static Stage stageOf(Optional<Identity> identity) {
     return identity
         .<Stage>map(
@@ -69,17 +71,18 @@ public final class Formation {
   }
 
   /**
-   * Decides on a round of answers and takes the step.
+   * Decides the next step from one round of probes, and executes it.
    *
-   * @param sights one per other peer, all asked after this process read its disk
-   * @return what was decided, and by now done
+   * @param observations one per other peer, all probed after this process read its disk
+   * @return the executed step
    */
-  public Step advance(SortedMap<NodeName, Sight> sights) throws IOException {
+  public Step advance(SortedMap<NodeName, Sight> observations) throws IOException {
     Stage stage = stage();
-    Step step = rules.next(stage, sights);
+    Step step = rules.next(stage, observations);
     switch (step) {
-      case Step.Draw() -> disk.record(Identity.prepared(clusterIds.get(), self, peers, told));
-      case Step.Adopt(String id) -> disk.record(Identity.prepared(id, self, peers, told));
+      case Step.Draw() ->
+          disk.record(Identity.prepared(clusterIds.get(), self, peers, configuredKey));
+      case Step.Adopt(String id) -> disk.record(Identity.prepared(id, self, peers, configuredKey));
       case Step.Form(String id) when !(stage instanceof Stage.Formed) -> form(id);
       case Step.Form ignored -> {}
       case Step.Wait ignored -> {}
@@ -89,8 +92,8 @@ public final class Formation {
   }
 
   /**
-   * The storage first: a directory that says "formed" has it, so a member whose storage is gone is
-   * never mistaken for a new one.
+   * Creates the storage first. A formed directory therefore always has storage, so a member that
+   * lost it is never mistaken for a new one.
    */
   private void form(String clusterId) throws IOException {
     disk.formatRaft(clusterId);

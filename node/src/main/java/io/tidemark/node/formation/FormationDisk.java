@@ -4,7 +4,7 @@ import io.tidemark.node.identity.Identity;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Port: what forming needs of the disk. Every change is durable when its method returns. */
+/** The storage that cluster formation needs. Every change is durable when its method returns. */
 public interface FormationDisk {
 
   Optional<Identity> identity();
@@ -12,8 +12,8 @@ public interface FormationDisk {
   void record(Identity identity) throws IOException;
 
   /**
-   * Makes empty Raft storage. What an interrupted attempt left is thrown away: the directory says
-   * "prepared", so Raft has never run in it.
+   * Creates empty Raft storage. The remains of an interrupted attempt are discarded, which is safe
+   * because Raft has never run in a directory that is not formed yet.
    */
   void formatRaft(String clusterId) throws IOException;
 }

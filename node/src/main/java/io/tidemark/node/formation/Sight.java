@@ -4,25 +4,25 @@ import io.tidemark.core.RootKey;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What a peer answered in one round of questions. */
+/** What one round of probes revealed about a peer. */
 public sealed interface Sight {
 
-  /** Nothing came back. */
+  /** The peer did not respond. */
   record Silent(String reason) implements Sight {}
 
-  /** It answers, but has not read its disk yet. */
+  /** The peer responded, but has not read its disk yet. */
   record Starting() implements Sight {}
 
-  /** It was told of other peers or of another root key, or has another name. */
+  /** The peer has a different name, peer list or root key than expected. */
   record Stranger(String detail) implements Sight {}
 
   /**
-   * What a peer is that has not formed a cluster yet. Whoever founds one together was given the
-   * same root key, or none: nobody forms with a peer that was not.
+   * Classifies a peer that has not formed a cluster yet. All founders must have the same root key,
+   * or none; a peer with a different key is a mismatch.
    *
    * @param stage empty or prepared
-   * @param theirs the root key that it goes by; null for none
-   * @param own the root key that this node goes by; null for none
+   * @param theirs the peer's root key, or null
+   * @param own this node's root key, or null
    */
   static Sight ofFounder(Stage stage, @Nullable RootKey theirs, @Nullable RootKey own) {
     return Objects.equals(theirs, own)
@@ -37,14 +37,14 @@ public sealed interface Sight {
   }
 
   /**
-   * It was told of the same peers, or is a member.
+   * The peer is configured with the same peers, or is already a member.
    *
-   * @param stage what its disk says
-   * @param sawRaft whether it has seen this node run Raft
+   * @param stage the stage on its disk
+   * @param sawRaft whether it has observed this node running Raft
    */
   record At(Stage stage, boolean sawRaft) implements Sight {
 
-    /** A peer that has seen nothing. */
+    /** Describes a peer that has not observed this node running Raft. */
     public At(Stage stage) {
       this(stage, false);
     }

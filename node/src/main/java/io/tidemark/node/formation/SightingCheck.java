@@ -7,29 +7,29 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Whether a member's disk is the one that it had last, by what others have seen of it. Raft counts
- * on every member to remember its votes and entries; a disk that was put back to an older copy has
- * forgotten some, and must not vote.
+ * Detects a stale copy of a member's disk by comparing it with what other members have observed.
+ * Raft relies on every member remembering its votes and entries. A disk that was rolled back has
+ * lost some of them, so its node must not vote.
  *
- * <p>Never refuses a healthy node. A process records its nonce before it proposes its registration,
- * so an incarnation that others know is on the disk by number or by nonce. An index counts as held
- * by a node only once the node itself reported it as committed and flushed.
+ * <p>There are no false positives. A process records its nonce before it proposes its registration,
+ * so any incarnation that others know is on the disk by number or by nonce. An index is observed
+ * for a node only after that node has reported it as committed and flushed.
  */
 public final class SightingCheck {
 
   private SightingCheck() {}
 
   /**
-   * Compares.
+   * Compares this node's disk with the observations of its peers.
    *
-   * @param own incarnation and nonce of the identity file, and the last index of the log or
+   * @param own the incarnation and nonce in the identity file, and the last index of the log or
    *     snapshot
-   * @param sightings what others said, by name
+   * @param observations the progress that each peer has observed for this node
    * @return why this node must not vote, or empty
    */
   public static Optional<String> refusal(
-      NodeName self, Sighting own, SortedMap<NodeName, Sighting> sightings) {
-    for (Map.Entry<NodeName, Sighting> entry : sightings.entrySet()) {
+      NodeName self, Sighting own, SortedMap<NodeName, Sighting> observations) {
+    for (Map.Entry<NodeName, Sighting> entry : observations.entrySet()) {
       Sighting seen = entry.getValue();
       if (seen.incarnation() > own.incarnation()
           && !seen.processNonce().equals(own.processNonce())) {

@@ -1,6 +1,6 @@
 package io.tidemark.node.formation;
 
-/** How far a node is with forming, as its disk says. */
+/** A node's formation stage, as recorded on its disk. */
 public sealed interface Stage {
 
   /** Nothing is recorded. */

@@ -1,12 +1,12 @@
 package io.tidemark.node.formation;
 
-/** What a node does after a round of questions. */
+/** What a node does after a round of probes. */
 public sealed interface Step {
 
-  /** Ask again later. */
+  /** Probe again later. */
   record Wait(String reason) implements Step {}
 
-  /** Make up a random cluster id and record {@link Stage.Prepared} with it. */
+  /** Generate a random cluster id and record {@link Stage.Prepared} with it. */
   record Draw() implements Step {}
 
   /** Record {@link Stage.Prepared}. */

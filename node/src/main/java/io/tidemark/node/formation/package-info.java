@@ -1,4 +1,4 @@
-/** How a new cluster comes to be, once, and how a node makes sure that it is still itself. */
+/** Forms a new cluster exactly once, and detects a member whose disk is a stale copy. */
 @NullMarked
 package io.tidemark.node.formation;
 

@@ -13,17 +13,16 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory of one node, locked. Everything that the node remembers lives in it.
+ * The locked data directory of a node, which contains all of its persistent state.
  *
  * <ol>
  *   <li>At most one process has it open.
- *   <li>It belongs to one node of one cluster for ever, as its identity file says.
- *   <li>A directory with anything of a member in it but no identity is never taken for an empty
- *       one.
+ *   <li>It permanently belongs to the node and cluster in its identity file.
+ *   <li>A directory with member data but no identity file is never treated as empty.
  *   <li>A refused open changes nothing on disk.
  * </ol>
  *
- * Safe for use by many threads.
+ * <p>Thread-safe.
  */
 public final class DataDirectory implements AutoCloseable {
 
@@ -45,10 +44,10 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Opens the directory of a node; makes it if it does not exist.
+   * Opens a node's directory, creating it if necessary.
    *
-   * @throws StartRefusedException if it is in use, another node's, damaged, or can't be read or
-   *     written
+   * @throws StartRefusedException if it is in use, belongs to another node, is damaged, or can't be
+   *     read or written
    */
   public static DataDirectory open(Path root, NodeName node) throws StartRefusedException {
     Path absolute = root.toAbsolutePath().normalize();
@@ -66,34 +65,36 @@ public final class DataDirectory implements AutoCloseable {
     return root;
   }
 
-  /** Ratis' own storage. */
+  /** Returns Ratis' storage directory. */
   public Path raft() {
     return root.resolve(RAFT);
   }
 
-  /** What the replica keeps beside Ratis' storage: snapshots, the live store. */
+  /** Returns the directory for the replica's snapshots and live store. */
   public Path replica() {
     return root.resolve(REPLICA);
   }
 
-  /** The file with what this node has seen of others. */
+  /** Returns the file with the progress that this node has observed for its peers. */
   public Path sightings() {
     return root.resolve(SIGHTINGS);
   }
 
-  /** The file with former addresses of members, and with a move in progress. */
+  /** Returns the file with former addresses of members and any move in progress. */
   public Path addresses() {
     return root.resolve("addresses");
   }
 
-  /** Whose directory this is; empty if it is nobody's yet. Does not wait while it is written. */
+  /**
+   * Returns the recorded identity, or empty if there is none yet. Does not block during a write.
+   */
   public Optional<Identity> identity() {
     return Optional.ofNullable(identity);
   }
 
   /**
-   * This process is going to stay: says so in the lock file, and makes the directory private. Until
-   * then nothing is written.
+   * Writes this process's id to the lock file and makes the directory private. Nothing is written
+   * before this call, which is made once the start is no longer expected to be refused.
    */
   public synchronized void claim() throws IOException {
     if (!claimed) {
@@ -111,10 +112,10 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Records what an identity that exists turns into; durable when the method returns.
+   * Updates the existing identity; durable when the method returns.
    *
-   * @param change may give back what it was given; then nothing is written
-   * @return what is recorded now
+   * @param change may return its argument, in which case nothing is written
+   * @return the identity that is now recorded
    */
   public synchronized Identity update(UnaryOperator<Identity> change) throws IOException {
     Identity before = Objects.requireNonNull(identity, "no identity to change");
@@ -131,7 +132,7 @@ public final class DataDirectory implements AutoCloseable {
     lock.close();
   }
 
-  /** Reads the identity again, now that nobody else can change it. */
+  /** Reads the identity again, now that the lock prevents changes. */
   private static DataDirectory openLocked(Path root, NodeName node, DirectoryLock lock)
       throws StartRefusedException, IOException {
     boolean opened = false;

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** One process at a time in a data directory. The lock dies with the process. */
+/** Restricts a data directory to one process. The lock is released when the process exits. */
 final class DirectoryLock implements AutoCloseable {
 
   static final String NAME = "lock";
@@ -46,7 +46,7 @@ final class DirectoryLock implements AutoCloseable {
     return new DirectoryLock(channel);
   }
 
-  /** Writes this process's id into the lock file, for those who are kept out. */
+  /** Writes this process's id to the lock file, for the error message of a competing process. */
   void sign() throws IOException {
     byte[] pid = Long.toString(ProcessHandle.current().pid()).getBytes(StandardCharsets.US_ASCII);
     channel.truncate(0);

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * A small text file that is replaced whole, survives a power cut once written, and ends in a
- * checksum: {@code crc32c XXXXXXXX} over all that stands before that line.
+ * A small text file that is replaced atomically and survives a power failure once written. Its last
+ * line is {@code crc32c XXXXXXXX}, a checksum of everything before that line.
  */
 public final class DurableFile {
 
@@ -66,7 +66,7 @@ public final class DurableFile {
     return Optional.of(new String(bytes, 0, bodyBytes, StandardCharsets.UTF_8));
   }
 
-  /** Replaces the text. A reader, also one after a crash, sees the old one or the new one. */
+  /** Replaces the text atomically. A reader sees the old or the new text, even after a crash. */
   public void write(String body) throws IOException {
     Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
     byte[] text = body.getBytes(StandardCharsets.UTF_8);
@@ -86,7 +86,7 @@ public final class DurableFile {
     }
   }
 
-  /** Forces the names in a directory, which a rename alone does not. */
+  /** Fsyncs a directory, which makes a rename in it durable. */
   public static void forceDirectory(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory, READ)) {
       channel.force(true);

@@ -12,21 +12,20 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose directory this is.
+ * The node and cluster that own a data directory.
  *
- * @param clusterId random, canonical UUID text; also the Raft group's id
- * @param node this node; also its Raft peer id
- * @param phase how far forming or joining has come
- * @param peers the members and where they are, as of {@code membersIndex}
- * @param listeners those of them that don't vote
- * @param membersIndex the log index of the configuration that says so; -1 for the list that the
- *     cluster was formed of
- * @param incarnation the highest incarnation number that this node registered, or when it joined,
- *     that anybody had; 0 if none
- * @param processNonce the random name of the last process that may have registered an incarnation;
+ * @param clusterId a random UUID in canonical form; also the Raft group id
+ * @param node this node's name; also its Raft peer id
+ * @param phase the progress of forming or joining
+ * @param peers the members and their addresses, as of {@code membersIndex}
+ * @param listeners the non-voting members
+ * @param membersIndex the log index of that configuration; -1 for the initial peer list
+ * @param incarnation the highest incarnation number that this node has registered, or the cluster's
+ *     highest when this node joined; 0 if none
+ * @param processNonce the random nonce of the last process that may have registered an incarnation,
  *     recorded before the registration is proposed; empty if there was none
- * @param rootKey by which the founders agreed that the cluster begins; null if they agreed on none,
- *     and on a node that was no founder
+ * @param rootKey the root key that the founders agreed on; null if there is none or this node was
+ *     not a founder
  */
 public record Identity(
     String clusterId,
@@ -44,7 +43,7 @@ public record Identity(
     listeners = Collections.unmodifiableSortedSet(new TreeSet<>(listeners));
   }
 
-  /** A node that is about to form a cluster. */
+  /** Returns the identity of a node that is about to form a cluster. */
   public static Identity prepared(
       String clusterId,
       NodeName node,
@@ -55,11 +54,11 @@ public record Identity(
   }
 
   /**
-   * A node that the leader has admitted.
+   * Returns the identity of a node that the leader has admitted.
    *
-   * @param members the cluster's, this node not included
-   * @param listeners those that don't vote, and this node if it is not going to vote
-   * @param membersIndex of the configuration that this node is not part of
+   * @param members the cluster's members, without this node
+   * @param listeners the non-voting members, including this node if it joins as one
+   * @param membersIndex the log index of the configuration that does not contain this node
    */
   public static Identity joining(
       String clusterId,
@@ -79,13 +78,13 @@ public record Identity(
         null);
   }
 
-  /** A node whose replica holds the state of a backup. */
+  /** Returns the identity of a node that was restored from a backup. */
   public static Identity restored(
       String clusterId, NodeName node, SortedMap<NodeName, HostPort> peers) {
     return new Identity(clusterId, node, Phase.RESTORED, peers, new TreeSet<>(), -1, 0, "", null);
   }
 
-  /** The same node as a member; its Raft storage must exist. */
+  /** Returns this identity as a full member. The node's Raft storage must exist. */
   public Identity formed() {
     return new Identity(
         clusterId,
@@ -99,7 +98,7 @@ public record Identity(
         rootKey);
   }
 
-  /** A later configuration. */
+  /** Returns this identity with a later configuration. */
   public Identity withMembers(
       SortedMap<NodeName, HostPort> nextPeers, Set<NodeName> nextListeners, long nextIndex) {
     return new Identity(
@@ -114,25 +113,25 @@ public record Identity(
         rootKey);
   }
 
-  /** A new process of this node is about to register itself. */
+  /** Returns this identity with the nonce of a new process that is about to register. */
   public Identity withProcess(String nonce) {
     return new Identity(
         clusterId, node, phase, peers, listeners, membersIndex, incarnation, nonce, rootKey);
   }
 
-  /** The process was registered. */
+  /** Returns this identity with the incarnation number that the process has registered. */
   public Identity withIncarnation(long number) {
     return new Identity(
         clusterId, node, phase, peers, listeners, membersIndex, number, processNonce, rootKey);
   }
 
-  /** How far forming or joining has come. */
+  /** The progress of forming or joining a cluster. */
   public enum Phase {
     /** Raft has never run in this directory. */
     PREPARED,
     /**
-     * The leader has admitted this node to a cluster that it is not a member of yet. Raft may have
-     * run; the node votes for nobody.
+     * The leader has admitted this node, but it is not a member yet. Raft may have run, but the
+     * node does not vote.
      */
     JOINING,
     /** Raft has never run in this directory, and the replica has the state of a backup. */

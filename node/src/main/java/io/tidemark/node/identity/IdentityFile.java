@@ -23,18 +23,21 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** The identity on disk: JSON that people can read, and a checksum line. */
+/** Stores the identity as human-readable JSON with a checksum line. */
 final class IdentityFile {
 
   static final String NAME = "identity";
 
-  /** What is written of a node that was given no root key: every version of Tidemark reads it. */
+  /** The format without a root key, which every version of Tidemark can read. */
   private static final int VERSION = 1;
 
-  /** With a root key. A node that doesn't know of it must not serve everybody in its place. */
+  /**
+   * The format with a root key. An older version must refuse it, or it would serve without
+   * authentication.
+   */
   private static final int VERSION_WITH_ROOT_KEY = 2;
 
-  /** Left out where there is none. */
+  /** Omitted if there is no root key. */
   private static final String ROOT_KEY = "root_key";
 
   private static final JsonMapper JSON =
@@ -55,7 +58,7 @@ final class IdentityFile {
    * Reads the identity.
    *
    * @return empty if the directory has none
-   * @throws IOException if it is unreadable, torn, or of another version
+   * @throws IOException if it is unreadable, torn, or of a later version
    */
   Optional<Identity> read() throws IOException {
     Optional<String> text = file.read();
@@ -71,17 +74,17 @@ final class IdentityFile {
       return Optional.of(JSON.treeToValue(stored, Stored.class).identity());
     } catch (JsonProcessingException | IllegalArgumentException e) {
       throw new IOException(
-          "%s can't be understood: %s"
+          "%s can't be parsed: %s"
               .formatted(file.path(), firstLine(String.valueOf(e.getMessage()))),
           e);
     }
   }
 
-  /** A later version may have fields that this one does not know, so this comes first. */
+  /** Runs before the fields are bound, because a later version may have unknown fields. */
   private void requireKnown(int version) throws IOException {
     if (version > VERSION_WITH_ROOT_KEY) {
       throw new IOException(
-          "%s is of version %d, and this node knows up to %d; upgrade this node"
+          "%s is of version %d, and this node supports up to %d; upgrade this node"
               .formatted(file.path(), version, VERSION_WITH_ROOT_KEY));
     }
   }

@@ -2,10 +2,7 @@ package io.tidemark.node.identity;
 
 import io.tidemark.core.Fault;
 
-/**
- * This node must not start. Nothing on disk was changed by the attempt, and nobody was told
- * anything.
- */
+/** This node must not start. The attempt has changed nothing on disk or on other nodes. */
 public final class StartRefusedException extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -13,7 +10,7 @@ public final class StartRefusedException extends Exception {
   private final Kind kind;
 
   /**
-   * @param reason one line for people: the thing, the value, the way out
+   * @param reason one line for operators that names the problem, the value and the fix
    */
   public StartRefusedException(Kind kind, String reason) {
     super(reason);
@@ -25,20 +22,19 @@ public final class StartRefusedException extends Exception {
     this.kind = kind;
   }
 
-  /** What kind of refusal. */
   public Kind kind() {
     return kind;
   }
 
-  /** Why a start is refused, with the exit code of the process. */
+  /** The reason for a refused start, with the exit code of the process. */
   public enum Kind {
-    /** The machine does not let it: an unreadable file, a failing disk. */
+    /** An environment failure, such as an unreadable file or a failing disk. */
     FAILED(1),
-    /** It was told something that can't be. */
+    /** The configuration is invalid. */
     USAGE(2),
-    /** What it was told contradicts what is there: another's directory, a port in use. */
+    /** The configuration conflicts with what exists: another node's directory, or a port in use. */
     CONFLICT(6),
-    /** The stored log has lost what this node acknowledged. */
+    /** The stored log has lost entries that this node acknowledged. */
     LOG_DAMAGED(Fault.Cause.LOG_FAILED.exitCode());
 
     private final int exitCode;
@@ -47,7 +43,7 @@ public final class StartRefusedException extends Exception {
       this.exitCode = exitCode;
     }
 
-    /** The exit code of the process. */
+    /** Returns the exit code of the process. */
     public int exitCode() {
       return exitCode;
     }

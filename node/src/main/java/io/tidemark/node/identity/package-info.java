@@ -1,5 +1,6 @@
 /**
- * Whose directory this is: the identity file, the lock, and the refusal to start on anything else.
+ * Ownership of a data directory: the identity file, the lock, and the refusal to start on a
+ * directory that belongs to another node or process.
  */
 @NullMarked
 package io.tidemark.node.identity;

@@ -14,17 +14,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes the commands of callers, and answers with what became of them. Blocks.
- *
- * <p>Safe for use by many threads.
+ * Proposes commands on behalf of clients and converts the outcomes to results. Blocks; thread-safe.
  */
 public final class CallerCommands {
 
   private static final long RETRY_MILLIS = 50;
 
   /**
-   * Refusals that an earlier attempt may itself have caused, if it took effect and another change
-   * came between.
+   * Rejections that may have been caused by an earlier attempt of the same command, if that attempt
+   * took effect and another change followed.
    */
   private static final Set<RejectionReason> AMBIGUOUS =
       Set.of(
@@ -33,77 +31,79 @@ public final class CallerCommands {
           RejectionReason.KEY_NOT_FOUND,
           RejectionReason.TENANT_NOT_FOUND,
           RejectionReason.DESTINATION_NOT_FOUND,
-          RejectionReason.NOT_ALLOWED, // Of a key that has revoked itself.
+          RejectionReason.NOT_ALLOWED, // // A key may have revoked itself.
           RejectionReason.MARK_NOT_RAISED);
 
   private final Proposer proposer;
-  private final LeaderSight sight;
+  private final LeaderSight leaderTracker;
 
-  /** Proposes commands as long as a leader is in sight. */
-  public CallerCommands(Proposer proposer, LeaderSight sight) {
+  /** Creates an instance that fails fast while no leader is known. */
+  public CallerCommands(Proposer proposer, LeaderSight leaderTracker) {
     this.proposer = proposer;
-    this.sight = sight;
+    this.leaderTracker = leaderTracker;
   }
 
   /**
-   * What a caller gets of a command that took effect.
+   * Extracts a result from the outcome of a successful command.
    *
-   * @param <T> what it yields
+   * @param <T> the result type
    */
   @FunctionalInterface
   public interface Reading<T> {
     /**
-     * Reads the outcome.
+     * Converts the outcome.
      *
-     * @param position where the command stands in the log
-     * @return null if it is not an outcome of such a command
+     * @param position the command's position in the log
+     * @return null if the outcome does not belong to this kind of command
      */
     @Nullable T of(Outcome outcome, LogPosition position);
   }
 
-  /** Why this process can't propose anything yet; null if it can. */
+  /** Returns why this process can't propose yet, or null if it can. */
   public @Nullable Problem unready() {
     return proposer.incarnation().equals(IncarnationNumber.NONE)
         ? Problem.unavailable(Problem.Code.NOT_READY, "the node is starting")
         : null;
   }
 
-  /** Proposes a command a single time. */
-  public <T> Answer<T> once(RequestContext context, Command command, Reading<T> reading) {
-    return answer(command, reading, () -> proposer.propose(command, context).join());
+  /** Proposes a command without retrying. */
+  public <T> Answer<T> once(RequestContext context, Command command, Reading<T> mapper) {
+    return execute(command, mapper, () -> proposer.propose(command, context).join());
   }
 
   /**
-   * Proposes a command until it is decided or the deadline for changes comes. It repeats the nonce,
-   * by which the replicated state knows a change that it has made already.
+   * Retries a command until it is decided or the change timeout expires. Every attempt has the same
+   * nonce, so the state machine recognizes a change that it has already made.
    */
-  public <T> Answer<T> untilDecided(RequestContext context, Command command, Reading<T> reading) {
-    return answer(command, reading, () -> decided(context, command, true));
+  public <T> Answer<T> untilDecided(RequestContext context, Command command, Reading<T> mapper) {
+    return execute(command, mapper, () -> decided(context, command, true));
   }
 
   /**
-   * Proposes a command until it may have taken effect or the deadline for changes comes. For one
-   * that must not take effect late: proposed again, it would undo what came in between.
+   * Retries a command only until it may have taken effect, or the change timeout expires. For a
+   * command that must not be applied twice, because the repeat would undo intervening changes.
    */
-  public <T> Answer<T> untilProposed(RequestContext context, Command command, Reading<T> reading) {
-    return answer(command, reading, () -> decided(context, command, false));
+  public <T> Answer<T> untilProposed(RequestContext context, Command command, Reading<T> mapper) {
+    return execute(command, mapper, () -> decided(context, command, false));
   }
 
-  private <T> Answer<T> answer(Command command, Reading<T> reading, Supplier<Proposal> proposing) {
+  private <T> Answer<T> execute(Command command, Reading<T> mapper, Supplier<Proposal> proposing) {
     Problem unready = unready();
     if (unready != null) {
       return Answer.denied(unready);
     }
     Proposal proposal =
-        sight.isLost()
-            ? new Proposal.Refused("no leader is in sight; a majority of the members is needed")
+        leaderTracker.isLost()
+            ? new Proposal.Refused(
+                "no leader is known; a majority of the members must be reachable")
             : proposing.get();
     return switch (proposal) {
       case Proposal.Decided(_, Outcome.Rejected rejected, _) -> Answer.denied(Problem.of(rejected));
       case Proposal.Decided(LogPosition position, Outcome outcome, _) -> {
-        T value = reading.of(outcome, position);
+        T value = mapper.of(outcome, position);
         if (value == null) {
-          throw new IllegalStateException("%s was answered by %s".formatted(command, outcome));
+          throw new IllegalStateException(
+              "%s had the unexpected outcome %s".formatted(command, outcome));
         }
         yield Answer.of(value);
       }
@@ -114,10 +114,13 @@ public final class CallerCommands {
     };
   }
 
-  /** The decision; {@link Proposal.Unknown} if any attempt may have taken effect undecided. */
+  /**
+   * Returns the decision, or {@link Proposal.Unknown} if an undecided attempt may have taken
+   * effect.
+   */
   private Proposal decided(RequestContext context, Command command, boolean repeatable) {
     long nonce = proposer.nextNonce();
-    long deadline = sight.changeDeadlineNanos();
+    long deadline = leaderTracker.changeDeadlineNanos();
     boolean unknown = false;
     while (true) {
       Proposal proposal = proposer.propose(command, nonce, context).join();
@@ -126,7 +129,7 @@ public final class CallerCommands {
       }
       unknown |= proposal instanceof Proposal.Unknown;
       boolean ends = unknown && !repeatable;
-      if (ends || sight.isLost() || sight.millisUntil(deadline) <= RETRY_MILLIS) {
+      if (ends || leaderTracker.isLost() || leaderTracker.millisUntil(deadline) <= RETRY_MILLIS) {
         return unknown && proposal instanceof Proposal.Refused(String detail)
             ? new Proposal.Unknown(detail)
             : proposal;
@@ -139,7 +142,7 @@ public final class CallerCommands {
     return decided.outcome() instanceof Outcome.Rejected rejected
             && AMBIGUOUS.contains(rejected.reason())
         ? new Proposal.Unknown(
-            "an attempt got no answer and may have taken effect; the next one was refused: "
+            "an attempt got no response and may have taken effect; the next one was refused: "
                 + rejected.detail())
         : decided;
   }

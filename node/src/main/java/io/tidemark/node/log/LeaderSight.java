@@ -4,8 +4,8 @@ import io.tidemark.node.config.NodeLimits;
 import java.util.function.LongSupplier;
 
 /**
- * Whether it is worth waiting for a leader. During an election it is; after no leader was in sight
- * for {@code leaderlessMillisMax}, requests that need one are refused at once.
+ * Decides whether a request should wait for a leader. It should during an election, but once no
+ * leader has been known for {@code leaderlessMillisMax}, requests that need one fail immediately.
  */
 public final class LeaderSight {
 
@@ -15,31 +15,31 @@ public final class LeaderSight {
   private final NodeLimits limits;
   private final LongSupplier nanos;
 
-  /** Watches the leader of a log by a monotonic clock. */
+  /** Tracks the leader of a log with a monotonic clock. */
   public LeaderSight(ReplicatedLog log, NodeLimits limits, LongSupplier nanos) {
     this.log = log;
     this.limits = limits;
     this.nanos = nanos;
   }
 
-  /** Whether no leader has been in sight for too long. */
+  /** Returns whether no leader has been known for too long. */
   public boolean isLost() {
     long since = log.leaderlessSinceNanos();
     return since != Long.MAX_VALUE
         && nanos.getAsLong() - since >= limits.leaderlessMillisMax() * NANOS_PER_MILLI;
   }
 
-  /** When a request for IDs, or a read, that begins now gives up. */
+  /** Returns the deadline of an ID request or read that starts now. */
   public long deadlineNanos() {
     return nanos.getAsLong() + limits.requestMillisMax() * NANOS_PER_MILLI;
   }
 
-  /** When a change that begins now gives up. */
+  /** Returns the deadline of a change that starts now. */
   public long changeDeadlineNanos() {
     return nanos.getAsLong() + limits.changeMillisMax() * NANOS_PER_MILLI;
   }
 
-  /** Milliseconds until then; 0 or less once it is past. */
+  /** Returns the milliseconds until a deadline; 0 or less once it has passed. */
   public long millisUntil(long deadlineNanos) {
     return (deadlineNanos - nanos.getAsLong()) / NANOS_PER_MILLI;
   }

@@ -7,9 +7,9 @@ import io.tidemark.core.Outcome;
 public sealed interface Proposal {
 
   /**
-   * The replicated state has decided; {@link Outcome.Rejected} included.
+   * The state machine has decided the command, possibly with {@link Outcome.Rejected}.
    *
-   * @param position where the command stands in the log
+   * @param position the command's position in the log
    * @param replicatedTimeMillis replicated time after the command
    */
   record Decided(LogPosition position, Outcome outcome, long replicatedTimeMillis)
@@ -18,6 +18,6 @@ public sealed interface Proposal {
   /** The command was not proposed and never will be. */
   record Refused(String detail) implements Proposal {}
 
-  /** The command may have taken effect, or may still. */
+  /** The command may have taken effect, or may still do so. */
   record Unknown(String detail) implements Proposal {}
 }

@@ -28,27 +28,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts commands into envelopes and groups those of all threads into log entries: commands gather
- * until their number is the square of those on their way, and leave as the next entry. So one or
- * two callers never wait, and a crowd shares entries, whose cost hardly depends on what is in them.
+ * Wraps commands in envelopes and batches the commands of all threads into log entries. A batch is
+ * sent once its size reaches the square of the number of commands in flight. So one or two callers
+ * never wait, and many callers share entries, whose cost barely depends on their size.
  *
  * <ol>
- *   <li>A command is submitted at most once; nothing is repeated behind the caller's back.
- *   <li>An outcome is passed on only if its reply echoes the command's incarnation and nonce.
- *   <li>At most {@code entriesInFlightMax} entries are on their way, at most {@code
- *       queuedCommandsMax} commands wait.
- *   <li>Once a reply says that this process is superseded, the node halts.
- *   <li>Before the process is registered, nothing but its registration is proposed: anything else
- *       would be taken for the command of a superseded process.
+ *   <li>A command is submitted at most once; there are no hidden retries.
+ *   <li>An outcome is returned only if its reply echoes the command's incarnation and nonce.
+ *   <li>At most {@code entriesInFlightMax} entries are in flight, and at most {@code
+ *       queuedCommandsMax} commands are queued.
+ *   <li>The node halts when a reply says that this process is superseded.
+ *   <li>Until the process is registered, only its registration is proposed. Any other command would
+ *       be treated as coming from a superseded process.
  * </ol>
  *
- * <p>Safe for use by many threads. Futures complete on threads of the log.
+ * <p>Thread-safe. Futures complete on the log's threads.
  */
 public final class Proposer {
 
   private static final Logger LOG = LoggerFactory.getLogger(Proposer.class);
 
-  /** Commands with free text weigh as many plain ones, so that an entry stays small in bytes. */
+  /**
+   * A command with free text counts as this many plain ones, to bound the byte size of an entry.
+   */
   private static final int TEXT_COMMAND_WEIGHT = 50;
 
   /** The weight of one public key of a token issuer, which has up to a kilobyte. */
@@ -68,7 +70,7 @@ public final class Proposer {
   /** How often {@link #hurry} was called. */
   private long ticks;
 
-  /** The commands on their way that left since the last tick: only those are waited for. */
+  /** The commands in flight that were sent since the last tick. Only these delay the next batch. */
   private int commandsInFlight;
 
   private boolean flushing;
@@ -77,7 +79,7 @@ public final class Proposer {
   private volatile long lastDecidedMillis;
 
   /**
-   * A proposer for a process that is not registered yet.
+   * Creates a proposer for a process that is not registered yet.
    *
    * @param firstNonce a random number; later nonces count up from it
    */
@@ -96,28 +98,28 @@ public final class Proposer {
     this.nonces = new AtomicLong(firstNonce);
   }
 
-  /** Proposes from now on as this incarnation. */
+  /** Sets the incarnation for all further proposals. */
   public void register(IncarnationNumber number) {
     incarnation = number;
   }
 
-  /** The incarnation of this process; {@link IncarnationNumber#NONE} before it is registered. */
+  /** Returns this process's incarnation; {@link IncarnationNumber#NONE} until it is registered. */
   public IncarnationNumber incarnation() {
     return incarnation;
   }
 
-  /** This node's clock, as the entry carried it that was decided last; 0 if none was. */
+  /** Returns this node's clock reading in the most recently decided entry; 0 if there is none. */
   public long lastDecidedMillis() {
     return lastDecidedMillis;
   }
 
-  /** A nonce that no other command of this process has; never 0. */
+  /** Returns a nonce that is unique within this process and never 0. */
   public long nextNonce() {
     long nonce = nonces.incrementAndGet();
     return nonce == 0 ? nextNonce() : nonce;
   }
 
-  /** Proposes a command that repeats no earlier one. */
+  /** Proposes a command with a new nonce. */
   public CompletableFuture<Proposal> propose(Command command, RequestContext context) {
     return propose(command, nextNonce(), context);
   }
@@ -125,9 +127,9 @@ public final class Proposer {
   /**
    * Proposes a command.
    *
-   * @param nonce from {@link #nextNonce}; the nonce of an earlier proposal if this one repeats it
-   * @param context who asked; {@link RequestContext#ofNode()} if nobody did
-   * @return always completes normally, within the proposal's time limit once it has left
+   * @param nonce from {@link #nextNonce}; a retry reuses the nonce of the earlier attempt
+   * @param context the requester; {@link RequestContext#ofNode()} for the node's own commands
+   * @return always completes normally, within the proposal timeout after the command is sent
    */
   public CompletableFuture<Proposal> propose(Command command, long nonce, RequestContext context) {
     Pending pending = new Pending(command, nonce, context);
@@ -137,10 +139,7 @@ public final class Proposer {
     return pending.result;
   }
 
-  /**
-   * Does the same without ever keeping the caller waiting, as the log may do with who submits to
-   * it.
-   */
+  /** Proposes a command without ever blocking the caller, which submitting to the log may do. */
   public CompletableFuture<Proposal> proposeLater(Command command, RequestContext context) {
     Pending pending = new Pending(command, nextNonce(), context);
     if (queue(pending)) {
@@ -149,7 +148,9 @@ public final class Proposer {
     return pending.result;
   }
 
-  /** Returns whether something can leave now. What can't be queued is refused. */
+  /**
+   * Queues a command, or refuses it if that is impossible. Returns whether a batch can be sent now.
+   */
   private boolean queue(Pending pending) {
     if (incarnation.equals(IncarnationNumber.NONE)
         && !(pending.command instanceof Command.RegisterIncarnation)) {
@@ -160,16 +161,16 @@ public final class Proposer {
         return refuse(pending, "the node is stopping");
       }
       if (queue.size() >= limits.queuedCommandsMax()) {
-        return refuse(pending, "%d commands wait already".formatted(queue.size()));
+        return refuse(pending, "%d commands are already queued".formatted(queue.size()));
       }
       queue.add(pending);
       queuedWeight += weightOf(pending.command);
-      return !flushing && mayLeave();
+      return !flushing && maySend();
     }
   }
 
   /**
-   * Has nobody wait any longer for the entries on their way, which may be held up. To be called at
+   * Stops holding back queued commands for the entries in flight, which may be stalled. Called at
    * short intervals.
    */
   public void hurry() {
@@ -181,9 +182,9 @@ public final class Proposer {
   }
 
   /**
-   * Waits until nothing is queued or on its way.
+   * Waits until nothing is queued or in flight.
    *
-   * @param deadlineNanos when to stop waiting, by the clock given
+   * @param deadlineNanos when to stop waiting, on the given clock
    */
   public void awaitQuiet(long deadlineNanos, LongSupplier nanos) throws InterruptedException {
     synchronized (lock) {
@@ -197,7 +198,7 @@ public final class Proposer {
     }
   }
 
-  /** Refuses what waits and what is proposed later; entries on their way are left to return. */
+  /** Refuses queued and future commands. Entries in flight complete normally. */
   public void close() {
     List<Pending> left;
     synchronized (lock) {
@@ -215,8 +216,8 @@ public final class Proposer {
   }
 
   /**
-   * Has all leave that may. One thread does it for all at a time, so that entries that return at
-   * once don't have it call itself.
+   * Sends every batch that is ready. Only one thread flushes at a time, which also prevents
+   * recursion when an entry completes immediately.
    */
   private void flush() {
     synchronized (lock) {
@@ -231,7 +232,7 @@ public final class Proposer {
         List<Pending> batch;
         long tick;
         synchronized (lock) {
-          if (!mayLeave()) {
+          if (!maySend()) {
             flushing = false;
             ended = true;
             continue;
@@ -252,8 +253,8 @@ public final class Proposer {
     }
   }
 
-  /** With the lock: whether the next entry may leave. */
-  private boolean mayLeave() {
+  /** Returns whether the next batch may be sent. The caller must hold the lock. */
+  private boolean maySend() {
     return inFlight < limits.entriesInFlightMax()
         && !queue.isEmpty()
         && (queue.size() >= (long) commandsInFlight * commandsInFlight
@@ -293,7 +294,7 @@ public final class Proposer {
             .whenComplete(
                 (submission, thrown) -> {
                   makeRoom(batch, tick);
-                  conclude(
+                  completeBatch(
                       batch,
                       as,
                       now,
@@ -301,7 +302,7 @@ public final class Proposer {
                 });
   }
 
-  /** A log that throws has taken nothing or something: nobody knows. */
+  /** If the log throws, it is unknown whether it accepted the entry. */
   private CompletableFuture<Submission> submitted(
       List<Pending> batch, IncarnationNumber as, long nowMillis) {
     try {
@@ -309,7 +310,7 @@ public final class Proposer {
           new Entry(batch.stream().map(pending -> envelope(pending, as, nowMillis)).toList());
       return Objects.requireNonNull(log.submit(entry, limits.proposalMillisMax()));
     } catch (RuntimeException | Error e) {
-      LOG.warn("the log failed to take an entry of {} commands", batch.size(), e);
+      LOG.warn("the log failed to accept an entry of {} commands", batch.size(), e);
       return CompletableFuture.failedFuture(e);
     }
   }
@@ -327,10 +328,10 @@ public final class Proposer {
         pending.command);
   }
 
-  private void makeRoom(List<Pending> returned, long leftAtTick) {
+  private void makeRoom(List<Pending> returned, long sentAtTick) {
     synchronized (lock) {
       inFlight--;
-      if (leftAtTick == ticks) {
+      if (sentAtTick == ticks) {
         commandsInFlight -= returned.size();
       }
       lock.notifyAll();
@@ -338,12 +339,12 @@ public final class Proposer {
     flush();
   }
 
-  private void conclude(
+  private void completeBatch(
       List<Pending> batch, IncarnationNumber as, long clockMillis, Submission submission) {
     switch (submission) {
       case Committed committed -> {
         lastDecidedMillis = clockMillis;
-        pass(batch, as, committed);
+        deliverReplies(batch, as, committed);
       }
       case Submission.Refused refused ->
           batch.forEach(p -> p.result.complete(new Proposal.Refused(refused.detail())));
@@ -352,14 +353,14 @@ public final class Proposer {
     }
   }
 
-  private void pass(List<Pending> batch, IncarnationNumber as, Committed committed) {
+  private void deliverReplies(List<Pending> batch, IncarnationNumber as, Committed committed) {
     List<Reply> replies = committed.replies();
     for (int i = 0; i < batch.size(); i++) {
       Pending pending = batch.get(i);
       Reply reply = i < replies.size() ? replies.get(i) : null;
       if (reply == null || !reply.incarnation().equals(as) || reply.nonce() != pending.nonce) {
-        halt(Fault.Cause.UNEXPECTED, "the log answered a proposal with the reply of another");
-        pending.result.complete(new Proposal.Unknown("the reply is not the proposal's own"));
+        halt(Fault.Cause.UNEXPECTED, "the log returned the reply of a different proposal");
+        pending.result.complete(new Proposal.Unknown("the reply belongs to a different proposal"));
         continue;
       }
       if (reply.outcome() instanceof Outcome.Rejected(var reason, var detail, _)) {

@@ -6,30 +6,30 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Makes sure that this node's state shows all that was committed before. Blocks. */
+/** Waits until this node's state includes everything that was committed before the call. Blocks. */
 public final class QuorumRead {
 
-  /** Gives an election a moment before the next attempt. */
+  /** The pause between attempts, which gives an election time to finish. */
   private static final long RETRY_NANOS = 10_000_000;
 
   private final ReplicatedLog log;
-  private final LeaderSight sight;
+  private final LeaderSight leaderTracker;
 
-  /** Reads through a log, as long as a leader is in sight. */
-  public QuorumRead(ReplicatedLog log, LeaderSight sight) {
+  /** Creates an instance that fails fast while no leader is known. */
+  public QuorumRead(ReplicatedLog log, LeaderSight leaderTracker) {
     this.log = log;
-    this.sight = sight;
+    this.leaderTracker = leaderTracker;
   }
 
   /**
-   * Waits for a linearizable read.
+   * Waits for a linearizable read point.
    *
-   * @return null once this node's state is fresh, or why that can't be said
+   * @return null once this node's state is current; otherwise why that could not be confirmed
    */
   public @Nullable Problem confirm(long deadlineNanos) {
-    String detail = "no leader is in sight";
-    while (!sight.isLost()) {
-      long left = sight.millisUntil(deadlineNanos);
+    String detail = "no leader is known";
+    while (!leaderTracker.isLost()) {
+      long left = leaderTracker.millisUntil(deadlineNanos);
       if (left <= 0) {
         break;
       }

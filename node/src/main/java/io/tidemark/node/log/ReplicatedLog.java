@@ -7,43 +7,42 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Port: the way from a node to the replicated log, wherever the leader is.
+ * A node's access to the replicated log, wherever the leader is.
  *
- * <p>Safe for use by many threads. No method blocks; futures complete on threads of the log, so
- * what hangs on them must be short.
+ * <p>Thread-safe. No method blocks. Futures complete on the log's threads, so their callbacks must
+ * be short.
  */
 public interface ReplicatedLog {
 
   /**
-   * Submits an entry. Every call is a new entry of the log, also with an equal argument: nothing is
-   * deduplicated and nothing is retried behind the caller's back.
+   * Submits an entry. Every call creates a new log entry, even with an equal argument: there is no
+   * deduplication and no hidden retry.
    *
-   * @param timeoutMillis soon after it the submission is {@link Submission.Unknown}; the entry may
-   *     still be committed later
-   * @return completes normally, always
+   * @param timeoutMillis shortly after this, the result is {@link Submission.Unknown}; the entry
+   *     may still be committed later
+   * @return always completes normally
    */
   CompletableFuture<Submission> submit(Entry entry, long timeoutMillis);
 
   /**
-   * A linearizable read: completes once this node has applied all that was committed when the call
-   * was made. Calls that arrive together share one round.
+   * Starts a linearizable read, which completes once this node has applied everything that was
+   * committed before the call. Concurrent calls share one round.
    *
-   * @return the applied position, or empty if no quorum confirmed within the timeout
+   * @return the applied position, or {@link ReadPoint.Unreachable} if no quorum confirmed in time
    */
   CompletableFuture<ReadPoint> readPoint(long timeoutMillis);
 
-  /** The leader as this node knows it, or null. */
+  /** Returns the leader that this node knows, or null. */
   @Nullable NodeName leader();
 
   /**
-   * Since when no leader has been in sight, in nanoseconds of the node's ticker; {@link
-   * Long#MAX_VALUE} while there is one.
+   * Returns the ticker time since which no leader is known, or {@link Long#MAX_VALUE} if one is.
    */
   long leaderlessSinceNanos();
 
   /** The outcome of a linearizable read. */
   sealed interface ReadPoint {
-    /** This node's store shows at least everything committed before the read. */
+    /** This node's store includes everything that was committed before the read. */
     record Reached(LogPosition applied) implements ReadPoint {}
 
     /** No quorum confirmed in time. */

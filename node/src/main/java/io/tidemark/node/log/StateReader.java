@@ -3,9 +3,9 @@ package io.tidemark.node.log;
 import io.tidemark.core.View;
 import java.util.function.Function;
 
-/** Port: the replicated state as this node has applied it. Safe for use by many threads. */
+/** Reads the replicated state as applied on this node. Thread-safe. */
 public interface StateReader {
 
-  /** Runs a query on the last applied moment. */
+  /** Runs a query on a consistent view of the latest applied state. */
   <R> R read(Function<? super View, R> query);
 }

@@ -17,6 +17,6 @@ public sealed interface Submission {
   /** The entry never reached a log and never will. */
   record Refused(String detail) implements Submission {}
 
-  /** The entry may have been committed, or may be still. */
+  /** The entry may have been committed, or may still be committed later. */
   record Unknown(String detail) implements Submission {}
 }

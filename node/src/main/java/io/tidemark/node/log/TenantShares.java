@@ -32,16 +32,16 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one tenant from filling a table for all: where there are several, nobody gets a further row
- * who has as many as are left for everybody.
+ * Keeps one tenant from filling a shared table. If there are several tenants, a tenant gets no more
+ * rows once it has as many as remain free in the table.
  *
- * <p>It is asked before a command is proposed, and counts a tenant's rows now and then. So a tenant
- * can go a little beyond it. The limit of the whole table is exact, because the replicated rules
- * hold it.
+ * <p>The check runs before a command is proposed and uses periodic row counts, so a tenant can
+ * slightly exceed its share. The limit of the whole table is exact, because the state machine
+ * enforces it.
  */
 public final class TenantShares {
 
-  /** Before those of all transactions that have ended. */
+  /** Sorts before the deadlines of all finished transactions. */
   private static final TransactionDeadline ENDED_FIRST =
       new TransactionDeadline(
           true, 0, new TransactionKey(new TenantId("0"), TransactionKey.ID_LOWEST));
@@ -59,14 +59,15 @@ public final class TenantShares {
           tenant -> new TransactionKey(tenant, TransactionKey.ID_LOWEST),
           TransactionKey::tenant,
           view ->
-              isOver(view, TransactionDeadline.TABLE, ENDED_FIRST, TransactionDeadline::endMillis));
+              hasExpired(
+                  view, TransactionDeadline.TABLE, ENDED_FIRST, TransactionDeadline::endMillis));
 
   public static final Share<NamespaceKey> LEASES =
       new Share<>(
           LeaseRecord.TABLE,
           NamespaceKey::first,
           NamespaceKey::tenant,
-          view -> isOver(view, LeaseEnd.TABLE, null, LeaseEnd::endMillis));
+          view -> hasExpired(view, LeaseEnd.TABLE, null, LeaseEnd::endMillis));
 
   public static final Share<NamespaceKey> POOLS =
       new Share<>(PoolRecord.TABLE, NamespaceKey::first, NamespaceKey::tenant, TenantShares::never);
@@ -80,13 +81,13 @@ public final class TenantShares {
 
   private static final long COUNTED_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
 
-  /** Millions of rows take seconds to count, and at most a hundredth of the time. */
+  /** Counting millions of rows takes seconds, so it is limited to one percent of the time. */
   private static final int PAUSES_PER_COUNT = 100;
 
   private final StateReader state;
   private final LongSupplier nanos;
   private final Executor counting;
-  private final Map<Place, Count> counts = new ConcurrentHashMap<>();
+  private final Map<TenantTable, Count> counts = new ConcurrentHashMap<>();
 
   /** One count at a time, for all tenants and tables. */
   private final AtomicBoolean busy = new AtomicBoolean();
@@ -94,24 +95,24 @@ public final class TenantShares {
   /**
    * A table that tenants share.
    *
-   * @param first a key that is not above any of the tenant, whose rows are neighbours
-   * @param forgets whether the next command with a new row makes room first, by forgetting others
+   * @param first a lower bound of a tenant's keys, which are contiguous
+   * @param evicts whether the next insert will first free space by deleting expired rows
    */
   public record Share<K extends Comparable<? super K>>(
       TableId<K, ?> id,
       Function<TenantId, K> first,
       Function<K, TenantId> tenantOf,
-      Predicate<View> forgets) {}
+      Predicate<View> evicts) {}
 
-  private record Place(String table, TenantId tenant) {}
+  private record TenantTable(String table, TenantId tenant) {}
 
   private record Count(long rows, long endNanos) {}
 
   /**
-   * Shares of what a node has applied.
+   * Creates the check on a node's applied state.
    *
    * @param nanos monotonic clock
-   * @param counting runs what can take seconds
+   * @param counting runs the row counts, which can take seconds
    */
   public TenantShares(StateReader state, LongSupplier nanos, Executor counting) {
     this.state = state;
@@ -119,23 +120,23 @@ public final class TenantShares {
     this.counting = counting;
   }
 
-  /** Whether there may be such a row: the tenant has it already, or has not had its share. */
+  /** Returns whether the row is allowed: it already exists, or its tenant is within its share. */
   public <K extends Comparable<? super K>> boolean hasRoom(Share<K> share, K key) {
     return !isUsedUp(share, share.tenantOf().apply(key))
         || state.read(view -> view.table(share.id()).get(key) != null);
   }
 
-  /** Whether the tenant has had its share of the table. */
+  /** Returns whether the tenant has used up its share of the table. */
   public <K extends Comparable<? super K>> boolean isUsedUp(Share<K> share, TenantId tenant) {
     long left = state.read(view -> left(view, share));
     return left > 0 && countOf(share, tenant) >= left;
   }
 
-  /** How many rows are left that somebody could have as many of; 0 if that is not so. */
+  /** Returns the number of free rows if a tenant could have reached its share; otherwise 0. */
   private static long left(View view, Share<?> share) {
     long rows = view.table(share.id()).rows();
     long left = share.id().rowsForPeopleMax() - rows;
-    return rows >= left && left > 0 && TenantRecord.areSeveral(view) && !share.forgets().test(view)
+    return rows >= left && left > 0 && TenantRecord.areSeveral(view) && !share.evicts().test(view)
         ? left
         : 0;
   }
@@ -144,8 +145,8 @@ public final class TenantShares {
     return false;
   }
 
-  /** Whether the first row of an index, from a key on, has had its time. */
-  private static <K extends Comparable<? super K>> boolean isOver(
+  /** Returns whether the first row of an index, starting at a key, has expired. */
+  private static <K extends Comparable<? super K>> boolean hasExpired(
       View view, TableId<K, OneRow> ends, @Nullable K from, ToLongFunction<K> endMillis) {
     long now = AgeRecord.servedMillis(view);
     boolean[] over = new boolean[1];
@@ -163,8 +164,8 @@ public final class TenantShares {
   }
 
   private <K extends Comparable<? super K>> long countOf(Share<K> share, TenantId tenant) {
-    Place place = new Place(share.id().name(), tenant);
-    Count last = counts.get(place);
+    TenantTable countKey = new TenantTable(share.id().name(), tenant);
+    Count last = counts.get(countKey);
     if ((last == null || last.endNanos() - nanos.getAsLong() <= 0)
         && busy.compareAndSet(false, true)) {
       counting.execute(
@@ -174,12 +175,12 @@ public final class TenantShares {
               long rows = state.read(view -> count(view.table(share.id()), share, tenant));
               long ended = nanos.getAsLong();
               long pause = Math.max(COUNTED_NANOS_MIN, (ended - begun) * PAUSES_PER_COUNT);
-              counts.put(place, new Count(rows, ended + pause));
+              counts.put(countKey, new Count(rows, ended + pause));
             } finally {
               busy.set(false);
             }
           });
-      last = counts.get(place);
+      last = counts.get(countKey);
     }
     return last == null ? 0 : last.rows();
   }

@@ -1,6 +1,6 @@
 /**
- * Port: the replicated log as a member sees it, and what it takes to propose to it and to read what
- * it has come to. Knows nothing of Raft libraries.
+ * A member's interface to the replicated log: proposing commands and reading the resulting state.
+ * Independent of any Raft library.
  */
 @NullMarked
 package io.tidemark.node.log;

@@ -20,14 +20,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node durably knows about moves: the former addresses of members, and the new addresses of
- * a cluster move until the Raft configuration has them. Thread-safe.
+ * Durable state of address changes: the former addresses of members, and the new addresses of a
+ * cluster move until the Raft configuration has them. Thread-safe.
  */
 final class AddressBook implements PeerRoutes.Addresses {
 
   private static final int VERSION = 1;
 
-  /** For each name; older ones are dropped. */
+  /** The number of former addresses kept per node name; older ones are dropped. */
   private static final int FORMER_MAX = 8;
 
   private final DurableFile file;
@@ -83,12 +83,12 @@ final class AddressBook implements PeerRoutes.Addresses {
       int version = content.path("version").asInt();
       if (version > VERSION) {
         throw new IOException(
-            "%s is of version %d, and this node knows up to %d; upgrade this node"
+            "%s is of version %d, and this node supports up to %d; upgrade this node"
                 .formatted(path, version, VERSION));
       }
       return new AddressBook(file, Json.MAPPER.treeToValue(content, Stored.class));
     } catch (JsonProcessingException e) {
-      throw new IOException("%s can't be understood".formatted(path), e);
+      throw new IOException("%s can't be parsed".formatted(path), e);
     }
   }
 
@@ -96,7 +96,7 @@ final class AddressBook implements PeerRoutes.Addresses {
     return stored.move();
   }
 
-  /** Whether the member once had this address. */
+  /** Returns whether the member once had this address. */
   boolean wasAt(String member, String address) {
     return stored.former().getOrDefault(member, List.of()).contains(address);
   }
@@ -109,7 +109,7 @@ final class AddressBook implements PeerRoutes.Addresses {
         : configured;
   }
 
-  /** The same members, with a pending move applied. */
+  /** Returns the same members with the pending move, if any, applied. */
   SortedMap<NodeName, HostPort> current(Map<NodeName, HostPort> members) {
     SortedMap<NodeName, HostPort> current = new TreeMap<>();
     members.forEach(

@@ -74,14 +74,14 @@ final class AddressCheck {
     return new ProbeRounds(config.name(), new TreeMap<>(Map.of(name, given)), client)
                 .ask()
                 .get(name)
-            instanceof ProbeRounds.Response.Answered(Probe.Answer answer)
-        && identity.clusterId().equals(answer.clusterId());
+            instanceof ProbeRounds.Response.Answered(Probe.Answer response)
+        && identity.clusterId().equals(response.clusterId());
   }
 
   private StartRefusedException refusal(
       Identity identity, NodeName name, HostPort given, HostPort recorded) {
     String reason =
-        "data directory %s belongs to cluster %s, where node %s is at %s; this node was told %s; give it the directory of its own cluster, or the peers of this one: %s"
+        "data directory %s belongs to cluster %s, where node %s is at %s; this node was configured with %s; give it the directory of its own cluster, or the peers of this one: %s"
             .formatted(
                 config.dataDir(),
                 identity.clusterId(),

@@ -55,7 +55,10 @@ final class AddressUpdate {
     return !book.current(peer.getId().toString(), peer.getAddress()).equals(peer.getAddress());
   }
 
-  /** Whether the configuration is applied, and no older leader's entry can still replace it. */
+  /**
+   * Returns whether the configuration is applied and can no longer be replaced by an older leader's
+   * entry.
+   */
   private boolean isSettled(long index) {
     LogPosition position = applied.get();
     return division.leader() != null

@@ -7,17 +7,17 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Who waits for which log index to be applied here. Safe for use by many threads. */
+/** Futures that wait for a log index to be applied on this node. Thread-safe. */
 final class AppliedWaits {
 
-  /** More waits than this at once are not accepted. */
+  /** Further concurrent waits complete with false immediately. */
   private static final int WAITS_MAX = 10_000;
 
   private final NavigableMap<Long, List<CompletableFuture<Boolean>>> waits = new TreeMap<>();
   private int waiting;
   private long applied = -1;
 
-  /** Takes note of progress; on the thread that applies. */
+  /** Completes the waits up to the given index. Called on the apply thread. */
   void applied(long index) {
     List<CompletableFuture<Boolean>> reached = new ArrayList<>();
     synchronized (this) {
@@ -31,9 +31,9 @@ final class AppliedWaits {
   }
 
   /**
-   * Waits for an index.
+   * Waits for an index to be applied.
    *
-   * @return within the timeout, whether it was applied
+   * @return a future that completes with true once it is applied, or with false at the timeout
    */
   CompletableFuture<Boolean> await(long index, long timeoutMillis) {
     CompletableFuture<Boolean> future = new CompletableFuture<>();
@@ -50,17 +50,17 @@ final class AppliedWaits {
     var _ =
         future
             .completeOnTimeout(false, timeoutMillis, TimeUnit.MILLISECONDS)
-            .thenAccept(reached -> forgetUnless(reached, index, future));
+            .thenAccept(reached -> removeIfTimedOut(reached, index, future));
     return future;
   }
 
-  /** Whether any wait is open. */
   synchronized boolean isAnyWaiting() {
     return waiting > 0;
   }
 
-  @SuppressWarnings("CollectionUndefinedEquality") // This very future, not one like it.
-  private void forgetUnless(boolean reached, long index, CompletableFuture<Boolean> future) {
+  @SuppressWarnings(
+      "CollectionUndefinedEquality") // // Futures are compared by identity on purpose.
+  private void removeIfTimedOut(boolean reached, long index, CompletableFuture<Boolean> future) {
     if (reached) {
       return;
     }

@@ -7,67 +7,71 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /**
- * Waits until this node has applied an index that is committed. A follower would learn of a commit
- * only with the leader's next entry or heartbeat; while anybody waits, the leader is asked for it.
- * Safe for use by many threads.
+ * Waits until this node has applied a committed index. A follower normally learns of a commit only
+ * with the leader's next entry or heartbeat, so this class polls the leader while any caller is
+ * waiting. Thread-safe.
  */
 final class CatchUp {
 
-  /** Between two questions; a question may be lost between two messages of Ratis. */
-  private static final long ASK_MILLIS = 20;
+  /** The polling interval. A single request may get lost between two Ratis messages. */
+  private static final long POLL_MILLIS = 20;
 
   private final AppliedWaits waits;
   private final LongSupplier appliedIndex;
-  private final Runnable askLeader;
+  private final Runnable pollLeader;
 
-  /** Not in the common pool, whose few threads Ratis appends entries on. */
+  /** Avoids the common pool, because Ratis appends entries on its few threads. */
   private final Executor later =
       CompletableFuture.delayedExecutor(
-          ASK_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+          POLL_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
 
-  private final AtomicBoolean asking = new AtomicBoolean();
+  private final AtomicBoolean polling = new AtomicBoolean();
 
   /**
-   * @param appliedIndex of this node, entries without commands included
-   * @param leader asked for its commits; the future says only that something may have been applied
+   * @param appliedIndex this node's applied index, including entries without commands
+   * @param leader polled for its commit index; completion only means that something may have been
+   *     applied
    */
-  @SuppressWarnings("FutureReturnValueIgnored") // What the leader answers comes through the log.
+  @SuppressWarnings(
+      "FutureReturnValueIgnored") // // The effect of the request arrives through the log.
   CatchUp(AppliedWaits waits, LongSupplier appliedIndex, Leader leader) {
     this.waits = waits;
     this.appliedIndex = appliedIndex;
-    this.askLeader = () -> leader.ask().whenComplete((answer, thrown) -> look());
+    this.pollLeader = () -> leader.ask().whenComplete((response, thrown) -> publishAppliedIndex());
   }
 
-  /** Port: makes the leader tell what it has committed. */
+  /** Makes the leader send its commit index. */
   @FunctionalInterface
   interface Leader {
     CompletableFuture<?> ask();
   }
 
-  /** Completes within the timeout; whether the index is applied. */
+  /**
+   * Returns a future that completes with true once the index is applied, or false at the timeout.
+   */
   CompletableFuture<Boolean> await(long index, long timeoutMillis) {
-    look();
+    publishAppliedIndex();
     CompletableFuture<Boolean> reached = waits.await(index, timeoutMillis);
-    if (!reached.isDone() && asking.compareAndSet(false, true)) {
-      askWhileAnybodyWaits();
+    if (!reached.isDone() && polling.compareAndSet(false, true)) {
+      pollWhileWaiting();
     }
     return reached;
   }
 
-  private void look() {
+  private void publishAppliedIndex() {
     waits.applied(appliedIndex.getAsLong());
   }
 
-  private void askWhileAnybodyWaits() {
+  private void pollWhileWaiting() {
     if (waits.isAnyWaiting()) {
-      askLeader.run();
-      later.execute(this::askWhileAnybodyWaits);
+      pollLeader.run();
+      later.execute(this::pollWhileWaiting);
       return;
     }
-    asking.set(false);
-    // Somebody may have come between the look and the end.
-    if (waits.isAnyWaiting() && asking.compareAndSet(false, true)) {
-      later.execute(this::askWhileAnybodyWaits);
+    polling.set(false);
+    // // A waiter may have arrived between the check and the reset.
+    if (waits.isAnyWaiting() && polling.compareAndSet(false, true)) {
+      later.execute(this::pollWhileWaiting);
     }
   }
 }

@@ -8,7 +8,7 @@ import java.time.InstantSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says in the log that a node's certificate ends soon. To be asked at intervals. */
+/** Logs a warning when the node's certificate is about to expire. Called periodically. */
 final class CertificateWatch {
 
   private static final Logger LOG = LoggerFactory.getLogger(CertificateWatch.class);
@@ -27,10 +27,7 @@ final class CertificateWatch {
     Instant end = transport.certificateEnd().orElse(Instant.MAX);
     CertificateTerm term = new CertificateTerm(end, wall.instant());
     if (!end.equals(Instant.MAX) && term.isShort()) {
-      LOG.warn(
-          "the certificate by which peers know this node {}; renew it: tidemark certs renew {}",
-          term,
-          node);
+      LOG.warn("this node's peer certificate {}; renew it: tidemark certs renew {}", term, node);
     }
   }
 }

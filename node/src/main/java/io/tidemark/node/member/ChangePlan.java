@@ -13,34 +13,36 @@ import java.util.TreeSet;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** What a change comes to, given who belongs to the cluster and how everyone is. */
+/** Validates and plans a membership change, based on the current members and their health. */
 final class ChangePlan {
 
-  /** Every reservation waits for a majority; and more than seven survive no likelier failure. */
+  /**
+   * Every reservation waits for a majority, and more than seven voters add little fault tolerance.
+   */
   static final int VOTERS_MAX = 7;
 
   static final int LISTENERS_MAX = 7;
 
-  /** Names that were ever members; each keeps a place in the replicated state. */
+  /** The limit on names that were ever members. Each stays in the replicated state. */
   static final int NAMES_MAX = 1_000;
 
-  /** A listener that is further behind is not promoted: a majority might have to wait for it. */
+  /** A listener that lags further is not promoted, because commits might have to wait for it. */
   static final long LAG_ENTRIES_MAX = 1_000;
 
   private final NodeName self;
   private final IntSupplier featureLevel;
-  private final Surroundings surroundings;
+  private final Surroundings cluster;
 
-  /** Port: what is asked of others while planning. Every method may block, for a bounded time. */
+  /** Requests to other nodes that planning needs. Every method may block for a bounded time. */
   interface Surroundings {
 
-    /** How many entries each member that answers is behind what is committed. */
+    /** Returns how many entries each responding member lags behind the commit index. */
     SortedMap<NodeName, Long> lagEntries();
 
     /**
-     * Makes sure that a node waits to join this cluster, and lets it run Raft.
+     * Checks that a node is waiting to join this cluster, and allows it to start Raft.
      *
-     * @param listener whether it is only to listen
+     * @param listener whether it joins as a non-voting member
      */
     Admission admit(NodeName node, HostPort address, boolean listener, Membership members);
   }
@@ -48,23 +50,23 @@ final class ChangePlan {
   /** Whether a node may be added now. */
   sealed interface Admission {}
 
-  /** What to do. */
+  /** The result of planning. */
   sealed interface Plan {}
 
-  /** Nothing: it is so already. */
+  /** The membership is already as requested. */
   record Done() implements Plan {}
 
-  /** It can't be done. */
+  /** The change is not allowed. */
   record Refused(Verdict verdict, String detail) implements Plan, Admission {}
 
-  /** The leader itself leaves: first another one must lead. */
+  /** The leader itself is being removed, so it must transfer leadership first. */
   record LeaveFirst() implements Plan {}
 
   /**
-   * To be set in Raft, if {@code before} is still in force.
+   * The Raft configuration to set, provided that {@code before} is still current.
    *
-   * @param joins where the node is that is added; null if none is
-   * @param leaves where the node is that is removed; null if none is
+   * @param joins the node that is added, or null
+   * @param leaves the address of the node that is removed, or null
    */
   record Change(
       Membership before,
@@ -75,22 +77,23 @@ final class ChangePlan {
       implements Plan {}
 
   /**
-   * A node that is added.
+   * A node that is being added.
    *
-   * @param admittedAtIndex the log index of the configuration without it that it was admitted under
+   * @param admittedAtIndex the log index of the configuration at its admission, which does not
+   *     contain the node
    */
   record Joining(NodeName node, HostPort address, long admittedAtIndex) implements Admission {}
 
-  ChangePlan(NodeName self, IntSupplier featureLevel, Surroundings surroundings) {
+  ChangePlan(NodeName self, IntSupplier featureLevel, Surroundings cluster) {
     this.featureLevel = featureLevel;
     this.self = self;
-    this.surroundings = surroundings;
+    this.cluster = cluster;
   }
 
   /**
-   * Plans.
+   * Plans a change.
    *
-   * @param members as a majority has just confirmed them
+   * @param members the membership that a majority has just confirmed
    */
   Plan plan(MemberChange change, Membership members) {
     Plan plan =
@@ -107,7 +110,7 @@ final class ChangePlan {
     return plan instanceof Change && !expected
         ? new Refused(
             Verdict.CONFLICT,
-            "the members were changed meanwhile: their configuration is that of log index %d, not %d; look again"
+            "the membership has changed in the meantime: its configuration is at log index %d, not %d; check the members and retry"
                 .formatted(members.index(), change.expectedIndex()))
         : plan;
   }
@@ -115,23 +118,23 @@ final class ChangePlan {
   private Plan add(
       NodeName node, @Nullable HostPort address, boolean listener, Membership members) {
     if (address == null) {
-      return new Refused(Verdict.UNFIT, "a node is added with its address");
+      return new Refused(Verdict.UNFIT, "an address is required to add a node");
     }
-    Refused unfit = unfitAt(node, address, members);
+    Refused unfit = checkAddress(node, address, members);
     if (unfit != null) {
       return unfit;
     }
     if (members.contains(node)) {
       return listener && members.voters().contains(node)
-          ? new Refused(Verdict.UNFIT, "%s votes already".formatted(node))
+          ? new Refused(Verdict.UNFIT, "%s is already a voter".formatted(node))
           : listener || members.voters().contains(node)
               ? new Done()
-              : new Refused(Verdict.UNFIT, "%s is a listener already; promote it".formatted(node));
+              : new Refused(Verdict.UNFIT, "%s is already a listener; promote it".formatted(node));
     }
     if (!listener && members.voters().size() >= VOTERS_MAX) {
       return tooManyVoters();
     }
-    return switch (surroundings.admit(node, address, listener, members)) {
+    return switch (cluster.admit(node, address, listener, members)) {
       case Refused refused -> refused;
       case Joining joining ->
           new Change(
@@ -143,8 +146,8 @@ final class ChangePlan {
     };
   }
 
-  /** Why a node can't be, or become, a member at an address; null if it can. */
-  private @Nullable Refused unfitAt(NodeName node, HostPort address, Membership members) {
+  /** Returns why a node can't be a member at the given address, or null if it can. */
+  private @Nullable Refused checkAddress(NodeName node, HostPort address, Membership members) {
     String known = members.addresses().get(node);
     for (NodeName other : members.addresses().keySet()) {
       if (!other.equals(node)
@@ -173,7 +176,7 @@ final class ChangePlan {
             || (known == null && members.addresses().size() >= NAMES_MAX)
         ? new Refused(
             Verdict.UNFIT,
-            "the cluster has %d listeners of at most %d, and had %d names of at most %d; remove a member, or take a name that was used"
+            "the cluster has %d listeners (limit %d) and has used %d node names (limit %d); remove a member, or reuse a former name"
                 .formatted(
                     members.listeners().size(),
                     LISTENERS_MAX,
@@ -185,7 +188,7 @@ final class ChangePlan {
   private static Refused tooManyVoters() {
     return new Refused(
         Verdict.UNFIT,
-        "%d voters are the most; every reservation waits for a majority of them"
+        "a cluster can have at most %d voters; every reservation waits for a majority of them"
             .formatted(VOTERS_MAX));
   }
 
@@ -193,14 +196,14 @@ final class ChangePlan {
     if (members.voters().contains(node)) {
       return new Done();
     }
-    Refused unfit = unfitToVote(node, members);
+    Refused unfit = checkPromotable(node, members);
     if (unfit != null) {
       return unfit;
     }
     if (members.voters().size() >= VOTERS_MAX) {
       return tooManyVoters();
     }
-    return guarded(
+    return checkQuorum(
         new Change(
             members, with(members.voters(), node), without(members.listeners(), node), null, null));
   }
@@ -216,7 +219,7 @@ final class ChangePlan {
   private Plan replace(
       NodeName old, @Nullable NodeName by, @Nullable HostPort address, Membership members) {
     if (by == null || by.equals(old)) {
-      return new Refused(Verdict.UNFIT, "a voter is replaced by a node of another name");
+      return new Refused(Verdict.UNFIT, "the replacement for a voter must have a different name");
     }
     if (!members.contains(old) && members.voters().contains(by)) {
       return new Done();
@@ -228,20 +231,21 @@ final class ChangePlan {
     }
     SortedSet<NodeName> voters = with(without(members.voters(), old), by);
     if (address == null || members.contains(by)) {
-      Refused unfit = unfitToVote(by, members);
+      Refused unfit = checkPromotable(by, members);
       return unfit != null
           ? unfit
           : leaving(old, members, voters, without(members.listeners(), by), null);
     }
-    Refused unfit = unfitAt(by, address, members);
+    Refused unfit = checkAddress(by, address, members);
     if (unfit != null) {
       return unfit;
     }
-    // A leader that is replaced only hands over; its successor admits the newcomer.
+    // // A leader that is being replaced only transfers leadership. Its successor admits the new
+    // node.
     Admission admission =
         old.equals(self)
             ? new Joining(by, address, members.index())
-            : surroundings.admit(by, address, false, members);
+            : cluster.admit(by, address, false, members);
     return switch (admission) {
       case Refused refused -> refused;
       case Joining joining -> leaving(old, members, voters, members.listeners(), joining);
@@ -257,11 +261,11 @@ final class ChangePlan {
     if (voters.isEmpty()) {
       return new Refused(
           Verdict.QUORUM_AT_RISK,
-          "%s is the only voter; to end the cluster, stop its nodes".formatted(node));
+          "%s is the only voter; to shut down the cluster, stop its nodes".formatted(node));
     }
     String address = members.addresses().get(node);
     Plan plan =
-        guarded(
+        checkQuorum(
             new Change(
                 members,
                 voters,
@@ -271,29 +275,29 @@ final class ChangePlan {
     return plan instanceof Change && node.equals(self) ? new LeaveFirst() : plan;
   }
 
-  /** Why a listener can't become a voter now; null if it can. */
-  private @Nullable Refused unfitToVote(NodeName node, Membership members) {
+  /** Returns why a listener can't become a voter now, or null if it can. */
+  private @Nullable Refused checkPromotable(NodeName node, Membership members) {
     if (!members.listeners().contains(node)) {
       return members.voters().contains(node)
-          ? new Refused(Verdict.UNFIT, "%s votes already".formatted(node))
+          ? new Refused(Verdict.UNFIT, "%s is already a voter".formatted(node))
           : unknown(node, members);
     }
-    Long lag = surroundings.lagEntries().get(node);
+    Long lag = cluster.lagEntries().get(node);
     if (lag == null) {
-      return new Refused(Verdict.NOT_YET, "%s does not answer; start it".formatted(node));
+      return new Refused(Verdict.NOT_YET, "%s does not respond; start it".formatted(node));
     }
     return lag > LAG_ENTRIES_MAX
         ? new Refused(
             Verdict.NOT_YET,
-            "%s is %d log entries behind, and may be %d; wait until it has caught up"
+            "%s is %d log entries behind, and the limit is %d; wait until it has caught up"
                 .formatted(node, lag, LAG_ENTRIES_MAX))
         : null;
   }
 
-  /** Only what a majority of the new voters can carry on with. */
-  private Plan guarded(Change set) {
+  /** Refuses the change unless a majority of the new voters is responding. */
+  private Plan checkQuorum(Change set) {
     SortedSet<NodeName> down = new TreeSet<>(set.voters());
-    down.removeAll(surroundings.lagEntries().keySet());
+    down.removeAll(cluster.lagEntries().keySet());
     Joining joins = set.joins();
     if (joins != null) {
       down.remove(joins.node());
@@ -304,7 +308,7 @@ final class ChangePlan {
         ? set
         : new Refused(
             Verdict.QUORUM_AT_RISK,
-            "of the voters %s that there would be, %s do not answer, and %d of %d are no majority; start them, or remove them first"
+            "the voters would be %s, but %s do not respond, and %d of %d are not a majority; start them, or remove them first"
                 .formatted(set.voters(), down, up, set.voters().size()));
   }
 

@@ -68,7 +68,7 @@ final class ClusterMove {
     omitted.removeAll(config.peers().keySet());
     while (true) {
       SortedMap<NodeName, Probe.Answer> agreeing =
-          ask(config.peers(), answer -> proposes(answer, plan) || hasCommitted(answer, plan));
+          probeAll(config.peers(), probe -> proposes(probe, plan) || hasCommitted(probe, plan));
       long latest =
           agreeing.values().stream()
               .mapToLong(Probe.Answer::membersIndex)
@@ -111,7 +111,7 @@ final class ClusterMove {
     SortedMap<NodeName, HostPort> members = move.members();
     while (true) {
       SortedMap<NodeName, Probe.Answer> committed =
-          ask(members, answer -> hasCommitted(answer, move.addresses()));
+          probeAll(members, probe -> hasCommitted(probe, move.addresses()));
       SortedSet<NodeName> missing = missing(members, committed);
       // A later configuration proves that Raft has run since, which needed everyone's commitment.
       if (missing.isEmpty()
@@ -138,7 +138,7 @@ final class ClusterMove {
 
   private void requireOldAddressesSilent(Identity identity) throws StartRefusedException {
     for (int round = 0; round < SILENT_ROUNDS; round++) {
-      SortedMap<NodeName, Probe.Answer> running = ask(identity.peers(), _ -> true);
+      SortedMap<NodeName, Probe.Answer> running = probeAll(identity.peers(), _ -> true);
       if (!running.isEmpty()) {
         throw new StartRefusedException(
             Kind.CONFLICT,
@@ -151,35 +151,34 @@ final class ClusterMove {
     }
   }
 
-  private static boolean proposes(Probe.Answer answer, SortedMap<String, String> plan) {
-    return answer.phase() == Probe.Phase.STARTING && answer.peers().equals(plan);
+  private static boolean proposes(Probe.Answer probe, SortedMap<String, String> plan) {
+    return probe.phase() == Probe.Phase.STARTING && probe.peers().equals(plan);
   }
 
-  /** Whether a member has recorded the planned addresses, for itself and for the asking node. */
-  private boolean hasCommitted(Probe.Answer answer, SortedMap<String, String> plan) {
+  /** Returns whether a member has recorded the planned addresses, for itself and for this node. */
+  private boolean hasCommitted(Probe.Answer probe, SortedMap<String, String> plan) {
     Predicate<String> asPlanned =
-        name ->
-            !answer.peers().containsKey(name) || answer.peers().get(name).equals(plan.get(name));
-    return answer.phase() == Probe.Phase.FORMED
-        && asPlanned.test(answer.node())
+        name -> !probe.peers().containsKey(name) || probe.peers().get(name).equals(plan.get(name));
+    return probe.phase() == Probe.Phase.FORMED
+        && asPlanned.test(probe.node())
         && asPlanned.test(config.name().value());
   }
 
-  /** The responses from nodes of this cluster that pass a test. */
-  private SortedMap<NodeName, Probe.Answer> ask(
+  /** Probes the members and returns the responses from this cluster that pass a test. */
+  private SortedMap<NodeName, Probe.Answer> probeAll(
       SortedMap<NodeName, HostPort> members, Predicate<Probe.Answer> test) {
-    SortedMap<NodeName, Probe.Answer> answers = new TreeMap<>();
+    SortedMap<NodeName, Probe.Answer> probes = new TreeMap<>();
     new ProbeRounds(config.name(), members, client)
         .ask()
         .forEach(
             (name, response) -> {
-              if (response instanceof ProbeRounds.Response.Answered(Probe.Answer answer)
-                  && identity().clusterId().equals(answer.clusterId())
-                  && test.test(answer)) {
-                answers.put(name, answer);
+              if (response instanceof ProbeRounds.Response.Answered(Probe.Answer probe)
+                  && identity().clusterId().equals(probe.clusterId())
+                  && test.test(probe)) {
+                probes.put(name, probe);
               }
             });
-    return answers;
+    return probes;
   }
 
   private SortedSet<NodeName> missing(Map<NodeName, ?> members, Map<NodeName, ?> present) {

@@ -9,17 +9,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a leader, or a candidate, connect anew to a peer that has been silent for long. Ratis keeps a
- * connection as long as TCP does, and TCP sends again what was lost at twice the last interval each
- * time (RFC 6298, section 5.5): after a cut of the network it may be silent for as long again, and
- * after two cuts for minutes. Ratis' appender waits for such a connection without bound ({@code
- * GrpcLogAppender.StreamObservers.onNext}), and a candidate's requests for votes go by the same.
+ * Makes a leader or candidate reconnect to a peer that has not responded for a long time.
  *
- * <p>A peer that stays silent may also have a slow link, with a request on it that takes long. So
- * after {@link #PLAIN_ATTEMPTS}, enough for a short cut, each attempt gets twice the time of the
- * one before, up to {@link #DOUBLINGS_MAX} times.
+ * <p>Ratis keeps a connection as long as TCP does, and TCP doubles its retransmission interval
+ * after every loss (RFC 6298, section 5.5). After a network partition heals, the connection may
+ * therefore stay idle for as long as the partition lasted, and after two partitions for minutes.
+ * Ratis' appender waits on such a connection indefinitely ({@code
+ * GrpcLogAppender.StreamObservers.onNext}), and a candidate's vote requests use the same
+ * connection.
  *
- * <p>To be asked at short intervals. For use by one thread.
+ * <p>A silent peer may also be receiving a long request over a slow link. So after {@link
+ * #PLAIN_ATTEMPTS} attempts, which cover a short partition, the timeout doubles with each attempt,
+ * up to {@link #DOUBLINGS_MAX} times.
+ *
+ * <p>Called at short intervals, by one thread.
  */
 final class ConnectionWatch {
 
@@ -30,41 +33,41 @@ final class ConnectionWatch {
   static final int PLAIN_ATTEMPTS = 4;
   static final int DOUBLINGS_MAX = 4;
 
-  /** What is looked at. */
+  /** The Raft operations that this class needs. */
   interface Raft {
 
     /**
-     * How long each follower of this leader has been silent, or for how long this node has been a
-     * candidate, for each other voter; empty if it is neither.
+     * On a leader, returns how long each follower has been silent. On a candidate, returns for each
+     * other voter how long this node has been a candidate. Otherwise returns an empty map.
      */
     SortedMap<NodeName, Long> unansweredMillis();
 
-    /** Gives up the connection to a peer; the next request makes a new one. Does not wait. */
+    /** Drops the connection to a peer; the next request opens a new one. Does not block. */
     void reconnect(NodeName peer);
   }
 
   private final Raft raft;
   private final long silenceMillisMax;
-  private final long againMillis;
+  private final long retryMillis;
   private final LongSupplier nanoTicker;
   private final Map<NodeName, Attempt> last = new HashMap<>();
 
-  /** The attempt to connect of this number, from 1 on, to a peer that has been silent since. */
+  /** The latest reconnect attempt, numbered from 1, to a peer that has not responded since. */
   private record Attempt(int number, long nanos) {
 
-    long pauseMillis(long againMillis) {
-      return againMillis << Math.clamp(number - PLAIN_ATTEMPTS, 0, DOUBLINGS_MAX);
+    long pauseMillis(long retryMillis) {
+      return retryMillis << Math.clamp(number - PLAIN_ATTEMPTS, 0, DOUBLINGS_MAX);
     }
   }
 
   /**
-   * @param silenceMillisMax after which a connection is given up
-   * @param againMillis after which the first new connections are given up, too
+   * @param silenceMillisMax how long a peer may be silent before its connection is dropped
+   * @param retryMillis the timeout of the first reconnect attempts
    */
-  ConnectionWatch(Raft raft, long silenceMillisMax, long againMillis, LongSupplier nanoTicker) {
+  ConnectionWatch(Raft raft, long silenceMillisMax, long retryMillis, LongSupplier nanoTicker) {
     this.raft = raft;
     this.silenceMillisMax = silenceMillisMax;
-    this.againMillis = againMillis;
+    this.retryMillis = retryMillis;
     this.nanoTicker = nanoTicker;
   }
 
@@ -77,15 +80,15 @@ final class ConnectionWatch {
           Attempt before = last.get(peer);
           if (millis <= silenceMillisMax) {
             last.remove(peer);
-          } else if (before == null || isOver(before, now)) {
+          } else if (before == null || hasTimedOut(before, now)) {
             last.put(peer, new Attempt(before == null ? 1 : before.number() + 1, now));
-            LOG.info("peer {} has been silent for {} ms: connecting anew", peer, millis);
+            LOG.info("peer {} has been silent for {} ms: reconnecting", peer, millis);
             raft.reconnect(peer);
           }
         });
   }
 
-  private boolean isOver(Attempt attempt, long now) {
-    return now - attempt.nanos() >= attempt.pauseMillis(againMillis) * NANOS_PER_MILLI;
+  private boolean hasTimedOut(Attempt attempt, long now) {
+    return now - attempt.nanos() >= attempt.pauseMillis(retryMillis) * NANOS_PER_MILLI;
   }
 }

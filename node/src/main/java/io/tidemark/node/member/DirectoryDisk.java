@@ -7,7 +7,7 @@ import io.tidemark.replica.RaftSettings;
 import java.io.IOException;
 import java.util.Optional;
 
-/** A node's directory, as forming sees it. */
+/** Adapts a data directory to the storage interface of cluster formation. */
 record DirectoryDisk(DataDirectory directory) implements FormationDisk {
 
   @Override

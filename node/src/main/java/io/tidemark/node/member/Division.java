@@ -33,10 +33,10 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's part in the Raft group, in our words. Safe for use by many threads.
+ * Wraps Ratis' division, which is this node's part of the Raft group. Thread-safe.
  *
- * <p>Ratis answers a repeated (client id, call id) from a cache. Here the client id is random per
- * process and every request has a call id of its own, so no answer is ever given twice.
+ * <p>Ratis serves a repeated (client id, call id) pair from its retry cache. The client id here is
+ * random per process and every request has a unique call id, so no response is ever replayed.
  */
 final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
 
@@ -46,8 +46,8 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
   private final RaftServer.Division division;
 
   /**
-   * The same, as it takes requests. The server has one thread pass each on to it, and another wait
-   * for that.
+   * The division's request interface. Going through the server would cost one thread to forward
+   * each request and another to wait for it.
    */
   private final RaftClientAsynchronousProtocol requests;
 
@@ -57,7 +57,7 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
   private final AtomicLong nextCallId = new AtomicLong(1);
 
   /**
-   * @param server started
+   * @param server must be started
    */
   Division(RaftServer server, RaftGroupId group, AddressBook addresses) throws IOException {
     this.addresses = addresses;
@@ -76,12 +76,11 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
     return nameOf(server.getId());
   }
 
-  /** The cluster's id. */
   String clusterId() {
     return group.getUuid().toString();
   }
 
-  /** Whether entries can be submitted here: the leader that has committed in its own term. */
+  /** Returns whether this node is the leader and has committed an entry in its own term. */
   boolean isLeaderReady() {
     return division.getInfo().isLeader() && division.getInfo().isLeaderReady();
   }
@@ -107,21 +106,21 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
     return division.getInfo().getLastAppliedIndex();
   }
 
-  /** The last entry of the log, committed or not; -1 if there is none. */
+  /** Returns the index of the last log entry, committed or not, or -1 if there is none. */
   long lastIndex() {
     TermIndex last = division.getRaftLog().getLastEntryTermIndex();
     return last == null ? -1 : last.getIndex();
   }
 
-  /** Where an entry stands that this node has just applied. */
+  /** Returns the position of an entry that this node has just applied. */
   LogPosition positionOf(long index) {
     TermIndex entry = division.getRaftLog().getTermIndex(index);
     return new LogPosition(entry == null ? term() : entry.getTerm(), index);
   }
 
   /**
-   * How far each member has the log committed and flushed, as it said itself; never more than it
-   * has.
+   * Returns the index that each member has reported as committed and flushed. It is never higher
+   * than what the member has on disk.
    */
   SortedMap<NodeName, Long> heldIndexes() {
     SortedMap<NodeName, Long> held = new TreeMap<>();
@@ -154,10 +153,10 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
     if (info.getRole() != RaftPeerRole.CANDIDATE) {
       return silentMillis();
     }
-    SortedMap<NodeName, Long> asked = new TreeMap<>();
-    voters().keySet().forEach(voter -> asked.put(voter, info.getRoleElapsedTimeMs()));
-    asked.remove(self());
-    return asked;
+    SortedMap<NodeName, Long> elapsed = new TreeMap<>();
+    voters().keySet().forEach(voter -> elapsed.put(voter, info.getRoleElapsedTimeMs()));
+    elapsed.remove(self());
+    return elapsed;
   }
 
   @Override
@@ -165,17 +164,18 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
     RaftPeers.reconnect(server, peer.value());
   }
 
-  /** The members that vote. */
   SortedMap<NodeName, HostPort> voters() {
     return members(RaftPeerRole.FOLLOWER);
   }
 
-  /** The members that only listen. */
+  /** Returns the non-voting members. */
   SortedMap<NodeName, HostPort> listeners() {
     return members(RaftPeerRole.LISTENER);
   }
 
-  /** Whether these members are a majority; of both configurations while one replaces another. */
+  /**
+   * Returns whether these members are a majority; during joint consensus, of both configurations.
+   */
   @Override
   public boolean isMajority(Set<NodeName> members) {
     RaftConfiguration configuration = division.getRaftConf();
@@ -189,21 +189,24 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
     return among > voters.size() / 2;
   }
 
-  /** Appends to the log, if this node leads. Fails or answers with an exception if not. */
+  /**
+   * Appends to the log. If this node is not the leader, the future fails or the reply contains an
+   * exception.
+   */
   CompletableFuture<RaftClientReply> write(Message message) {
     return submit(message, RaftClientRequest.writeRequestType());
   }
 
   /**
-   * Asks Ratis' leader for its commit index and waits until this node has applied it. Ratis lets
-   * the leader tell its commits at once to a follower that asks, instead of with the next entry or
-   * heartbeat. Not linearizable: see {@link ReadIndexes}.
+   * Requests the leader's commit index and waits until this node has applied it. The request makes
+   * the leader send its commit index immediately rather than with the next entry or heartbeat. Not
+   * linearizable; see {@link ReadIndexes}.
    */
   CompletableFuture<RaftClientReply> catchUp() {
     return submit(Message.EMPTY, RaftClientRequest.readRequestType());
   }
 
-  /** Asks the leader, this node, to make another voter the leader. */
+  /** Transfers leadership from this node to another voter. */
   CompletableFuture<RaftClientReply> transferLeadership(NodeName target, long timeoutMillis) {
     return leaveLeadership(RaftPeerId.valueOf(target.value()), timeoutMillis);
   }
@@ -214,7 +217,7 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
   }
 
   /**
-   * @param target none to leave it to an election
+   * @param target null to let an election decide
    */
   private CompletableFuture<RaftClientReply> leaveLeadership(
       @Nullable RaftPeerId target, long timeoutMillis) {
@@ -227,7 +230,7 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
     }
   }
 
-  /** Sets a configuration, if the one that it was planned for is still in force. */
+  /** Sets the new configuration, provided that the one it was planned against is still current. */
   CompletableFuture<RaftClientReply> setConfiguration(ChangePlan.Change change) {
     RaftConfiguration now = division.getRaftConf();
     return compareAndSet(
@@ -239,7 +242,7 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
                 after(now, change.listeners(), change.joins(), RaftPeerRole.LISTENER)));
   }
 
-  /** Voters and listeners as the configuration has them, without regard to a pending move. */
+  /** Returns the voters and listeners in the Raft configuration, ignoring a pending move. */
   List<RaftPeer> configuredPeers() {
     RaftConfiguration now = division.getRaftConf();
     List<RaftPeer> peers = new ArrayList<>(now.getAllPeers(RaftPeerRole.FOLLOWER));
@@ -311,14 +314,14 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
                       RaftPeerRole.FOLLOWER,
                       RaftPeerRole.LISTENER);
               if (member == null) {
-                throw new IllegalStateException(name + " left meanwhile");
+                throw new IllegalStateException(name + " is no longer a member");
               }
               return RaftPeer.newBuilder(member).setStartupRole(role).build();
             })
         .toList();
   }
 
-  /** The log index of the configuration that Raft works with. */
+  /** Returns the log index of Raft's current configuration. */
   long configurationIndex() {
     return division.getRaftConf().getLogEntryIndex();
   }

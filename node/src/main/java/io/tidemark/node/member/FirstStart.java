@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a node comes to belong to a cluster: it forms one with its peers, or waits until the leader
- * of one that exists admits it. Both take as long as it takes.
+ * The first start of a node: it either forms a cluster with its peers, or waits until the leader of
+ * an existing cluster admits it. Neither has a timeout.
  */
 final class FirstStart {
 
@@ -36,7 +36,7 @@ final class FirstStart {
   private final Supplier<String> uuids;
 
   /**
-   * @param uuids random ones, canonical text
+   * @param uuids generates random UUIDs in canonical form
    */
   FirstStart(
       NodeConfig config,
@@ -52,9 +52,9 @@ final class FirstStart {
   }
 
   /**
-   * Forms a cluster with the peers, unless this node belongs to one.
+   * Forms a cluster with the peers, unless this node already belongs to one.
    *
-   * @param rootKey by which the cluster begins; null to let everybody in
+   * @param rootKey the new cluster's root key; null for a cluster without authentication
    */
   void form(@Nullable RootKey rootKey)
       throws IOException, StartRefusedException, InterruptedException {
@@ -80,7 +80,7 @@ final class FirstStart {
     }
   }
 
-  /** Or joining, which is as good: the node takes part in no forming any more. */
+  /** A joining node counts as formed, because it no longer takes part in formation. */
   private boolean isFormed() {
     return directory
         .identity()
@@ -92,8 +92,8 @@ final class FirstStart {
   }
 
   /**
-   * Waits until the leader admits this node. Before that it must not run Raft: if it lost its disk
-   * and is a voter still, it would vote without knowing what it did before.
+   * Waits until the leader admits this node. It must not run Raft earlier: if it lost its disk and
+   * is still a voter, it would vote without remembering its earlier votes.
    *
    * @param join the id of the cluster, or {@link NodeConfig#JOIN_EXISTING}
    */
@@ -117,26 +117,26 @@ final class FirstStart {
     }
   }
 
-  /** The cluster to join; all peers that belong to one must belong to it. */
+  /** Returns the cluster to join. All peers that have a cluster must agree on it. */
   private @Nullable String clusterOfPeers(
       @Nullable String wanted, SortedMap<NodeName, ProbeRounds.Response> responses)
       throws StartRefusedException {
     @Nullable String found = wanted;
     for (Map.Entry<NodeName, ProbeRounds.Response> entry : responses.entrySet()) {
-      if (entry.getValue() instanceof ProbeRounds.Response.Answered(Probe.Answer answer)
-          && answer.phase() == Probe.Phase.FORMED) {
-        if (found != null && !found.equals(answer.clusterId())) {
+      if (entry.getValue() instanceof ProbeRounds.Response.Answered(Probe.Answer probe)
+          && probe.phase() == Probe.Phase.FORMED) {
+        if (found != null && !found.equals(probe.clusterId())) {
           throw new StartRefusedException(
               Kind.CONFLICT,
-              "node %s is to join cluster %s, but node %s at %s is a member of cluster %s; correct --join or --peers"
+              "node %s is configured to join cluster %s, but node %s at %s is a member of cluster %s; correct --join or --peers"
                   .formatted(
                       config.name(),
                       found,
                       entry.getKey(),
                       config.peers().get(entry.getKey()),
-                      answer.clusterId()));
+                      probe.clusterId()));
         }
-        found = answer.clusterId();
+        found = probe.clusterId();
       }
     }
     return found;

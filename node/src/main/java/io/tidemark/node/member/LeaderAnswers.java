@@ -9,28 +9,28 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers that leaders, this node's own Raft server among them, owe to this node. None is waited
- * for beyond its time, and none of a leader that stands still once another one has taken its place,
- * so that the successor is asked at once: what becomes of the entry is unknown then.
+ * Tracks submissions that await a response from a leader, which may be this node's own Raft server.
+ * A submission is abandoned at its timeout, or when its leader has been replaced, so that the
+ * caller can retry with the new leader immediately. The outcome of the entry is then unknown.
  *
- * <p>All are looked at together, at short intervals: a timer for each would wake a thread for each
- * entry. Safe for use by many threads.
+ * <p>All submissions are polled together at short intervals, because a timer per submission would
+ * wake a thread for every entry. Thread-safe.
  */
 final class LeaderAnswers {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private final LongSupplier nanoTicker;
-  private final Set<Owed> all = ConcurrentHashMap.newKeySet();
+  private final Set<InFlight> all = ConcurrentHashMap.newKeySet();
 
-  private static final class Owed {
+  private static final class InFlight {
     final NodeName leader;
     final long timeoutMillis;
     final long deadlineNanos;
-    final CompletableFuture<Submission> answer = new CompletableFuture<>();
+    final CompletableFuture<Submission> response = new CompletableFuture<>();
     volatile boolean overdue;
 
-    Owed(NodeName leader, long timeoutMillis, long nowNanos) {
+    InFlight(NodeName leader, long timeoutMillis, long nowNanos) {
       this.leader = leader;
       this.timeoutMillis = timeoutMillis;
       this.deadlineNanos = nowNanos + timeoutMillis * NANOS_PER_MILLI;
@@ -42,61 +42,65 @@ final class LeaderAnswers {
   }
 
   /**
-   * The answer, or {@link Submission.Unknown} if the leader is replaced, or the time is over,
-   * before it comes.
+   * Tracks a submission. Completes with its response, or with {@link Submission.Unknown} if the
+   * leader is replaced or the timeout expires first.
    */
   CompletableFuture<Submission> of(
-      NodeName leader, CompletableFuture<Submission> answer, long timeoutMillis) {
-    Owed owed = new Owed(leader, timeoutMillis, nanoTicker.getAsLong());
-    all.add(owed);
+      NodeName leader, CompletableFuture<Submission> response, long timeoutMillis) {
+    InFlight request = new InFlight(leader, timeoutMillis, nanoTicker.getAsLong());
+    all.add(request);
     var _ =
-        answer.whenComplete(
+        response.whenComplete(
             (submission, thrown) -> {
-              all.remove(owed);
+              all.remove(request);
               if (thrown == null) {
-                owed.answer.complete(submission);
+                request.response.complete(submission);
               } else {
-                owed.answer.completeExceptionally(thrown);
+                request.response.completeExceptionally(thrown);
               }
             });
-    return owed.answer;
+    return request.response;
   }
 
   /**
-   * Gives up on what takes too long, and on leaders that were replaced before the last look
-   * already, so that an answer on its way still arrives.
+   * Abandons submissions that have timed out or whose leader was already replaced at the previous
+   * poll. The delay of one poll lets a response in transit arrive.
    *
-   * @param leader the present one, or null
+   * @param leader the current leader, or null
    */
   void look(@Nullable NodeName leader) {
     long now = nanoTicker.getAsLong();
-    all.removeIf(owed -> isGivenUp(owed, leader, now));
+    all.removeIf(request -> abandonIfStale(request, leader, now));
   }
 
-  /** Nobody will look any more. */
+  /** Abandons all submissions. Called when polling stops. */
   void end() {
-    all.forEach(owed -> giveUp(owed, "the node is closing"));
+    all.forEach(request -> abandon(request, "the node is closing"));
   }
 
-  private static boolean isGivenUp(Owed owed, @Nullable NodeName leader, long nowNanos) {
-    if (nowNanos - owed.deadlineNanos >= 0) {
-      return giveUp(owed, "not committed within %d ms".formatted(owed.timeoutMillis));
+  private static boolean abandonIfStale(
+      InFlight request, @Nullable NodeName leader, long nowNanos) {
+    if (nowNanos - request.deadlineNanos >= 0) {
+      return abandon(request, "not committed within %d ms".formatted(request.timeoutMillis));
     }
-    boolean replaced = leader != null && !owed.leader.equals(leader);
-    if (replaced && owed.overdue) {
-      return giveUp(owed, "%s did not answer, and %s leads now".formatted(owed.leader, leader));
+    boolean replaced = leader != null && !request.leader.equals(leader);
+    if (replaced && request.overdue) {
+      return abandon(
+          request,
+          "%s did not respond, and %s is now the leader".formatted(request.leader, leader));
     }
-    owed.overdue = replaced || (leader == null && owed.overdue);
+    request.overdue = replaced || (leader == null && request.overdue);
     return false;
   }
 
   /**
-   * On a thread of its own: what hangs on an answer submits the next entry, and the thread that
-   * looks also has the node step down or connect anew, for which nothing may hold it up.
+   * Completes on a separate thread, because dependent actions submit the next entry. The polling
+   * thread also handles step-down and reconnects, and must never be blocked.
    */
-  private static boolean giveUp(Owed owed, String detail) {
+  private static boolean abandon(InFlight request, String detail) {
     var _ =
-        owed.answer.completeAsync(() -> new Submission.Unknown(detail), Thread::startVirtualThread);
+        request.response.completeAsync(
+            () -> new Submission.Unknown(detail), Thread::startVirtualThread);
     return true;
   }
 }

@@ -16,10 +16,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 
-/** How the members and a newcomer are, by asking them. */
+/** Queries the members and a joining node on behalf of the leader's {@link ChangePlan}. */
 final class LeaderSurroundings implements ChangePlan.Surroundings {
 
-  private static final long ASK_MILLIS_MAX = 1_000;
+  private static final long REQUEST_MILLIS_MAX = 1_000;
 
   private final Division division;
   private final PeerSurvey survey;
@@ -27,7 +27,7 @@ final class LeaderSurroundings implements ChangePlan.Surroundings {
   private final List<String> agreed;
 
   /**
-   * @param agreed what of the log the members skip
+   * @param agreed the log entries that the members have agreed to skip
    */
   LeaderSurroundings(
       Division division, PeerSurvey survey, ExchangeClient client, List<String> agreed) {
@@ -40,7 +40,7 @@ final class LeaderSurroundings implements ChangePlan.Surroundings {
   @Override
   public SortedMap<NodeName, Long> lagEntries() {
     SortedMap<NodeName, Long> lags = new TreeMap<>();
-    for (MemberStatus status : survey.statuses(ASK_MILLIS_MAX).join()) {
+    for (MemberStatus status : survey.statuses(REQUEST_MILLIS_MAX).join()) {
       if (status.state() == MemberStatus.State.UP && status.raftRole() != null) {
         lags.put(status.name(), Math.max(0, division.commitIndex() - status.appliedIndex()));
       }
@@ -51,16 +51,16 @@ final class LeaderSurroundings implements ChangePlan.Surroundings {
   @Override
   public ChangePlan.Admission admit(
       NodeName node, HostPort address, boolean listener, Membership members) {
-    Probe.Answer answer;
+    Probe.Answer response;
     try {
-      answer =
+      response =
           client
               .call(
                   node,
                   address,
                   Call.PROBE,
                   new Probe.Request(division.self().value()),
-                  ASK_MILLIS_MAX)
+                  REQUEST_MILLIS_MAX)
               .join();
     } catch (CompletionException e) {
       if (e.getCause() instanceof WrongPeerException wrong) {
@@ -70,53 +70,57 @@ final class LeaderSurroundings implements ChangePlan.Surroundings {
       boolean moves =
           !members.addresses().getOrDefault(node, address.toString()).equals(address.toString());
       return notYet(
-          "nothing answers at %s; start node %s there with --join %s%s"
+          "nothing responds at %s; start node %s there with --join %s%s"
               .formatted(
                   address,
                   node,
                   division.clusterId(),
                   moves ? ", or with --move node if it has its data directory" : ""));
     }
-    boolean ours = division.clusterId().equals(answer.clusterId());
-    return switch (answer.phase()) {
+    boolean ours = division.clusterId().equals(response.clusterId());
+    return switch (response.phase()) {
       case STARTING -> notYet("node %s is starting".formatted(node));
       case APPLICANT -> {
-        if (answer.clusterId() == null) {
+        if (response.clusterId() == null) {
           yield notYet("node %s has not found a member of its cluster yet".formatted(node));
         }
-        yield ours ? ask(node, address, listener, members) : elsewhere(node, answer);
+        yield ours ? sendAdmit(node, address, listener, members) : wrongCluster(node, response);
       }
-      case JOINING -> ours ? unlessItSkipsElse(node, address, answer) : elsewhere(node, answer);
+      case JOINING ->
+          ours ? checkSkippedEntries(node, address, response) : wrongCluster(node, response);
       case EMPTY ->
           unfit(
               "node %s waits to form a new cluster; start it with --join %s"
                   .formatted(node, division.clusterId()));
-      case PREPARED, RESTORED -> elsewhere(node, answer);
+      case PREPARED, RESTORED -> wrongCluster(node, response);
       case FORMED ->
           ours
               ? unfit(
-                  "the data directory of node %s is that of an earlier membership; start it with an empty one and --join %s"
+                  "the data directory of node %s is from an earlier membership; start it with an empty one and --join %s"
                       .formatted(node, division.clusterId()))
-              : elsewhere(node, answer);
+              : wrongCluster(node, response);
     };
   }
 
-  /** One that has run since before an entry was skipped may have applied it. */
-  private ChangePlan.Admission unlessItSkipsElse(
-      NodeName node, HostPort address, Probe.Answer answer) {
-    Probe.Skips skips = answer.skips();
+  /**
+   * Refuses a node whose skipped entries differ. If it has been running since before an entry was
+   * skipped, it may have applied that entry.
+   */
+  private ChangePlan.Admission checkSkippedEntries(
+      NodeName node, HostPort address, Probe.Answer response) {
+    Probe.Skips skips = response.skips();
     return skips != null && skips.agreed().equals(agreed)
-        ? new ChangePlan.Joining(node, address, answer.membersIndex())
+        ? new ChangePlan.Joining(node, address, response.membersIndex())
         : unfit(
-            "node %s does not skip what of the log the members skip; empty its directory and start it again"
+            "node %s does not skip the same log entries as the members; empty its directory and start it again"
                 .formatted(node));
   }
 
-  private ChangePlan.Admission ask(
+  private ChangePlan.Admission sendAdmit(
       NodeName node, HostPort address, boolean listener, Membership members) {
     SortedMap<NodeName, HostPort> addresses = MembershipWatch.addresses(members);
     try {
-      Admit.Answer answer =
+      Admit.Answer response =
           client
               .call(
                   node,
@@ -129,20 +133,20 @@ final class LeaderSurroundings implements ChangePlan.Surroundings {
                       new TreeSet<>(members.listeners().stream().map(NodeName::value).toList()),
                       members.index(),
                       listener),
-                  ASK_MILLIS_MAX)
+                  REQUEST_MILLIS_MAX)
               .join();
-      return answer.admitted()
+      return response.admitted()
           ? new ChangePlan.Joining(node, address, members.index())
-          : unfit(answer.detail());
+          : unfit(response.detail());
     } catch (CompletionException e) {
-      return notYet("node %s did not answer: %s".formatted(node, e.getMessage()));
+      return notYet("node %s did not respond: %s".formatted(node, e.getMessage()));
     }
   }
 
-  private static ChangePlan.Refused elsewhere(NodeName node, Probe.Answer answer) {
+  private static ChangePlan.Refused wrongCluster(NodeName node, Probe.Answer response) {
     return unfit(
-        "node %s belongs to cluster %s, or was told to join it; start it with an empty directory"
-            .formatted(node, answer.clusterId()));
+        "node %s belongs to cluster %s, or is configured to join it; start it with an empty directory"
+            .formatted(node, response.clusterId()));
   }
 
   private static ChangePlan.Refused unfit(String detail) {

@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Since when no leader has been in sight. Looks whenever it is asked, and is to be asked at short
- * intervals. Safe for use by many threads.
+ * Tracks since when this node has known no leader. It samples on every call, so it must be called
+ * at short intervals. Thread-safe.
  */
 final class LeaderWatch {
 
@@ -21,7 +21,9 @@ final class LeaderWatch {
     this.leaderlessSinceNanos = nanoTicker.getAsLong();
   }
 
-  /** On the ticker; {@link Long#MAX_VALUE} while there is a leader. */
+  /**
+   * Returns the ticker time since which no leader is known, or {@link Long#MAX_VALUE} if one is.
+   */
   synchronized long leaderlessSinceNanos() {
     if (leader.get() != null) {
       leaderlessSinceNanos = Long.MAX_VALUE;

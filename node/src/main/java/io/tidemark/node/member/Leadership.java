@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.jspecify.annotations.Nullable;
 
-/** Hands leadership from one voter to another. Safe for use by many threads; never blocks. */
+/** Transfers leadership from one voter to another. Thread-safe; never blocks. */
 final class Leadership {
 
   private final Division division;
@@ -21,7 +21,7 @@ final class Leadership {
   private final long silentMillisMax;
 
   /**
-   * @param silentMillisMax a follower that was silent for so long is not chosen
+   * @param silentMillisMax a follower that has been silent this long is not chosen as successor
    */
   Leadership(Division division, ExchangeClient client, long silentMillisMax) {
     this.division = division;
@@ -29,11 +29,11 @@ final class Leadership {
     this.silentMillisMax = silentMillisMax;
   }
 
-  /** Asks whoever leads; completes normally, within the timeout. */
+  /** Sends the request to the current leader. Completes normally within the timeout. */
   CompletableFuture<HandOver.Answer> handOver(@Nullable NodeName to, long timeoutMillis) {
     @Nullable NodeName leader = division.leader();
     if (leader == null) {
-      return notDone("no leader is in sight");
+      return notDone("no leader is known");
     }
     if (leader.equals(division.self())) {
       return handOverHere(to, timeoutMillis);
@@ -48,24 +48,24 @@ final class Leadership {
         .call(leader, address, Call.HAND_OVER, request, timeoutMillis)
         .exceptionally(
             thrown ->
-                failed("leader %s did not answer: %s".formatted(leader, thrown.getMessage())));
+                failed("leader %s did not respond: %s".formatted(leader, thrown.getMessage())));
   }
 
-  /** From this node; completes normally, within the timeout. */
+  /** Transfers leadership away from this node. Completes normally within the timeout. */
   CompletableFuture<HandOver.Answer> handOverHere(@Nullable NodeName to, long timeoutMillis) {
     if (!division.self().equals(division.leader())) {
-      return notDone("node %s does not lead".formatted(division.self()));
+      return notDone("node %s is not the leader".formatted(division.self()));
     }
     Optional<NodeName> target = to == null ? successor() : Optional.of(to);
     if (target.isEmpty()) {
-      return notDone("no other voter answers");
+      return notDone("no other voter responds");
     }
     if (target.get().equals(division.self())) {
       return CompletableFuture.completedFuture(done(target.get()));
     }
     return division
         .transferLeadership(target.get(), timeoutMillis)
-        .thenApply(reply -> concluded(reply, target.get()))
+        .thenApply(reply -> toResponse(reply, target.get()))
         .exceptionally(thrown -> failed(String.valueOf(thrown.getMessage())))
         .completeOnTimeout(
             failed("%s did not take over within %d ms".formatted(target.get(), timeoutMillis)),
@@ -73,7 +73,7 @@ final class Leadership {
             TimeUnit.MILLISECONDS);
   }
 
-  private static HandOver.Answer concluded(RaftClientReply reply, NodeName target) {
+  private static HandOver.Answer toResponse(RaftClientReply reply, NodeName target) {
     if (reply.isSuccess()) {
       return done(target);
     }
@@ -89,7 +89,7 @@ final class Leadership {
     return new HandOver.Answer(null, detail);
   }
 
-  /** The voter that holds most of the log, of those that answer. */
+  /** Returns the responsive voter with the most up-to-date log. */
   private Optional<NodeName> successor() {
     SortedMap<NodeName, Long> held = division.heldIndexes();
     SortedMap<NodeName, Long> silent = division.silentMillis();

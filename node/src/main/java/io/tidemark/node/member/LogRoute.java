@@ -16,24 +16,24 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of an entry to the leader: to this node's own Raft server if it leads, otherwise over the
- * exchange, once. Nothing is retried.
+ * Routes an entry to the leader: to the local Raft server if this node is the leader, otherwise by
+ * one peer request. Never retries.
  */
 final class LogRoute {
 
   private final Division division;
   private final Submitter submitter;
   private final ExchangeClient client;
-  private final LeaderAnswers answers;
+  private final LeaderAnswers pending;
 
-  LogRoute(Division division, Submitter submitter, ExchangeClient client, LeaderAnswers answers) {
+  LogRoute(Division division, Submitter submitter, ExchangeClient client, LeaderAnswers pending) {
     this.division = division;
     this.submitter = submitter;
     this.client = client;
-    this.answers = answers;
+    this.pending = pending;
   }
 
-  /** Completes normally, soon after the timeout at the latest. */
+  /** Submits an entry. Completes normally, at the latest shortly after the timeout. */
   CompletableFuture<Submission> submit(Entry entry, long timeoutMillis) {
     byte[] encoded;
     try {
@@ -43,7 +43,7 @@ final class LogRoute {
     }
     @Nullable NodeName leader = division.leader();
     if (leader == null) {
-      return refused("no leader is in sight");
+      return refused("no leader is known");
     }
     if (leader.equals(division.self())) {
       return submitter.submit(encoded, timeoutMillis);
@@ -57,31 +57,35 @@ final class LogRoute {
   private CompletableFuture<Submission> send(
       NodeName leader, HostPort address, byte[] entry, long timeoutMillis) {
     Propose.Request request = new Propose.Request(division.clusterId(), entry, timeoutMillis);
-    return answers.of(
+    return pending.of(
         leader,
         client
             .call(leader, address, Call.PROPOSE, request, timeoutMillis)
-            .thenApply(LogRoute::concluded)
+            .thenApply(LogRoute::toSubmission)
             .exceptionally(thrown -> failed(leader, thrown)),
         timeoutMillis);
   }
 
-  private static Submission concluded(Propose.Answer answer) {
-    byte @Nullable [] replies = answer.replies();
-    return switch (answer.verdict()) {
+  private static Submission toSubmission(Propose.Answer response) {
+    byte @Nullable [] replies = response.replies();
+    return switch (response.verdict()) {
       case COMMITTED ->
           replies == null
-              ? new Submission.Unknown("the leader's answer has no replies")
+              ? new Submission.Unknown("the leader's response has no replies")
               : new Submission.Committed(
-                  new LogPosition(answer.term(), answer.index()), ReplyEncoding.decode(replies));
-      case REFUSED -> new Submission.Refused(answer.detail());
-      case UNKNOWN -> new Submission.Unknown(answer.detail());
+                  new LogPosition(response.term(), response.index()),
+                  ReplyEncoding.decode(replies));
+      case REFUSED -> new Submission.Refused(response.detail());
+      case UNKNOWN -> new Submission.Unknown(response.detail());
     };
   }
 
-  /** The entry is in no log if the connection failed or a wrong node rejected it; else unknown. */
+  /**
+   * The entry is in no log if connecting failed or a wrong node rejected it. After any other
+   * failure its outcome is unknown.
+   */
   private static Submission failed(NodeName leader, Throwable thrown) {
-    String detail = "leader %s did not answer: %s".formatted(leader, thrown.getMessage());
+    String detail = "leader %s did not respond: %s".formatted(leader, thrown.getMessage());
     for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
       if (cause instanceof ConnectException
           || (cause instanceof WrongPeerException wrong && wrong.wasRejected())) {

@@ -9,42 +9,42 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a leader give up its leadership that no majority answers any more. Ratis does so as well, but
- * only after a whole election timeout in which nothing was proposed; under load a leader that is
- * cut off would lead on, and find its successor late when the network is back.
+ * Makes a leader step down when a majority no longer responds. Ratis does this too, but only after
+ * a whole election timeout without proposals. Under load, a partitioned leader would stay leader
+ * and be slow to find its successor once the partition heals.
  *
- * <p>To be asked at short intervals. For use by one thread.
+ * <p>Called at short intervals, by one thread.
  */
 final class MajorityWatch {
 
   private static final Logger LOG = LoggerFactory.getLogger(MajorityWatch.class);
 
-  /** A process that was paused finds silence at its first look, whoever has answered meanwhile. */
-  private static final int LOOKS_IN_VAIN_MAX = 3;
+  /** After a process pause, the first poll sees silence even if followers have responded since. */
+  private static final int FAILED_POLLS_MAX = 3;
 
-  /** What is looked at. */
+  /** The Raft operations that this class needs. */
   interface Raft {
 
     NodeName self();
 
-    /** For how long this node has led; 0 if it does not. */
+    /** Returns how long this node has been the leader, or 0 if it is not. */
     long leadsMillis();
 
-    /** How long each follower has been silent; empty if this node does not lead. */
+    /** Returns how long each follower has been silent; empty if this node is not the leader. */
     SortedMap<NodeName, Long> silentMillis();
 
     boolean isMajority(Set<NodeName> members);
 
-    /** Does nothing if this node does not lead. Does not wait. */
+    /** Steps down if this node is the leader. Does not block. */
     void stepDown();
   }
 
   private final Raft raft;
   private final long silenceMillisMax;
-  private int looksInVain;
+  private int failedPolls;
 
   /**
-   * @param silenceMillisMax after which a follower counts as out of reach; the election timeout
+   * @param silenceMillisMax the silence after which a follower is unreachable; the election timeout
    */
   MajorityWatch(Raft raft, long silenceMillisMax) {
     this.raft = raft;
@@ -52,29 +52,29 @@ final class MajorityWatch {
   }
 
   void look() {
-    // A new leader's followers are silent until they have been asked.
-    if (raft.leadsMillis() <= silenceMillisMax || raft.isMajority(inReach())) {
-      looksInVain = 0;
+    // // A new leader's followers appear silent until it has contacted them.
+    if (raft.leadsMillis() <= silenceMillisMax || raft.isMajority(reachable())) {
+      failedPolls = 0;
       return;
     }
-    if (++looksInVain >= LOOKS_IN_VAIN_MAX) {
-      looksInVain = 0;
+    if (++failedPolls >= FAILED_POLLS_MAX) {
+      failedPolls = 0;
       LOG.warn(
-          "no majority has answered for {} ms; stepping down: silent for {}",
+          "no majority has responded for {} ms; stepping down: silent for {}",
           silenceMillisMax,
           raft.silentMillis());
       raft.stepDown();
     }
   }
 
-  private Set<NodeName> inReach() {
-    Set<NodeName> inReach = new TreeSet<>();
-    inReach.add(raft.self());
+  private Set<NodeName> reachable() {
+    Set<NodeName> reachable = new TreeSet<>();
+    reachable.add(raft.self());
     for (Map.Entry<NodeName, Long> follower : raft.silentMillis().entrySet()) {
       if (follower.getValue() <= silenceMillisMax) {
-        inReach.add(follower.getKey());
+        reachable.add(follower.getKey());
       }
     }
-    return inReach;
+    return reachable;
   }
 }

@@ -27,24 +27,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes who belongs to the cluster. Safe for use by many threads; never blocks.
+ * Changes the cluster's membership. Thread-safe; never blocks.
  *
  * <ol>
- *   <li>One change at a time. Who asks for the one that goes on waits for it; who asks for another
- *       one is refused.
- *   <li>Every change names the configuration that it changes, as a majority has just confirmed it,
- *       and Raft refuses it if there is another one by then.
- *   <li>What would leave fewer than a majority of the voters answering is refused.
+ *   <li>Only one change runs at a time. A request for the running change waits for it; a request
+ *       for a different change is refused.
+ *   <li>Every change is based on a configuration that a majority has just confirmed. Raft refuses
+ *       the change if that configuration is no longer current.
+ *   <li>A change is refused if fewer than a majority of the resulting voters respond.
  * </ol>
  */
 final class MemberChanges implements Roster {
 
   private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
 
-  /** To confirm leadership, and to hand it over. */
+  /** The timeout for confirming leadership, and for transferring it. */
   private static final long STEP_MILLIS_MAX = 2_000;
 
-  /** As long as the newcomer makes progress it may take; a bound all the same. */
+  /** A generous upper bound, because a new node may take long to catch up. */
   private static final long CHANGE_MILLIS_MAX = TimeUnit.MINUTES.toMillis(30);
 
   private static final long DISMISS_MILLIS_MAX = 1_000;
@@ -61,11 +61,11 @@ final class MemberChanges implements Roster {
 
   private record Running(MemberChange change, CompletableFuture<Result> result) {}
 
-  /** A change of which Raft brings the newcomer up to date first. */
+  /** A change for which Raft is still bringing the new node up to date. */
   private record Staged(MemberChange change, ChangePlan.Joining newcomer) {}
 
   /**
-   * @param members as this node has applied them
+   * @param members the membership as applied on this node
    */
   MemberChanges(
       Division division,
@@ -84,12 +84,12 @@ final class MemberChanges implements Roster {
     this.planning = planning;
   }
 
-  /** Asks whoever leads; completes normally, within the timeout. */
+  /** Sends the change to the current leader. Completes normally within the timeout. */
   @Override
   public CompletableFuture<Result> change(MemberChange change, long timeoutMillis) {
     @Nullable NodeName leader = division.leader();
     if (leader == null) {
-      return not(Verdict.NO_LEADER, "no leader is in sight");
+      return not(Verdict.NO_LEADER, "no leader is known");
     }
     if (leader.equals(division.self())) {
       return changeHere(change, timeoutMillis);
@@ -100,12 +100,13 @@ final class MemberChanges implements Roster {
     }
     return client
         .call(leader, address, Call.CHANGE_MEMBERS, request(change, timeoutMillis), timeoutMillis)
-        .thenApply(answer -> new Result(answer.verdict(), answer.membersIndex(), answer.detail()))
+        .thenApply(
+            response -> new Result(response.verdict(), response.membersIndex(), response.detail()))
         .exceptionally(
             thrown ->
                 Result.not(
                     Verdict.UNKNOWN,
-                    "leader %s did not answer: %s".formatted(leader, thrown.getMessage())));
+                    "leader %s did not respond: %s".formatted(leader, thrown.getMessage())));
   }
 
   private ChangeMembers.Request request(MemberChange change, long timeoutMillis) {
@@ -121,10 +122,10 @@ final class MemberChanges implements Roster {
         timeoutMillis);
   }
 
-  /** From this node, if it leads; completes normally, within the timeout. */
+  /** Runs the change on this node, if it is the leader. Completes normally within the timeout. */
   CompletableFuture<Result> changeHere(MemberChange change, long timeoutMillis) {
     if (!division.isLeaderReady()) {
-      return not(Verdict.NO_LEADER, "node %s does not lead".formatted(division.self()));
+      return not(Verdict.NO_LEADER, "node %s is not the leader".formatted(division.self()));
     }
     CompletableFuture<Result> result;
     synchronized (this) {
@@ -133,7 +134,7 @@ final class MemberChanges implements Roster {
         if (!now.change().isSameAs(change)) {
           return not(
               Verdict.CONFLICT,
-              "another change goes on: %s; wait until it is through"
+              "another change is in progress: %s; wait until it completes"
                   .formatted(now.change().text()));
         }
         result = now.result();
@@ -142,21 +143,21 @@ final class MemberChanges implements Roster {
         running = new Running(change, result);
         Thread.ofVirtual()
             .name("tidemark-member-change")
-            .start(() -> result.complete(concluded(change)));
+            .start(() -> result.complete(runAndLog(change)));
       }
     }
     return result
         .copy()
         .completeOnTimeout(
-            Result.not(Verdict.RUNNING, "%s goes on".formatted(change.text())),
+            Result.not(Verdict.RUNNING, "%s is in progress".formatted(change.text())),
             timeoutMillis,
             TimeUnit.MILLISECONDS);
   }
 
   /**
-   * The node that this leader lets in, as long as it catches up.
+   * Returns the node that this leader is adding, while that node is catching up.
    *
-   * @param timeoutMillis how long it may take to say how far it is
+   * @param timeoutMillis how long to wait for the node to report its progress
    */
   CompletableFuture<Optional<PendingMember>> pending(long timeoutMillis) {
     Staged now = staged;
@@ -173,10 +174,10 @@ final class MemberChanges implements Roster {
             new Inquiry.Request(division.clusterId()),
             timeoutMillis)
         .thenApply(
-            answer ->
-                answer.appliedIndex() < 0
+            response ->
+                response.appliedIndex() < 0
                     ? -1
-                    : Math.max(0, division.commitIndex() - answer.appliedIndex()))
+                    : Math.max(0, division.commitIndex() - response.appliedIndex()))
         .exceptionally(silent -> -1L)
         .thenApply(
             lag ->
@@ -191,12 +192,12 @@ final class MemberChanges implements Roster {
                         lag)));
   }
 
-  /** On a thread of its own, which may wait. */
-  private Result concluded(MemberChange change) {
+  /** Runs on its own thread and may block. */
+  private Result runAndLog(MemberChange change) {
     try {
       Result result = run(change);
       if (result.verdict() == Verdict.DONE) {
-        LOG.info("{} is through", change.text());
+        LOG.info("{} is complete", change.text());
       } else if (result.verdict() == Verdict.NOT_YET) {
         LOG.debug("{} can't be done yet: {}", change.text(), result.detail());
       } else {
@@ -213,7 +214,8 @@ final class MemberChanges implements Roster {
     long confirmed = indexes.confirm(STEP_MILLIS_MAX).join();
     if (confirmed == ReadIndexes.UNCONFIRMED || !catchUp.await(confirmed, STEP_MILLIS_MAX).join()) {
       return Result.not(
-          Verdict.NO_LEADER, "no majority confirms that node %s leads".formatted(division.self()));
+          Verdict.NO_LEADER,
+          "no majority confirms that node %s is the leader".formatted(division.self()));
     }
     Membership before = members.get();
     return switch (planning.plan(change, before)) {
@@ -225,15 +227,16 @@ final class MemberChanges implements Roster {
     };
   }
 
-  /** A leader that is removed would stop before it could tell that it was. */
+  /** Transfers leadership first, because a removed leader would halt before it could respond. */
   private Result leaveFirst(MemberChange change) {
-    var answer = leadership.handOverHere(null, STEP_MILLIS_MAX).join();
+    var response = leadership.handOverHere(null, STEP_MILLIS_MAX).join();
     return Result.not(
         Verdict.NO_LEADER,
-        answer.leader() == null
-            ? "%s leads, and leadership could not be handed over: %s"
-                .formatted(change.node(), answer.detail())
-            : "%s led; now %s does".formatted(change.node(), answer.leader()));
+        response.leader() == null
+            ? "%s is the leader, and leadership could not be handed over: %s"
+                .formatted(change.node(), response.detail())
+            : "%s was the leader; %s is the leader now"
+                .formatted(change.node(), response.leader()));
   }
 
   private Result set(MemberChange change, ChangePlan.Change planned) {
@@ -244,7 +247,7 @@ final class MemberChanges implements Roster {
       result =
           division
               .setConfiguration(planned)
-              .thenApply(this::concluded)
+              .thenApply(this::toResult)
               .exceptionally(thrown -> refused(thrown))
               .completeOnTimeout(
                   Result.not(Verdict.UNKNOWN, "it took too long"),
@@ -275,7 +278,7 @@ final class MemberChanges implements Roster {
     return result;
   }
 
-  private Result concluded(RaftClientReply reply) {
+  private Result toResult(RaftClientReply reply) {
     if (reply.isSuccess()) {
       return new Result(Verdict.DONE, division.configurationIndex(), "");
     }
@@ -290,18 +293,20 @@ final class MemberChanges implements Roster {
     }
     return switch (cause) {
       case ReconfigurationInProgressException e ->
-          Result.not(Verdict.CONFLICT, "another change goes on; wait until it is through");
+          Result.not(Verdict.CONFLICT, "another change is in progress; wait until it completes");
       case ReconfigurationTimeoutException e ->
           Result.not(
               Verdict.NOT_YET,
               "the new node made no progress for %d s; see its log"
                   .formatted(RaftServers.STAGING_MILLIS_MAX / 1000));
       case SetConfigurationException e ->
-          Result.not(Verdict.CONFLICT, "the members were changed meanwhile; look again");
+          Result.not(
+              Verdict.CONFLICT,
+              "the membership has changed in the meantime; check the members and retry");
       default ->
           Result.not(
               Verdict.UNKNOWN,
-              "leadership may have passed on meanwhile (%s); look at the members"
+              "the leader may have changed in the meantime (%s); check the members"
                   .formatted(cause.getMessage()));
     };
   }

@@ -26,20 +26,20 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a running member answers to its peers. Ratis builds its server, and with it this, before the
- * member exists; until {@link #open} it says that it is starting.
+ * Handles peer requests on a running member. It is created with the Ratis server, before the member
+ * exists, and reports that the node is starting until {@link #open} is called.
  */
 final class MemberExchange implements PeerExchange {
 
   private final DataDirectory directory;
   private final String httpAddress;
   private final SelfReport self;
-  private final Duty duty;
+  private final Duty drainControl;
   private final SightingBook book;
   private final Probe.Skips skips;
   private volatile @Nullable Running running;
 
-  /** What exists once Raft runs. */
+  /** The components that exist once Raft is running. */
   record Running(
       Division division,
       Submitter submitter,
@@ -51,19 +51,19 @@ final class MemberExchange implements PeerExchange {
       OwnSnapshot snapshot) {}
 
   /**
-   * @param directory with an identity
+   * @param directory must have an identity
    */
   MemberExchange(
       DataDirectory directory,
       String httpAddress,
       SelfReport self,
-      Duty duty,
+      Duty drainControl,
       SightingBook book,
       Probe.Skips skips) {
     this.directory = directory;
     this.httpAddress = httpAddress;
     this.self = self;
-    this.duty = duty;
+    this.drainControl = drainControl;
     this.book = book;
     this.skips = skips;
   }
@@ -84,12 +84,12 @@ final class MemberExchange implements PeerExchange {
     if (now == null || !request.clusterId().equals(identity().clusterId())) {
       return CompletableFuture.completedFuture(
           refused(
-              "node %s of cluster %s can't take an entry for cluster %s now"
+              "node %s of cluster %s can't accept an entry for cluster %s now"
                   .formatted(identity().node(), identity().clusterId(), request.clusterId())));
     }
     return now.submitter()
         .submit(request.entry(), request.timeoutMillis())
-        .thenApply(MemberExchange::answer);
+        .thenApply(MemberExchange::toResponse);
   }
 
   @Override
@@ -97,8 +97,8 @@ final class MemberExchange implements PeerExchange {
     Running now = running;
     return CompletableFuture.completedFuture(
         now == null
-            ? inquiryAnswer(null, null, -1, -1, -1)
-            : inquiryAnswer(
+            ? statusResponse(null, null, -1, -1, -1)
+            : statusResponse(
                 now.division().role(),
                 now.division().leader(),
                 now.division().term(),
@@ -197,10 +197,10 @@ final class MemberExchange implements PeerExchange {
       return CompletableFuture.completedFuture(
           new Drain.Answer(
               Duty.Verdict.NOT_SERVING,
-              "node %s is of cluster %s, not of %s"
+              "node %s belongs to cluster %s, not to %s"
                   .formatted(identity().node(), identity().clusterId(), request.clusterId())));
     }
-    return (request.drained() ? duty.leave(request.force()) : duty.resume())
+    return (request.drained() ? drainControl.leave(request.force()) : drainControl.resume())
         .thenApply(Drain.Answer::of);
   }
 
@@ -230,7 +230,7 @@ final class MemberExchange implements PeerExchange {
     return directory.identity().orElseThrow();
   }
 
-  private Inquiry.Answer inquiryAnswer(
+  private Inquiry.Answer statusResponse(
       @Nullable String role, @Nullable NodeName leader, long term, long commit, long applied) {
     return new Inquiry.Answer(
         identity().clusterId(),
@@ -246,7 +246,7 @@ final class MemberExchange implements PeerExchange {
         self.vitals());
   }
 
-  private static Propose.Answer answer(Submission submission) {
+  private static Propose.Answer toResponse(Submission submission) {
     return switch (submission) {
       case Submission.Committed committed ->
           new Propose.Answer(

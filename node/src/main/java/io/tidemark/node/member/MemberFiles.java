@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * How large a running member's files are, for metrics. A file that goes while it is looked at
- * counts as gone; what can't be read counts as nothing, as another place says so aloud.
+ * Reports the sizes of a running member's files, for metrics. A file that disappears or can't be
+ * read counts as empty; I/O errors are reported elsewhere.
  */
 public final class MemberFiles {
 
@@ -27,7 +27,7 @@ public final class MemberFiles {
     this.startedMillis = startedMillis;
   }
 
-  /** Bytes of all segments of the log, with what is filled up with zeros beforehand. */
+  /** Returns the size of all log segments, including preallocated space. */
   public long logBytes() {
     return list(log).stream()
         .filter(file -> file.getFileName().toString().startsWith("log_"))
@@ -35,12 +35,12 @@ public final class MemberFiles {
         .sum();
   }
 
-  /** Bytes of the newest snapshot; 0 without one. */
+  /** Returns the size of the newest snapshot, or 0 if there is none. */
   public long snapshotBytes() {
     return newestSnapshot().map(MemberFiles::sizeOf).orElse(0L);
   }
 
-  /** When the newest snapshot was written, Unix time; when the member was started without one. */
+  /** Returns the Unix time of the newest snapshot, or the member's start time if there is none. */
   public long snapshotMillis() {
     return newestSnapshot().map(this::writtenMillis).orElse(startedMillis);
   }

@@ -9,16 +9,16 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * What a member needs of its surroundings.
+ * The dependencies of a Raft member.
  *
  * @param stores opens the live store
- * @param faults stops the node
- * @param listener learns of what was applied
- * @param events learns of what happens to the member
- * @param self what the node says of itself
- * @param duty goes off duty and comes back
+ * @param faults halts the node
+ * @param listener is notified of applied entries
+ * @param events is notified of Raft events
+ * @param self the status that the node reports to peers
+ * @param duty drains and resumes the node
  * @param nanoTicker elapsed time in nanoseconds
- * @param random for ids that must not be guessed or met twice
+ * @param random generates ids that must be unpredictable and unique
  */
 public record MemberPorts(
     StoreFactory stores,

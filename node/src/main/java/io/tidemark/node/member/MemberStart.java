@@ -29,19 +29,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * From a configuration to a running member: takes the port and the directory, forms a cluster if
- * there is none, makes sure that the directory is the newest that this node had, and starts Raft.
- * Waits for peers as long as it takes; interrupt the thread to give up. One thread.
+ * Starts a member: binds the port, locks the data directory, forms a cluster if there is none,
+ * checks that the directory is not a stale copy, and starts Raft. Waits for peers indefinitely;
+ * interrupt the thread to cancel. Not thread-safe.
  */
 public final class MemberStart {
 
   private static final Logger LOG = LoggerFactory.getLogger(MemberStart.class);
 
-  /** Between two rounds of questions. */
+  /** The pause between two rounds of probes. */
   static final long ROUND_PAUSE_MILLIS = 100;
 
-  /** How often a node asks whether it runs already; each takes a second if nothing comes back. */
-  private static final int ALONE_TRIES = 3;
+  /**
+   * Attempts to detect a running duplicate of this node. Each takes a second if nothing responds.
+   */
+  private static final int DUPLICATE_PROBES = 3;
 
   private final NodeConfig config;
   private final MemberPorts ports;
@@ -63,11 +65,11 @@ public final class MemberStart {
   }
 
   /**
-   * Starts.
+   * Starts the member.
    *
-   * @return a member whose Raft server runs; it may still have no leader
+   * @return a member whose Raft server is running, possibly without a leader yet
    * @throws StartRefusedException if this node must not start
-   * @throws InterruptedException if the thread was interrupted; everything is released
+   * @throws InterruptedException if the thread was interrupted; all resources are released
    */
   public RaftMember run() throws StartRefusedException, InterruptedException {
     StartExchange exchange =
@@ -80,7 +82,7 @@ public final class MemberStart {
           ExchangeClient client = new ExchangeClient(transport, peerIdentity)) {
         directory = DataDirectory.open(config.dataDir(), config.name());
         setup = prepare(directory, exchange, client);
-        LOG.info("node {} leaves port {} to Raft", config.name(), server.port());
+        LOG.info("node {} hands port {} over to Raft", config.name(), server.port());
       }
       RaftMember member = RaftMember.start(setup);
       started = true;
@@ -115,24 +117,24 @@ public final class MemberStart {
   private RaftMember.Setup prepare(
       DataDirectory directory, StartExchange exchange, ExchangeClient client)
       throws IOException, StartRefusedException, InterruptedException {
-    Optional<Identity> past = directory.identity();
+    Optional<Identity> existing = directory.identity();
     AddressBook addresses = AddressBook.open(directory.addresses());
     ClusterMove clusterMove = new ClusterMove(config, directory, addresses, client, progress);
     Move move = Move.NONE;
-    if (past.isPresent()) {
-      requireSameCluster(past.get());
+    if (existing.isPresent()) {
+      requireSameCluster(existing.get());
       clusterMove.updateIdentity();
       move = new AddressCheck(config, addresses, client).check(directory.identity().orElseThrow());
-      if (past.get().phase() != Identity.Phase.PREPARED) {
-        peerIdentity.setCluster(past.get().clusterId());
+      if (existing.get().phase() != Identity.Phase.PREPARED) {
+        peerIdentity.setCluster(existing.get().clusterId());
       }
     }
     SightingBook book = SightingBook.open(directory.sightings());
-    boolean founding = past.isEmpty() && config.join() == null;
+    boolean founding = existing.isEmpty() && config.join() == null;
     RootKey rootKey = founding ? rootKey() : null;
     exchange.found(rootKey);
     if (move != Move.NONE) {
-      requireAlone(directory.identity().orElseThrow(), exchange, client);
+      requireNoDuplicate(directory.identity().orElseThrow(), exchange, client);
     }
     if (move == Move.NODE) {
       // Before the directory is visible: the leader refuses a node that reports a membership.
@@ -152,7 +154,7 @@ public final class MemberStart {
     clusterMove.awaitConfirmation();
     FirstStart first =
         new FirstStart(config, directory, client, progress, () -> randomUuid().toString());
-    if (past.isEmpty() && config.join() != null) {
+    if (existing.isEmpty() && config.join() != null) {
       first.awaitAdmission(config.join(), exchange);
     } else {
       first.form(rootKey);
@@ -161,7 +163,7 @@ public final class MemberStart {
     peerIdentity.setCluster(identity.clusterId());
     RaftStorageFiles files =
         new RaftStorageFiles(directory.raft(), directory.replica(), identity.clusterId());
-    if (past.isPresent()
+    if (existing.isPresent()
         && identity.phase() == Identity.Phase.JOINING
         && identity.processNonce().isEmpty()) {
       // Raft has not run since the admission, so any log is from before a move.
@@ -183,21 +185,23 @@ public final class MemberStart {
             files.snapshotIndex());
     skips.require();
     exchange.tell(skips.told());
-    requireAlone(identity, exchange, client);
-    StandingCheck standing =
-        checkStanding(identity, files.lastIndex(log), skips, directory, client);
+    requireNoDuplicate(identity, exchange, client);
+    StandingCheck membership =
+        checkMembership(identity, files.lastIndex(log), skips, directory, client);
     exchange.tell(skips.told());
     if (identity.phase() == Identity.Phase.JOINING) {
-      Identity joining = directory.update(known -> standing.joining());
+      Identity joining = directory.update(known -> membership.joining());
       if (files.lastIndex(log) < joining.membersIndex()) {
-        forgetPast(files, directory, skips);
+        discardStorage(files, directory, skips);
         log = files.readLog();
       }
     }
     directory.update(known -> known.withProcess(randomUuid().toString()));
     if (!log.isWhole()) {
       LOG.info(
-          "the log's end is torn, or a purge was interrupted; cleaning up behind {}", log.last());
+          "the log's end is torn, or a purge was interrupted; repairing it; the last intact entry"
+              + " is {}",
+          log.last());
     }
     log.repair();
     return new RaftMember.Setup(config, ports, directory, book, addresses, transport, peerIdentity);
@@ -210,7 +214,7 @@ public final class MemberStart {
         && !join.equals(identity.clusterId())) {
       throw new StartRefusedException(
           Kind.CONFLICT,
-          "data directory %s belongs to cluster %s, this node was told to join cluster %s; give it an empty directory, or leave --join out"
+          "data directory %s belongs to cluster %s, but this node is configured to join cluster %s; give it an empty directory, or leave --join out"
               .formatted(config.dataDir(), identity.clusterId(), join));
     }
   }
@@ -232,11 +236,11 @@ public final class MemberStart {
   }
 
   /**
-   * A copy of the directory, as of a virtual machine that was cloned, must not run beside its
-   * original: others would take the votes and the log of the two for those of one member. Who
-   * listens where its peers look for it is the only one there.
+   * Refuses to start a copy of the directory, such as a cloned virtual machine, while the original
+   * is running. Peers would treat the votes and logs of both as those of one member. The check is
+   * unnecessary if this node has bound the very address that its peers use.
    */
-  private void requireAlone(Identity identity, StartExchange exchange, ExchangeClient client)
+  private void requireNoDuplicate(Identity identity, StartExchange exchange, ExchangeClient client)
       throws StartRefusedException {
     HostPort known = identity.peers().get(config.name());
     if (known == null || known.equals(config.raft())) {
@@ -244,20 +248,20 @@ public final class MemberStart {
     }
     ProbeRounds rounds = new ProbeRounds(config.name(), identity.peers(), client);
     ProbeRounds.Response response = rounds.askAt(known);
-    for (int i = 1; i < ALONE_TRIES && response instanceof ProbeRounds.Response.Failed; i++) {
-      response = rounds.askAt(known); // A busy machine may not answer in time.
+    for (int i = 1; i < DUPLICATE_PROBES && response instanceof ProbeRounds.Response.Failed; i++) {
+      response = rounds.askAt(known); // // A busy machine may not respond in time.
     }
-    if (response instanceof ProbeRounds.Response.Answered(Probe.Answer answer)
+    if (response instanceof ProbeRounds.Response.Answered(Probe.Answer probe)
         && !exchange.wasAskedBySelf()
-        && identity.clusterId().equals(answer.clusterId())) {
+        && identity.clusterId().equals(probe.clusterId())) {
       throw new StartRefusedException(
           Kind.CONFLICT,
-          "node %s of cluster %s runs already, at %s; stop that process first, or give this one a name and a directory of its own"
+          "node %s of cluster %s is already running at %s; stop that process first, or give this one a name and a directory of its own"
               .formatted(config.name(), identity.clusterId(), known));
     }
   }
 
-  /** By which key a cluster begins that this node founds; later, nobody needs the file. */
+  /** Reads the root key for a cluster that this node founds. Later starts don't need the file. */
   private @Nullable RootKey rootKey() throws StartRefusedException {
     Path file = config.rootKeyFile();
     try {
@@ -265,14 +269,14 @@ public final class MemberStart {
     } catch (IllegalArgumentException e) {
       throw new StartRefusedException(
           Kind.USAGE,
-          "root_key_file: %s; the data directory is empty, so the node would form a cluster by that key; if its cluster exists, start it with --join existing"
+          "root_key_file: %s; the data directory is empty, so the node would form a cluster with that key; if its cluster exists, start it with --join existing"
               .formatted(e.getMessage()),
           e);
     }
   }
 
-  /** Asks until it is known whether this node may run Raft. */
-  private StandingCheck checkStanding(
+  /** Probes the peers until it is known whether this node may run Raft. */
+  private StandingCheck checkMembership(
       Identity identity,
       long lastIndex,
       SkipAgreement skips,
@@ -289,14 +293,14 @@ public final class MemberStart {
   }
 
   /**
-   * A joining node whose log ends before the configuration that it was admitted under knows itself,
-   * if at all, as what its name was before; Raft would vote by that. So it begins anew. No later
-   * configuration has taken it in: the leader adds nobody that has not caught up with the present
-   * one.
+   * Discards the Raft storage of a joining node whose log ends before the configuration that it was
+   * admitted under. Such a log can only describe an earlier member of the same name, and Raft would
+   * vote on that basis. This is safe: no later configuration contains the node, because the leader
+   * only adds a node that has caught up with the current one.
    */
-  private void forgetPast(RaftStorageFiles files, DataDirectory directory, SkipAgreement skips)
+  private void discardStorage(RaftStorageFiles files, DataDirectory directory, SkipAgreement skips)
       throws IOException {
-    LOG.info("node {} has not caught up yet, and begins anew", config.name());
+    LOG.info("node {} has not caught up yet, and starts over with an empty log", config.name());
     files.startOver(RaftSettings.of(directory.raft()).toProperties());
     skips.recordAnew();
   }

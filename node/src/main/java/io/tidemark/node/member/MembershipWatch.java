@@ -15,13 +15,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Keeps the identity file in step with the configuration that is in force, so that the next start
- * asks the right members; and stops a node that does not belong to the cluster any more.
+ * Keeps the identity file in sync with the current configuration, so that the next start probes the
+ * right members. Also halts a node that has been removed.
  *
  * <ol>
- *   <li>A joining node becomes a member with the first configuration that has it after the one that
- *       it was admitted under. Older ones, which it meets in the log, are about its name's past.
- *   <li>A member that a later configuration leaves out halts.
+ *   <li>A joining node becomes a member with the first configuration after its admission that
+ *       contains it. Older configurations in the log refer to an earlier member of the same name.
+ *   <li>A member halts when a later configuration omits it.
  * </ol>
  */
 final class MembershipWatch {
@@ -39,7 +39,7 @@ final class MembershipWatch {
     this.transport = transport;
   }
 
-  /** The state says who belongs to the cluster; on the thread that applies. */
+  /** Handles the membership in the applied state. Called on the apply thread. */
   void see(ClusterRecord cluster) {
     addresses(cluster.members()).forEach(transport::expect);
     try {
@@ -62,7 +62,7 @@ final class MembershipWatch {
     }
   }
 
-  /** The leader says that this node was removed. */
+  /** Handles the leader's notice that this node was removed. */
   Dismiss.Answer dismiss(Dismiss.Request request) {
     Identity identity = directory.identity().orElseThrow();
     boolean meant =
@@ -96,7 +96,7 @@ final class MembershipWatch {
         : moved;
   }
 
-  /** Where the members are that there are now. */
+  /** Returns the addresses of the current members. */
   static SortedMap<NodeName, HostPort> addresses(Membership members) {
     SortedMap<NodeName, HostPort> addresses = new TreeMap<>();
     members

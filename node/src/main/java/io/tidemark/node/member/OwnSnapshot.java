@@ -9,29 +9,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
-/**
- * Takes a snapshot of this node's state when somebody asks for one, one at a time. Safe for use by
- * many threads; never blocks.
- */
+/** Takes snapshots of this node's state on request, one at a time. Thread-safe; never blocks. */
 final class OwnSnapshot {
 
   private final Source source;
   private final LongSupplier nanoTicker;
   private final AtomicBoolean taking = new AtomicBoolean();
 
-  /** Port: where snapshots come from. */
+  /** Creates and describes snapshots. */
   interface Source {
 
-    /** Where the newest one ends. */
+    /** Returns the last log position in the newest snapshot. */
     LogPosition newest();
 
-    /** The size of the newest one. */
+    /** Returns the size of the newest snapshot. */
     long newestBytes();
 
     /**
-     * Takes one of what is applied by now.
+     * Takes a snapshot of the applied state.
      *
-     * @return completes with where the newest one ends then; fails if it can't be written
+     * @return completes with the position of the newest snapshot; fails if it can't be written
      */
     CompletableFuture<LogPosition> take();
   }
@@ -41,7 +38,7 @@ final class OwnSnapshot {
     this.nanoTicker = nanoTicker;
   }
 
-  /** Completes normally, when the file is durable or it is known that it won't be. */
+  /** Takes a snapshot. Completes normally once the file is durable or the attempt has failed. */
   CompletableFuture<SnapshotTake> take() {
     if (!taking.compareAndSet(false, true)) {
       return CompletableFuture.completedFuture(
@@ -71,7 +68,7 @@ final class OwnSnapshot {
     return String.valueOf(cause.getMessage());
   }
 
-  /** A node that is halting or closing refuses at once. */
+  /** A node that is halting or closing throws immediately. */
   private CompletableFuture<LogPosition> begin() {
     try {
       return source.take();

@@ -4,7 +4,7 @@ import io.tidemark.core.LogPosition;
 import io.tidemark.replica.ReplicaStateMachine;
 import java.util.concurrent.CompletableFuture;
 
-/** What an operator's snapshot comes from. */
+/** Takes on-demand snapshots from the replica's state machine. */
 record OwnSnapshotSource(ReplicaStateMachine stateMachine, MemberFiles files)
     implements OwnSnapshot.Source {
 

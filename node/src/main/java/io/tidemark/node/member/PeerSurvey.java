@@ -30,47 +30,47 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Asks all members at once; each answer is awaited for its own deadline only. */
+/** Sends requests to members in parallel. Each request has its own deadline. */
 final class PeerSurvey implements Peers {
 
   private final Division division;
   private final ExchangeClient client;
-  private final PeerExchange own;
+  private final PeerExchange local;
   private final Leadership leadership;
   private final LongSupplier nanoTicker;
 
   /**
-   * @param own answers for this node
+   * @param local handles the requests that are addressed to this node
    */
   PeerSurvey(
       Division division,
       ExchangeClient client,
-      PeerExchange own,
+      PeerExchange local,
       Leadership leadership,
       LongSupplier nanoTicker) {
     this.division = division;
     this.client = client;
-    this.own = own;
+    this.local = local;
     this.leadership = leadership;
     this.nanoTicker = nanoTicker;
   }
 
   @Override
   public CompletableFuture<LeadershipTransfer> handOver(Optional<NodeName> to, long timeoutMillis) {
-    return leadership.handOver(to.orElse(null), timeoutMillis).thenApply(PeerSurvey::concluded);
+    return leadership.handOver(to.orElse(null), timeoutMillis).thenApply(PeerSurvey::toTransfer);
   }
 
-  private static LeadershipTransfer concluded(HandOver.Answer answer) {
-    @Nullable String leader = answer.leader();
+  private static LeadershipTransfer toTransfer(HandOver.Answer response) {
+    @Nullable String leader = response.leader();
     return leader == null
-        ? new LeadershipTransfer.Failed(answer.detail())
+        ? new LeadershipTransfer.Failed(response.detail())
         : new LeadershipTransfer.Done(new NodeName(leader));
   }
 
   @Override
   public CompletableFuture<List<MemberStatus>> statuses(long timeoutMillis) {
     SortedMap<NodeName, HostPort> voters = division.voters();
-    long asked = nanoTicker.getAsLong();
+    long sentNanos = nanoTicker.getAsLong();
     List<CompletableFuture<MemberStatus>> statuses = new ArrayList<>();
     everyone()
         .forEach(
@@ -81,7 +81,8 @@ final class PeerSurvey implements Peers {
                   inquire(name, address, timeoutMillis)
                       .thenApply(this::requireSameCluster)
                       .thenApply(
-                          answer -> status(name, role, address, answer, sinceMillis(asked) / 2))
+                          response ->
+                              status(name, role, address, response, sinceMillis(sentNanos) / 2))
                       .exceptionally(thrown -> silent(name, role, address)));
             });
     return all(statuses);
@@ -91,8 +92,7 @@ final class PeerSurvey implements Peers {
   public Map<NodeName, CompletableFuture<Long>> voterClocks(long timeoutMillis) {
     Map<NodeName, CompletableFuture<Long>> clocks = new TreeMap<>();
     inquireOthers(timeoutMillis)
-        .forEach(
-            (name, response) -> clocks.put(name, response.thenApply(Inquiry.Answer::clockMillis)));
+        .forEach((name, status) -> clocks.put(name, status.thenApply(Inquiry.Answer::clockMillis)));
     if (division.voters().containsKey(division.self())) {
       clocks.put(division.self(), CompletableFuture.completedFuture(0L));
     }
@@ -107,12 +107,12 @@ final class PeerSurvey implements Peers {
     everyone()
         .forEach(
             (name, address) -> {
-              CompletableFuture<Applied.Answer> answer =
+              CompletableFuture<Applied.Answer> response =
                   name.equals(division.self())
-                      ? own.applied(request)
+                      ? local.applied(request)
                       : client.call(name, address, Call.APPLIED, request, timeoutMillis);
               reached.add(
-                  answer
+                  response
                       .thenApply(a -> a.reached() ? List.of(name) : List.<NodeName>of())
                       .exceptionally(thrown -> List.of()));
             });
@@ -122,22 +122,22 @@ final class PeerSurvey implements Peers {
   @Override
   public CompletableFuture<Duty.Result> drain(
       NodeName member, boolean drained, boolean force, long timeoutMillis) {
-    return ask(
+    return send(
             member,
             Call.DRAIN,
             new Drain.Request(division.clusterId(), drained, force),
-            own::drain,
+            local::drain,
             timeoutMillis)
-        .thenApply(answer -> new Duty.Result(answer.verdict(), answer.detail()));
+        .thenApply(response -> new Duty.Result(response.verdict(), response.detail()));
   }
 
   @Override
   public CompletableFuture<SnapshotTake> takeSnapshot(NodeName member, long timeoutMillis) {
-    return ask(
+    return send(
             member,
             Call.TAKE_SNAPSHOT,
             new TakeSnapshot.Request(division.clusterId()),
-            own::takeSnapshot,
+            local::takeSnapshot,
             timeoutMillis)
         .thenApply(TakeSnapshot.Answer::take);
   }
@@ -148,23 +148,23 @@ final class PeerSurvey implements Peers {
     if (leader == null) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
-    return ask(
+    return send(
             leader,
             Call.PENDING,
-            // The leader's answer has to come back, too.
+            // // Leaves time for the leader's own response.
             new Pending.Request(division.clusterId(), timeoutMillis / 2),
-            own::pending,
+            local::pending,
             timeoutMillis)
         .thenApply(Pending.Answer::member)
         .exceptionally(silent -> Optional.empty());
   }
 
   /**
-   * Asks one member.
+   * Sends a request to one member.
    *
-   * @param here answers if it is this node
+   * @param here handles the request if the member is this node
    */
-  private <Q, A> CompletableFuture<A> ask(
+  private <Q, A> CompletableFuture<A> send(
       NodeName member,
       Call<Q, A> call,
       Q request,
@@ -184,7 +184,7 @@ final class PeerSurvey implements Peers {
     return List.copyOf(everyone().keySet());
   }
 
-  /** How every voter but this node is; a call fails if it is of another cluster. */
+  /** Requests the status of every other voter. A future fails if its node is in another cluster. */
   SortedMap<NodeName, CompletableFuture<Inquiry.Answer>> inquireOthers(long timeoutMillis) {
     SortedMap<NodeName, CompletableFuture<Inquiry.Answer>> inquiries = new TreeMap<>();
     division
@@ -200,11 +200,11 @@ final class PeerSurvey implements Peers {
     return inquiries;
   }
 
-  private Inquiry.Answer requireSameCluster(Inquiry.Answer answer) {
-    if (!division.clusterId().equals(answer.clusterId())) {
-      throw new IllegalStateException("it is of cluster " + answer.clusterId());
+  private Inquiry.Answer requireSameCluster(Inquiry.Answer response) {
+    if (!division.clusterId().equals(response.clusterId())) {
+      throw new IllegalStateException("it belongs to cluster " + response.clusterId());
     }
-    return answer;
+    return response;
   }
 
   private SortedMap<NodeName, HostPort> everyone() {
@@ -217,7 +217,7 @@ final class PeerSurvey implements Peers {
       NodeName name, HostPort address, long timeoutMillis) {
     Inquiry.Request request = new Inquiry.Request(division.clusterId());
     return name.equals(division.self())
-        ? own.status(request)
+        ? local.status(request)
         : client.call(name, address, Call.STATUS, request, timeoutMillis);
   }
 
@@ -226,31 +226,31 @@ final class PeerSurvey implements Peers {
   }
 
   /**
-   * @param ageMillis how long after all were asked the member read its clock, as far as is known
+   * @param ageMillis the estimated time from sending the requests until the member read its clock
    */
   private static MemberStatus status(
       NodeName name,
       MemberStatus.Role role,
       HostPort address,
-      Inquiry.Answer answer,
+      Inquiry.Answer response,
       long ageMillis) {
-    @Nullable String leader = answer.leader();
+    @Nullable String leader = response.leader();
     return new MemberStatus(
         name,
         role,
         MemberStatus.State.UP,
         address.toString(),
-        answer.httpAddress(),
-        answer.raftRole(),
+        response.httpAddress(),
+        response.raftRole(),
         leader == null ? null : new NodeName(leader),
-        answer.term(),
-        answer.commitIndex(),
-        answer.appliedIndex(),
-        answer.version(),
-        answer.trouble().isEmpty(),
-        answer.trouble(),
-        answer.clockMillis() - ageMillis,
-        answer.vitals());
+        response.term(),
+        response.commitIndex(),
+        response.appliedIndex(),
+        response.version(),
+        response.trouble().isEmpty(),
+        response.trouble(),
+        response.clockMillis() - ageMillis,
+        response.vitals());
   }
 
   private static MemberStatus silent(NodeName name, MemberStatus.Role role, HostPort address) {

@@ -17,18 +17,18 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Asks all other peers at once who they are. One thread. */
+/** Probes all other peers in parallel. Not thread-safe. */
 final class ProbeRounds {
 
-  private static final long ANSWER_MILLIS_MAX = 1_000;
+  private static final long PROBE_MILLIS_MAX = 1_000;
 
   private final NodeName self;
   private final SortedMap<NodeName, HostPort> peers;
   private final ExchangeClient client;
 
-  /** What came back from a peer: an answer, or why there is none. */
+  /** A peer's response to a probe, or the reason why there is none. */
   sealed interface Response {
-    record Answered(Probe.Answer answer) implements Response {}
+    record Answered(Probe.Answer probe) implements Response {}
 
     /** The address leads to a node with another name. */
     record WrongNode(PeerId actual) implements Response {}
@@ -42,13 +42,13 @@ final class ProbeRounds {
     this.client = client;
   }
 
-  /** One round; lasts no longer than the slowest answer, or its deadline. */
+  /** Probes every peer once. Blocks until each has responded or timed out. */
   SortedMap<NodeName, Response> ask() {
     SortedMap<NodeName, CompletableFuture<Response>> calls = new TreeMap<>();
     peers.forEach(
         (name, address) -> {
           if (!name.equals(self)) {
-            calls.put(name, ask(name, address));
+            calls.put(name, probeOne(name, address));
           }
         });
     SortedMap<NodeName, Response> responses = new TreeMap<>();
@@ -58,24 +58,24 @@ final class ProbeRounds {
 
   /** Probes an address for a node with this node's own name. */
   Response askAt(HostPort address) {
-    return ask(self, address).join();
+    return probeOne(self, address).join();
   }
 
   /**
-   * What the responses mean for forming.
+   * Interprets the responses for cluster formation.
    *
-   * @param rootKey the one that this node goes by; null for none
+   * @param rootKey this node's root key, or null
    */
   SortedMap<NodeName, Sight> sights(
       SortedMap<NodeName, Response> responses, @Nullable RootKey rootKey) {
     SortedMap<NodeName, Sight> sights = new TreeMap<>();
-    responses.forEach((name, response) -> sights.put(name, sight(response, rootKey)));
+    responses.forEach((name, response) -> sights.put(name, observe(response, rootKey)));
     return sights;
   }
 
-  private CompletableFuture<Response> ask(NodeName name, HostPort address) {
+  private CompletableFuture<Response> probeOne(NodeName name, HostPort address) {
     return client
-        .call(name, address, Call.PROBE, new Probe.Request(self.value()), ANSWER_MILLIS_MAX)
+        .call(name, address, Call.PROBE, new Probe.Request(self.value()), PROBE_MILLIS_MAX)
         .<Response>thenApply(Response.Answered::new)
         .exceptionally(ProbeRounds::failed);
   }
@@ -86,41 +86,43 @@ final class ProbeRounds {
         : new Response.Failed(RootCause.message(thrown));
   }
 
-  private Sight sight(Response response, @Nullable RootKey rootKey) {
+  private Sight observe(Response response, @Nullable RootKey rootKey) {
     return switch (response) {
       case Response.Failed(String reason) -> new Sight.Silent(reason);
       case Response.WrongNode(PeerId actual) ->
-          new Sight.Stranger("answers as node " + actual.node());
-      case Response.Answered(Probe.Answer answer) -> sight(answer, rootKey);
+          new Sight.Stranger("responds as node " + actual.node());
+      case Response.Answered(Probe.Answer probe) -> observe(probe, rootKey);
     };
   }
 
-  private Sight sight(Probe.Answer answer, @Nullable RootKey rootKey) {
-    String id = String.valueOf(answer.clusterId());
-    return switch (answer.phase()) {
-      case FORMED -> new Sight.At(new Stage.Formed(id), sawRaft(answer.seen()));
-      case APPLICANT, JOINING -> new Sight.Stranger("was told to join cluster " + id);
-      case STARTING -> ifSamePeers(answer, new Sight.Starting());
-      case EMPTY -> ifSamePeers(answer, founder(new Stage.Empty(), answer, rootKey));
-      case PREPARED -> ifSamePeers(answer, founder(new Stage.Prepared(id), answer, rootKey));
-      case RESTORED -> ifSamePeers(answer, new Sight.At(new Stage.Restored(id)));
+  private Sight observe(Probe.Answer probe, @Nullable RootKey rootKey) {
+    String id = String.valueOf(probe.clusterId());
+    return switch (probe.phase()) {
+      case FORMED -> new Sight.At(new Stage.Formed(id), sawRaft(probe.seen()));
+      case APPLICANT, JOINING -> new Sight.Stranger("is configured to join cluster " + id);
+      case STARTING -> ifSamePeers(probe, new Sight.Starting());
+      case EMPTY -> ifSamePeers(probe, founder(new Stage.Empty(), probe, rootKey));
+      case PREPARED -> ifSamePeers(probe, founder(new Stage.Prepared(id), probe, rootKey));
+      case RESTORED -> ifSamePeers(probe, new Sight.At(new Stage.Restored(id)));
     };
   }
 
-  private static Sight founder(Stage stage, Probe.Answer answer, @Nullable RootKey rootKey) {
-    String theirs = answer.rootKey();
+  private static Sight founder(Stage stage, Probe.Answer probe, @Nullable RootKey rootKey) {
+    String theirs = probe.rootKey();
     return Sight.ofFounder(stage, theirs == null ? null : RootKey.parse(theirs), rootKey);
   }
 
-  private Sight ifSamePeers(Probe.Answer answer, Sight sight) {
-    return answer.peers().equals(StartExchange.texts(peers))
-        ? sight
+  private Sight ifSamePeers(Probe.Answer probe, Sight observe) {
+    return probe.peers().equals(StartExchange.texts(peers))
+        ? observe
         : new Sight.Stranger(
-            "was told of peers %s, this node of %s"
-                .formatted(answer.peers(), StartExchange.texts(peers)));
+            "is configured with peers %s, this node with %s"
+                .formatted(probe.peers(), StartExchange.texts(peers)));
   }
 
-  /** Every node of a restored cluster holds what comes before its log. */
+  /**
+   * Every node of a restored cluster starts with the initial index, so that index proves nothing.
+   */
   private static boolean sawRaft(Probe.Sighting seen) {
     return seen.incarnation() > 0 || seen.heldIndex() > Restoration.BEGIN.index();
   }

@@ -35,23 +35,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A running member of the Raft group. Safe for use by many threads.
- *
- * @see MemberStart
- */
+/** A running member of the Raft group. Thread-safe. @see MemberStart */
 public final class RaftMember implements ReplicatedLog, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RaftMember.class);
 
-  private static final long LOOK_MILLIS = 100;
-  private static final long SIGHTINGS_MILLIS = 1_000;
+  private static final long POLL_MILLIS = 100;
+  private static final long PROGRESS_MILLIS = 1_000;
   private static final long MOVE_MILLIS = 500;
   private static final long CERTIFICATE_MILLIS = 86_400_000;
 
   /**
-   * Ratis gives a connection 3 s to end by itself, and only then makes the new one, which needs
-   * time to be answered.
+   * Ratis waits 3 s for the old connection to close before it opens a new one, which then needs
+   * time for a response.
    */
   private static final long RECONNECT_MILLIS = 5_000;
 
@@ -64,7 +60,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   private final ReplicaStateMachine stateMachine;
   private final ExchangeClient client;
   private final Division division;
-  private final LeaderAnswers answers;
+  private final LeaderAnswers pending;
   private final LogRoute route;
   private final ReadPoints readPoints;
   private final Leadership leadership;
@@ -73,7 +69,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   private final LeaderWatch leaders;
   private final MajorityWatch majority;
   private final ConnectionWatch connections;
-  private final SightingWatch sightings;
+  private final SightingWatch progress;
   private final AddressUpdate addressUpdate;
   private final PeerTransport transport;
   private final PeerIdentity peerIdentity;
@@ -81,9 +77,9 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   private final ScheduledExecutorService timer;
 
   /**
-   * What a member is started from.
+   * Everything that is needed to start a member.
    *
-   * @param directory formed; the member's from now on
+   * @param directory must have an identity; the member takes ownership of it
    */
   record Setup(
       NodeConfig config,
@@ -120,9 +116,9 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     this.division =
         new Division(server, RaftServers.groupIdOf(setup.identity()), setup.addresses());
     this.addressUpdate = new AddressUpdate(division, setup.addresses(), stateMachine::applied);
-    this.answers = new LeaderAnswers(setup.ports().nanoTicker());
-    Submitter submitter = new Submitter(division, answers);
-    this.route = new LogRoute(division, submitter, client, answers);
+    this.pending = new LeaderAnswers(setup.ports().nanoTicker());
+    Submitter submitter = new Submitter(division, pending);
+    this.route = new LogRoute(division, submitter, client, pending);
     this.leadership = new Leadership(division, client, setup.config().limits().electionMillisMax());
     PeerSurvey survey =
         new PeerSurvey(division, client, exchange, leadership, setup.ports().nanoTicker());
@@ -172,13 +168,13 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
             division.self(),
             transport,
             () -> Instant.ofEpochMilli(setup.ports().self().clockMillis()));
-    this.sightings = new SightingWatch(stateMachine::read, division::heldIndexes, book);
+    this.progress = new SightingWatch(stateMachine::read, division::heldIndexes, book);
     this.timer =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("tidemark-member").factory());
   }
 
-  /** Starts Raft on the port, which must be free, and the storage, which must exist. */
+  /** Starts Raft. The port must be free and the storage must exist. */
   static RaftMember start(Setup setup) throws IOException {
     AppliedWaits waits = new AppliedWaits();
     MembershipWatch membership =
@@ -211,7 +207,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     try {
       start(server);
       RaftMember member = new RaftMember(setup, server, stateMachine, exchange, waits, membership);
-      member.look();
+      member.scheduleChecks();
       started = true;
       return member;
     } finally {
@@ -223,7 +219,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     }
   }
 
-  /** Ratis wraps what went wrong. */
+  /** Converts Ratis' unchecked startup failures to an {@link IOException}. */
   private static void start(RaftServer server) throws IOException {
     try {
       server.start();
@@ -232,7 +228,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     }
   }
 
-  /** The cluster's random id. */
+  /** Returns the cluster's random id. */
   public String clusterId() {
     return division.clusterId();
   }
@@ -241,52 +237,54 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     return division.self();
   }
 
-  /** The random name of this process, on disk already; to register its incarnation with. */
+  /**
+   * Returns the random nonce, already on disk, with which this process registers its incarnation.
+   */
   public String processNonce() {
     return directory.identity().orElseThrow().processNonce();
   }
 
-  /** By which key the founders agreed that the cluster begins; null if they agreed on none. */
+  /** Returns the root key that the founding nodes agreed on, or null if there is none. */
   public @Nullable RootKey rootKey() {
     return directory.identity().orElseThrow().rootKey();
   }
 
-  /** Takes note, durably, of the number that this process was registered under. */
+  /** Durably records the incarnation number of this process. */
   public void registered(IncarnationNumber number) throws IOException {
     directory.update(identity -> identity.withIncarnation(number.value()));
   }
 
-  /** Changes of who belongs to the cluster. */
+  /** Returns the interface for membership changes. */
   public Roster roster() {
     return changes;
   }
 
-  /** Whether this node was admitted and is not a member yet. */
+  /** Returns whether this node has been admitted but is not a member yet. */
   public boolean isJoining() {
     return directory.identity().orElseThrow().phase() == Identity.Phase.JOINING;
   }
 
-  /** How large this node's files are. */
+  /** Returns the sizes of this node's files. */
   public MemberFiles files() {
     return files;
   }
 
-  /** When the certificate ends by which peers know this node; empty if they talk in clear text. */
+  /** Returns when this node's peer certificate expires; empty if peers don't use TLS. */
   public Optional<Instant> certificateEnd() {
     return transport.certificateEnd();
   }
 
-  /** Where the newest durable snapshot ends; {@link LogPosition#NOTHING} if there is none. */
+  /** Returns the position of the newest durable snapshot, or {@link LogPosition#NOTHING}. */
   public LogPosition latestSnapshot() {
     return stateMachine.latestSnapshot();
   }
 
-  /** What is asked of the other members. */
+  /** Returns the interface for requests to other members. */
   public Peers peers() {
     return peers;
   }
 
-  /** Runs a query on what this node has applied; for a linearizable one take a read point first. */
+  /** Runs a query on the applied state. For a linearizable read, obtain a read point first. */
   public <R> R read(Function<? super View, R> query) {
     return stateMachine.read(query);
   }
@@ -314,12 +312,12 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     return leaders.leaderlessSinceNanos();
   }
 
-  /** Whether Raft works here; a long pause of the process closes it for good. */
+  /** Returns whether the Raft server is running. A long process pause closes it permanently. */
   public boolean isRunning() {
     return server.getLifeCycleState().isRunning() && division.isAlive();
   }
 
-  /** Raft's own state here, for metrics. */
+  /** Returns this node's Raft state, for metrics. */
   public RaftState raftState() {
     return new RaftState(
         division.role(),
@@ -330,9 +328,9 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   }
 
   /**
-   * Makes another voter the leader, if this node leads.
+   * Transfers leadership to another voter if this node is the leader.
    *
-   * @return within the timeout, whether this node does not lead any more
+   * @return completes within the timeout, with true if this node is no longer the leader
    */
   public CompletableFuture<Boolean> leaveLeadership(long timeoutMillis) {
     if (!division.self().equals(division.leader())) {
@@ -341,15 +339,15 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     return leadership.handOverHere(null, timeoutMillis).thenApply(RaftMember::isDone);
   }
 
-  private static boolean isDone(HandOver.Answer answer) {
-    boolean done = answer.leader() != null;
+  private static boolean isDone(HandOver.Answer response) {
+    boolean done = response.leader() != null;
     if (!done) {
-      LOG.info("leadership was not handed over: {}", answer.detail());
+      LOG.info("leadership was not handed over: {}", response.detail());
     }
     return done;
   }
 
-  /** Leaves the group's work to the others. Bounded; nothing is handed over. */
+  /** Stops Raft within a bounded time. Does not transfer leadership. */
   @Override
   public void close() {
     stateMachine.expectClose();
@@ -369,7 +367,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     } catch (IOException e) {
       LOG.warn("{} was not closed cleanly", directory.root(), e);
     } finally {
-      answers.end();
+      pending.end();
     }
   }
 
@@ -381,15 +379,15 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     }
   }
 
-  /** Begins to look around at intervals. */
-  private void look() {
-    Recurring.run(timer, "look for the leader", LOOK_MILLIS, leaders::leaderlessSinceNanos);
+  /** Schedules the periodic checks. */
+  private void scheduleChecks() {
+    Recurring.run(timer, "check the leader", POLL_MILLIS, leaders::leaderlessSinceNanos);
     Recurring.run(
-        timer, "look for overdue answers", LOOK_MILLIS, () -> answers.look(division.leader()));
-    Recurring.run(timer, "look for the majority", LOOK_MILLIS, majority::look);
-    Recurring.run(timer, "look for silent peers", LOOK_MILLIS, connections::look);
-    Recurring.run(timer, "look when the certificate ends", CERTIFICATE_MILLIS, certificate::look);
+        timer, "time out submissions", POLL_MILLIS, () -> pending.look(division.leader()));
+    Recurring.run(timer, "check the quorum", POLL_MILLIS, majority::look);
+    Recurring.run(timer, "reconnect to silent peers", POLL_MILLIS, connections::look);
+    Recurring.run(timer, "check certificate expiry", CERTIFICATE_MILLIS, certificate::look);
     Recurring.run(timer, "finish a move", MOVE_MILLIS, addressUpdate::look);
-    Recurring.run(timer, "note how far the members are", SIGHTINGS_MILLIS, sightings::look);
+    Recurring.run(timer, "record the members' progress", PROGRESS_MILLIS, progress::look);
   }
 }

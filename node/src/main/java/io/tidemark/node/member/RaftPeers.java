@@ -18,7 +18,9 @@ record RaftPeers(RaftServer server, RaftGroupId group, long startedAtIndex)
    */
   private static final String ADMITTED_AT = "admitted-at:";
 
-  /** The peer with the log index of the configuration that it was admitted under. */
+  /**
+   * Returns the peer, tagged with the log index of the configuration that it was admitted under.
+   */
   static RaftPeer admittedAt(RaftPeer peer, long index) {
     return RaftPeer.newBuilder(peer).setDataStreamAddress(ADMITTED_AT + index).build();
   }
@@ -33,7 +35,7 @@ record RaftPeers(RaftServer server, RaftGroupId group, long startedAtIndex)
               .getRaftConf()
               .getPeer(RaftPeerId.valueOf(node), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER);
     } catch (IOException closed) {
-      return -1; // A closed server counts nothing.
+      return -1; // // A closed server counts no responses.
     }
     String note = peer == null ? null : peer.getDataStreamAddress();
     return note != null && note.startsWith(ADMITTED_AT)
@@ -46,9 +48,7 @@ record RaftPeers(RaftServer server, RaftGroupId group, long startedAtIndex)
     reconnect(server, node);
   }
 
-  /**
-   * Closing the old connection takes up to five seconds ({@code GrpcUtil}); nobody waits for it.
-   */
+  /** Reconnects asynchronously, because closing takes up to five seconds ({@code GrpcUtil}). */
   static void reconnect(RaftServer server, String node) {
     var _ =
         Thread.ofVirtual()

@@ -27,20 +27,20 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.util.TimeDuration;
 
-/** How this node's Raft server is built. */
+/** Builds this node's Raft server. */
 final class RaftServers {
 
-  /** How much of the log stays before a snapshot, however few entries that are. */
+  /** The most log bytes that are retained before a snapshot, however few entries that is. */
   private static final long KEPT_BYTES_MAX = 16 << 20;
 
-  /** A new node that does not answer for so long, while it catches up, is given up. */
+  /** Adding a node is aborted if it does not respond for this long while catching up. */
   static final long STAGING_MILLIS_MAX = 30_000;
 
   private static final long FIRST_ELECTION_MILLIS_MIN = 150;
 
   private RaftServers() {}
 
-  /** A server for storage that exists, with the exchange beside Raft; not started. */
+  /** Builds, but does not start, a server on existing storage. It also serves the peer exchange. */
   static RaftServer build(
       RaftMember.Setup setup, ReplicaStateMachine stateMachine, PeerExchange exchange)
       throws IOException {
@@ -63,7 +63,7 @@ final class RaftServers {
         .build();
   }
 
-  /** Members snapshot at different times, so that they don't all write at once. */
+  /** Adds jitter to the snapshot thresholds, so that members don't all write snapshots at once. */
   static SnapshotBounds snapshotBounds(NodeLimits limits, RandomGenerator random) {
     return new SnapshotBounds(
         limits.snapshotEntries() + random.nextLong(limits.snapshotEntries() / 4 + 1),
@@ -85,7 +85,7 @@ final class RaftServers {
                 Math.toIntExact(limits.electionMillisMax()),
                 limits.logSegmentBytes())
             .toProperties();
-    // Nodes that start together would all wait for much the same time and split the votes.
+    // // Widens the range: nodes that start together would time out together and split the vote.
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
         properties, TimeDuration.valueOf(FIRST_ELECTION_MILLIS_MIN, TimeUnit.MILLISECONDS));
     RaftServerConfigKeys.setStagingTimeout(
@@ -96,9 +96,10 @@ final class RaftServers {
   }
 
   /**
-   * Who is in the group until the log says so. A joining node knows of nobody: it neither votes nor
-   * stands for election before the leader has added it. One that is only to listen says so from the
-   * start, or it would close itself at the first election, which it is no part of.
+   * Returns the initial group, which applies until the log has a configuration. A joining node
+   * starts with an empty group, so it neither votes nor campaigns before the leader has added it. A
+   * joining listener must declare its role from the start; otherwise Ratis closes it at the first
+   * election timeout because it is not in the configuration.
    */
   private static RaftGroup groupOf(Identity identity, HostPort self) {
     RaftGroupId id = groupIdOf(identity);

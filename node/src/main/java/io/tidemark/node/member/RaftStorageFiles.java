@@ -19,8 +19,8 @@ import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.server.storage.StorageImplUtils;
 
 /**
- * Ratis' storage while Ratis does not run. Ratis formats an empty directory on recovery without a
- * word; so it is only ever started on one that exists, and formatting is a step of its own.
+ * Accesses Ratis' storage while Ratis is not running. Ratis silently formats an empty directory on
+ * recovery, so it is only started on existing storage, and formatting is a separate step.
  */
 final class RaftStorageFiles {
 
@@ -32,7 +32,7 @@ final class RaftStorageFiles {
 
   /**
    * @param raft Ratis' storage directory
-   * @param replica where snapshots are
+   * @param replica the directory that contains the snapshots
    */
   RaftStorageFiles(Path raft, Path replica, String clusterId) {
     this.raft = raft;
@@ -41,7 +41,7 @@ final class RaftStorageFiles {
   }
 
   /**
-   * Makes empty storage, durably, in place of what an interrupted attempt left. Only for a node
+   * Durably creates empty storage, replacing the remains of an interrupted attempt. Only for a node
    * that has never run Raft.
    *
    * @param properties name the storage directory
@@ -50,7 +50,7 @@ final class RaftStorageFiles {
     deleteTree(raft);
     Files.createDirectories(raft);
     StorageImplUtils.initRaftStorage(clusterId, StartupOption.FORMAT, properties).close();
-    // Ratis forces the file, but none of the names.
+    // // Ratis fsyncs the file, but not the directories.
     try (FileChannel meta = FileChannel.open(meta(), StandardOpenOption.WRITE)) {
       meta.force(true);
     }
@@ -60,8 +60,8 @@ final class RaftStorageFiles {
   }
 
   /**
-   * Forgets the log and the snapshots, and makes empty storage. Only for a node that no
-   * configuration has taken in since.
+   * Deletes the log and the snapshots, and creates empty storage. Only for a node that no
+   * configuration has included since its admission.
    *
    * @param properties name the storage directory
    */
@@ -70,19 +70,19 @@ final class RaftStorageFiles {
     format(properties);
   }
 
-  /** Where the newest snapshot ends; -1 if there is none. */
+  /** Returns the last index in the newest snapshot, or -1 if there is none. */
   long snapshotIndex() throws IOException {
     return lastSnapshotIndex();
   }
 
-  /** Whether the storage of this cluster is there. */
+  /** Returns whether storage for this cluster exists. */
   boolean exists() throws IOException {
     return Files.isRegularFile(meta()) && Files.size(meta()) > 0;
   }
 
   /**
-   * Reads and checks what a member must not have lost: every entry of the log, and that {@code
-   * raft-meta} is not older than they are. Changes nothing.
+   * Reads the log and verifies that every entry is intact and that {@code raft-meta} is not older
+   * than the entries. Changes nothing.
    *
    * @throws DamagedLogException if anything is damaged or missing
    */
@@ -92,7 +92,7 @@ final class RaftStorageFiles {
     return log;
   }
 
-  /** The last index that the log or a snapshot has; -1 if they are empty. */
+  /** Returns the last index in the log or a snapshot, or -1 if there is none. */
   long lastIndex(StoredLog log) throws IOException {
     return Math.max(log.last().index(), lastSnapshotIndex());
   }

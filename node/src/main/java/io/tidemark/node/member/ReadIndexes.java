@@ -12,30 +12,31 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The leader's half of a linearizable read (Ongaro, "Consensus: Bridging Theory and Practice",
- * section 6.4): the commit index, confirmed by a majority that knows no later term.
+ * section 6.4). The read index is the commit index, confirmed by a majority that knows no later
+ * term.
  *
- * <p>Ratis 3.3.0 has this, too, but once it has confirmed an index it answers that index again
- * without asking anybody (ReadIndexHeartbeats.ackedCommitIndex): a leader that was deposed and does
- * not know it yet answers from the past. Here every round asks anew.
+ * <p>Ratis 3.3.0 implements this too, but it returns an index that it has confirmed once without
+ * contacting the followers again (ReadIndexHeartbeats.ackedCommitIndex). A deposed leader that has
+ * not noticed yet would serve stale reads. This class contacts the voters in every round.
  *
- * <p>Why it holds: every voter that answers was asked after the commit index was taken, and is at a
- * term no later than this leader's. A leader of a later term that committed anything before the
- * read began would have had votes of a majority by then, and one of those voters would be among
- * these.
+ * <p>Correctness: every counted voter was contacted after the commit index was read, and its term
+ * is no later than this leader's. If a leader of a later term had committed anything before the
+ * read began, a majority would have voted for it, and one of those voters would be among the
+ * counted ones.
  */
 final class ReadIndexes {
 
-  /** No majority confirmed. */
+  /** The result if no majority confirmed the index. */
   static final long UNCONFIRMED = -1;
 
   private final Raft raft;
 
-  /** Port: what is asked of Raft and of the other voters. */
+  /** The operations on Raft and the other voters that this class needs. */
   interface Raft {
 
     NodeName self();
 
-    /** Whether this node leads and has committed in its own term. */
+    /** Returns whether this node is the leader and has committed an entry in its own term. */
     boolean isLeaderReady();
 
     long term();
@@ -44,7 +45,7 @@ final class ReadIndexes {
 
     boolean isMajority(Set<NodeName> members);
 
-    /** Asks every other voter how it is; each call fails if it does not answer. */
+    /** Requests the status of every other voter. A future fails if its voter does not respond. */
     SortedMap<NodeName, CompletableFuture<Inquiry.Answer>> inquireOthers(long timeoutMillis);
   }
 
@@ -56,7 +57,8 @@ final class ReadIndexes {
   CompletableFuture<Long> confirm(long timeoutMillis) {
     long term = raft.term();
     boolean isLeaderReady = raft.isLeaderReady();
-    // Not before: a leader that has not committed in its term may not know of all commits.
+    // // Read after the readiness check: a leader that has not committed in its term may not know
+    // of all commits.
     long commitIndex = raft.commitIndex();
     if (!isLeaderReady || raft.term() != term) {
       return CompletableFuture.completedFuture(UNCONFIRMED);
@@ -70,18 +72,19 @@ final class ReadIndexes {
     }
     SortedMap<NodeName, CompletableFuture<Inquiry.Answer>> inquiries =
         raft.inquireOthers(timeoutMillis);
-    // Of what each answer leads to, not of the answers: who waits for a future twice is called in
-    // no order, and a last answer would be counted too late.
+    // // Wait for the counting stages rather than for the responses. Dependents of one future run
+    // in no fixed order,
+    // so the last response could be counted too late.
     List<CompletableFuture<?>> counted = new ArrayList<>();
     for (Map.Entry<NodeName, CompletableFuture<Inquiry.Answer>> inquiry : inquiries.entrySet()) {
       counted.add(
           inquiry
               .getValue()
               .thenAccept(
-                  answer -> {
-                    // -1 is a voter that does not run Raft yet: it may have forgotten nothing, but
-                    // has not read its disk.
-                    if (answer.term() >= 0 && answer.term() <= term) {
+                  response -> {
+                    // // Term -1 is a voter that is not running Raft yet and has not read its term
+                    // from disk.
+                    if (response.term() >= 0 && response.term() <= term) {
                       confirmed.add(inquiry.getKey());
                       if (raft.isMajority(confirmed) && raft.term() == term) {
                         result.complete(commitIndex);

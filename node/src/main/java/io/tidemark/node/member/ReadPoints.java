@@ -7,9 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Linearizable reads, grouped: one round is on its way at a time, and all calls that arrive
- * meanwhile share the next one. A round that began before a call can't serve it. Safe for use by
- * many threads.
+ * Batches linearizable reads. One round is in flight at a time, and all calls that arrive during it
+ * share the next round, because a round that began before a call can't serve it. Thread-safe.
  */
 final class ReadPoints {
 

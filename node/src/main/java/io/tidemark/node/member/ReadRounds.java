@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A linearizable read on any node: the leader confirms a read index, this node applies up to it.
- * Each part of a round has a deadline of its own.
+ * Runs a linearizable read on any node: the leader confirms a read index, and this node waits until
+ * it has applied that index. Each of the two steps has its own deadline.
  */
 final class ReadRounds {
 
@@ -38,11 +38,11 @@ final class ReadRounds {
     this.applied = applied;
   }
 
-  /** One round. Completes normally. */
+  /** Runs one round. Always completes normally. */
   CompletableFuture<ReadPoint> round() {
     return readIndex()
         .thenCompose(this::reach)
-        .exceptionally(thrown -> unreachable("the leader did not answer: " + thrown.getMessage()));
+        .exceptionally(thrown -> unreachable("the leader did not respond: " + thrown.getMessage()));
   }
 
   private CompletableFuture<Long> readIndex() {
@@ -65,7 +65,7 @@ final class ReadRounds {
 
   private CompletableFuture<ReadPoint> reach(long index) {
     if (index == ReadIndexes.UNCONFIRMED) {
-      return CompletableFuture.completedFuture(unreachable("no leader with a majority in sight"));
+      return CompletableFuture.completedFuture(unreachable("no leader with a majority is known"));
     }
     return catchUp
         .await(index, PART_MILLIS_MAX)

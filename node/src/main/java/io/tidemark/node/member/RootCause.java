@@ -1,11 +1,11 @@
 package io.tidemark.node.member;
 
-/** Says what really went wrong, below what reports it. */
+/** Finds the root cause of an exception. */
 final class RootCause {
 
   private RootCause() {}
 
-  /** Its message, or else what it is. */
+  /** Returns the root cause's message, or its class name if it has no message. */
   static String message(Throwable thrown) {
     Throwable root = thrown;
     while (root.getCause() != null) {

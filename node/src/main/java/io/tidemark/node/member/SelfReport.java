@@ -2,18 +2,18 @@ package io.tidemark.node.member;
 
 import io.tidemark.node.peer.Vitals;
 
-/** Port: what a node says of itself when its peers ask. Safe for use by many threads; quick. */
+/** The status that a node reports to its peers. Implementations are thread-safe and don't block. */
 public interface SelfReport {
 
-  /** The program's version. */
+  /** Returns the Tidemark version. */
   String version();
 
-  /** Why this node can't issue; empty if it can. */
+  /** Returns why this node can't issue IDs, or an empty string if it can. */
   String trouble();
 
-  /** Its wall clock, Unix time. */
+  /** Returns the node's wall clock as Unix time. */
   long clockMillis();
 
-  /** What else it says of itself. */
+  /** Returns the node's drain state and resource usage. */
   Vitals vitals();
 }

@@ -15,9 +15,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The latest that this node has seen of the others, for them to check their disks by. In memory,
- * and in a file from time to time, so that it is known after all were restarted. Only ever moves
- * forward. Safe for use by many threads.
+ * The latest progress that this node has observed for each peer. A starting peer compares its disk
+ * with it to detect a stale copy. The values only increase. They are kept in memory and saved
+ * periodically, so that they survive a restart of the whole cluster. Thread-safe.
  */
 final class SightingBook {
 
@@ -50,34 +50,34 @@ final class SightingBook {
       boolean versioned = content.path("version").isInt();
       if (versioned && content.path("version").asInt() > VERSION) {
         throw new IOException(
-            "%s is of version %d, and this node knows up to %d; upgrade this node"
+            "%s is of version %d, and this node supports up to %d; upgrade this node"
                 .formatted(path, content.path("version").asInt(), VERSION));
       }
-      // Before there were versions, the file held the sightings alone.
+      // // The unversioned format contains only the map.
       JSON.convertValue(versioned ? content.path("seen") : content, SEEN)
-          .forEach((name, sighting) -> book.seen.put(new NodeName(name), sighting));
+          .forEach((name, progress) -> book.seen.put(new NodeName(name), progress));
     } catch (JsonProcessingException | IllegalArgumentException e) {
-      throw new IOException("%s can't be understood".formatted(path), e);
+      throw new IOException("%s can't be parsed".formatted(path), e);
     }
     return book;
   }
 
-  /** What is known of a node. */
+  /** Returns the observed progress of a node. */
   synchronized Sighting of(NodeName node) {
     return seen.getOrDefault(node, Sighting.NOTHING);
   }
 
-  /** Adds what was just seen. */
-  synchronized void see(NodeName node, Sighting sighting) {
+  /** Merges a new observation. */
+  synchronized void see(NodeName node, Sighting progress) {
     Sighting before = of(node);
-    Sighting after = before.or(sighting);
+    Sighting after = before.or(progress);
     if (!after.equals(before)) {
       seen.put(node, after);
       changed = true;
     }
   }
 
-  /** Writes the file if there is anything new. */
+  /** Writes the file if anything has changed. */
   void save() throws IOException {
     Map<String, Sighting> content = new TreeMap<>();
     synchronized (this) {
@@ -85,7 +85,7 @@ final class SightingBook {
         return;
       }
       changed = false;
-      seen.forEach((node, sighting) -> content.put(node.value(), sighting));
+      seen.forEach((node, progress) -> content.put(node.value(), progress));
     }
     boolean written = false;
     try {
@@ -93,12 +93,12 @@ final class SightingBook {
       written = true;
     } finally {
       if (!written) {
-        again();
+        markChanged();
       }
     }
   }
 
-  private synchronized void again() {
+  private synchronized void markChanged() {
     changed = true;
   }
 

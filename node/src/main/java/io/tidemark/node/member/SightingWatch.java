@@ -14,9 +14,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Writes down what a running member sees of the others, whenever it is asked to look. One thread.
- */
+/** Records the progress of the other members each time it is polled. Not thread-safe. */
 final class SightingWatch {
 
   private static final Logger LOG = LoggerFactory.getLogger(SightingWatch.class);
@@ -25,7 +23,7 @@ final class SightingWatch {
   private final Supplier<SortedMap<NodeName, Long>> heldIndexes;
   private final SightingBook book;
 
-  /** Port: reads what this node has applied. */
+  /** Reads this node's applied state. */
   @FunctionalInterface
   interface StateReader {
     <R> R read(Function<? super View, R> query);
@@ -38,7 +36,7 @@ final class SightingWatch {
     this.book = book;
   }
 
-  /** Looks once. What can't be written stays in memory, and is tried again at the next look. */
+  /** Records the current progress. If the file can't be written, the next poll retries. */
   void look() {
     state.read(SightingWatch::incarnations).forEach(book::see);
     Membership members = state.read(view -> view.cluster().members());
@@ -46,8 +44,9 @@ final class SightingWatch {
         .get()
         .forEach(
             (node, held) -> {
-              // Ratis says 0 also for a member that it has heard nothing of, and tells of newcomers
-              // that may be given up.
+              // // Ratis also reports 0 for a member that it has never heard from, and it includes
+              // joining nodes whose
+              // addition may be aborted.
               if (held > 0 && members.contains(node)) {
                 book.see(node, new Sighting(0, "", held));
               }
@@ -55,22 +54,22 @@ final class SightingWatch {
     try {
       book.save();
     } catch (IOException e) {
-      LOG.warn("what was seen of other nodes could not be written", e);
+      LOG.warn("the observed progress of other nodes could not be saved", e);
     }
   }
 
   private static SortedMap<NodeName, Sighting> incarnations(View view) {
-    SortedMap<NodeName, Sighting> sightings = new TreeMap<>();
+    SortedMap<NodeName, Sighting> progress = new TreeMap<>();
     view.cluster()
         .current()
         .forEach(
             (node, number) -> {
               IncarnationRecord incarnation = view.incarnations().get(number);
-              sightings.put(
+              progress.put(
                   node,
                   new Sighting(
                       number.value(), incarnation == null ? "" : incarnation.processNonce(), -1));
             });
-    return sightings;
+    return progress;
   }
 }

@@ -15,10 +15,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a node may skip an entry of the log. A replica that applied it and one that
- * skipped it would part for ever, and what the one has told its clients the other would give away
- * again. So all members must have failed it and be told to skip it, not a majority; once recorded,
- * it is for ever, and who starts later follows.
+ * Decides whether a node may skip a log entry. A replica that applied the entry and one that
+ * skipped it would diverge permanently, and one could reissue the other's IDs. So a majority is not
+ * enough: the entry must have failed on every member, and every member must be configured to skip
+ * it. A recorded agreement is permanent, and nodes that start later adopt it.
  */
 final class SkipAgreement {
 
@@ -29,9 +29,9 @@ final class SkipAgreement {
   private final long snapshotIndex;
 
   /**
-   * @param wanted what this node was told to skip
-   * @param snapshotIndex of the newest snapshot; what it covers was applied here, unless it is on
-   *     record as skipped
+   * @param wanted the entry that this node is configured to skip
+   * @param snapshotIndex the index of the newest snapshot; every entry up to it was applied here
+   *     unless it is recorded as skipped
    */
   SkipAgreement(
       NodeName self,
@@ -47,17 +47,16 @@ final class SkipAgreement {
   }
 
   /**
-   * Accepts what this node was told, or throws. What it accepts it offers, durably: from then on it
-   * can't go back.
+   * Validates the configured entry and durably offers to skip it. An offer can't be withdrawn.
    *
-   * @throws StartRefusedException if the entry did not fail here
+   * @throws StartRefusedException if the entry did not fail on this node
    */
   void require() throws IOException, StartRefusedException {
     Optional<LogPosition> offered = entries.offered();
     if (offered.isPresent() && !offered.equals(wanted)) {
       throw new StartRefusedException(
           Kind.CONFLICT,
-          "node %s has offered to skip entry %s, and others may have skipped it since; start it with --skip-entry %s, as all members"
+          "node %s has offered to skip entry %s, and others may have skipped it since; start it with --skip-entry %s, like all other members"
               .formatted(self, text(offered.get()), text(offered.get())));
     }
     if (wanted.isEmpty()) {
@@ -66,7 +65,7 @@ final class SkipAgreement {
     if (!wanted.equals(entries.failed()) || snapshotIndex >= wanted.get().index()) {
       throw new StartRefusedException(
           Kind.CONFLICT,
-          "node %s was told to skip entry %s, but %s; only an entry that fails on every node can be skipped"
+          "node %s is configured to skip entry %s, but %s; only an entry that fails on every node can be skipped"
               .formatted(
                   self,
                   text(wanted.get()),
@@ -78,12 +77,12 @@ final class SkipAgreement {
     entries.offer(wanted.get());
   }
 
-  /** After the replica's directory was emptied. */
+  /** Records the skipped entries again after the replica's directory was emptied. */
   void recordAnew() throws IOException {
     entries.recordAnew();
   }
 
-  /** What peers are told. */
+  /** Returns the offered and agreed skips, as reported to peers. */
   Probe.Skips told() {
     return told(entries, wanted.orElse(null));
   }
@@ -95,10 +94,12 @@ final class SkipAgreement {
   }
 
   /**
-   * Takes over what the members have agreed on, and agrees if all others do.
+   * Adopts the skips that the members have agreed on, and records this node's offer as agreed once
+   * all other members make the same offer.
    *
-   * @return what it still waits for; empty if nothing
-   * @throws StartRefusedException if this node's snapshot may hold what the members skip
+   * @return what this node is still waiting for, or empty
+   * @throws StartRefusedException if this node's snapshot may include an entry that the members
+   *     skip
    */
   Optional<String> settle(SortedMap<NodeName, ProbeRounds.Response> responses)
       throws IOException, StartRefusedException {
@@ -142,10 +143,10 @@ final class SkipAgreement {
     SortedMap<NodeName, Probe.Skips> members = new TreeMap<>();
     responses.forEach(
         (name, response) -> {
-          if (response instanceof ProbeRounds.Response.Answered(Probe.Answer answer)
-              && clusterId.equals(answer.clusterId())
-              && answer.skips() != null) {
-            members.put(name, answer.skips());
+          if (response instanceof ProbeRounds.Response.Answered(Probe.Answer probe)
+              && clusterId.equals(probe.clusterId())
+              && probe.skips() != null) {
+            members.put(name, probe.skips());
           }
         });
     return members;

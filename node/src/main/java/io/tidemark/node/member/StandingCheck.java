@@ -22,13 +22,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Whether a node with a past may run Raft: it still belongs to the cluster, and its disk is the one
- * that it had last. Asks round by round, until a majority of the voters has answered; of those that
- * the latest configuration names which any of them knows of. One thread.
+ * Checks whether a node with existing data may run Raft: it must still be a member, and its disk
+ * must not be a stale copy. Probes in rounds until a majority of the voters has responded, using
+ * the latest configuration that any responder knows. Not thread-safe.
  */
 final class StandingCheck {
 
-  /** A node that is not a member has registered nothing that could be missing. */
+  /** A joining node has registered no incarnation that its disk could be missing. */
   private static final long ANY_INCARNATION = Long.MAX_VALUE;
 
   private final NodeConfig config;
@@ -39,7 +39,7 @@ final class StandingCheck {
   private final ExchangeClient client;
   private Members latest;
 
-  /** Who belongs to the cluster, as somebody knows it. */
+  /** A configuration, and the source that reported it. */
   private record Members(
       long index, SortedMap<NodeName, HostPort> addresses, Set<NodeName> listeners, String source) {
 
@@ -50,18 +50,18 @@ final class StandingCheck {
     }
   }
 
-  /** Whether to go on. */
+  /** The result of one round. */
   sealed interface Verdict {
     /** The node may run Raft. */
     record Passed() implements Verdict {}
 
-    /** Too few have answered yet. */
+    /** Too few members have responded so far. */
     record Waiting(String reason) implements Verdict {}
   }
 
   /**
-   * @param lastIndex of the log or of a snapshot on this disk
-   * @param skips what is skipped of the log
+   * @param lastIndex the last index in this node's log or snapshots
+   * @param skips the agreement on skipped log entries
    */
   StandingCheck(
       NodeConfig config,
@@ -86,22 +86,22 @@ final class StandingCheck {
             identity.membersIndex(), identity.peers(), identity.listeners(), "this directory");
   }
 
-  /** One round of questions. */
+  /** Runs one round of probes. */
   Verdict ask() throws IOException, StartRefusedException {
-    SortedMap<NodeName, HostPort> asked = new TreeMap<>(config.peers());
-    asked.putAll(identity.peers());
-    asked.putAll(latest.addresses());
+    SortedMap<NodeName, HostPort> targets = new TreeMap<>(config.peers());
+    targets.putAll(identity.peers());
+    targets.putAll(latest.addresses());
     SortedMap<NodeName, ProbeRounds.Response> responses =
-        new ProbeRounds(config.name(), asked, client).ask();
+        new ProbeRounds(config.name(), targets, client).ask();
     SortedMap<NodeName, Probe.Answer> members = ofThisCluster(responses);
     members.forEach(this::learn);
     requireOwnCluster(responses);
     requireMembership();
-    Verdict verdict = judge(members);
+    Verdict verdict = evaluate(members);
     return verdict instanceof Verdict.Passed ? settle(responses) : verdict;
   }
 
-  /** The members must also agree on what of the log they skip. */
+  /** Checks that the members also agree on which log entries to skip. */
   private Verdict settle(SortedMap<NodeName, ProbeRounds.Response> responses)
       throws IOException, StartRefusedException {
     SortedMap<NodeName, ProbeRounds.Response> ofMembers = new TreeMap<>(responses);
@@ -112,54 +112,54 @@ final class StandingCheck {
         .orElseGet(Verdict.Passed::new);
   }
 
-  private Verdict judge(SortedMap<NodeName, Probe.Answer> answers) throws StartRefusedException {
+  private Verdict evaluate(SortedMap<NodeName, Probe.Answer> probes) throws StartRefusedException {
     SortedSet<NodeName> voters = latest.voters();
-    SortedMap<NodeName, Sighting> sightings = new TreeMap<>();
-    answers.forEach(
-        (name, answer) -> {
+    SortedMap<NodeName, Sighting> observed = new TreeMap<>();
+    probes.forEach(
+        (name, probe) -> {
           if (voters.contains(name)) {
-            sightings.put(name, answer.seen());
+            observed.put(name, probe.seen());
           }
         });
-    // A joining node votes once its log has the configuration that takes it in.
+    // // A joining node is a voter once its log has the configuration that adds it.
     boolean votes =
         voters.contains(config.name())
             && (identity.phase() != Identity.Phase.JOINING || lastIndex >= latest.index());
     int majority = voters.size() / 2 + 1;
-    if (sightings.size() + (votes ? 1 : 0) < majority) {
+    if (observed.size() + (votes ? 1 : 0) < majority) {
       SortedSet<NodeName> others = new TreeSet<>(voters);
       others.remove(config.name());
       return new Verdict.Waiting(
-          "node %s waits for a majority of cluster %s before it votes; %s of %s other members answered: %s; start the others"
+          "node %s waits for a majority of cluster %s before it votes; %s of %s other members responded: %s; start the others"
               .formatted(
                   config.name(),
                   identity.clusterId(),
-                  sightings.size(),
+                  observed.size(),
                   others.size(),
-                  sightings.keySet()));
+                  observed.keySet()));
     }
-    Optional<String> refusal = SightingCheck.refusal(config.name(), own, sightings);
+    Optional<String> refusal = SightingCheck.refusal(config.name(), own, observed);
     if (refusal.isPresent()) {
       throw new StartRefusedException(Kind.CONFLICT, refusal.get());
     }
     return new Verdict.Passed();
   }
 
-  /** The answers of members of this cluster that remember what they have seen. */
+  /** Returns the responses from nodes of this cluster that have loaded their observations. */
   private SortedMap<NodeName, Probe.Answer> ofThisCluster(
       SortedMap<NodeName, ProbeRounds.Response> responses) {
-    SortedMap<NodeName, Probe.Answer> answers = new TreeMap<>();
+    SortedMap<NodeName, Probe.Answer> probes = new TreeMap<>();
     responses.forEach(
         (name, response) -> {
-          if (response instanceof ProbeRounds.Response.Answered(Probe.Answer answer)
-              && identity.clusterId().equals(answer.clusterId())
-              && (answer.phase() == Probe.Phase.FORMED
-                  || answer.phase() == Probe.Phase.PREPARED
-                  || answer.phase() == Probe.Phase.JOINING)) {
-            answers.put(name, answer);
+          if (response instanceof ProbeRounds.Response.Answered(Probe.Answer probe)
+              && identity.clusterId().equals(probe.clusterId())
+              && (probe.phase() == Probe.Phase.FORMED
+                  || probe.phase() == Probe.Phase.PREPARED
+                  || probe.phase() == Probe.Phase.JOINING)) {
+            probes.put(name, probe);
           }
         });
-    return answers;
+    return probes;
   }
 
   /**
@@ -172,9 +172,9 @@ final class StandingCheck {
     for (NodeName voter : latest.voters()) {
       String clusterId =
           switch (responses.get(voter)) {
-            case ProbeRounds.Response.Answered(Probe.Answer answer)
-                when answer.phase() == Probe.Phase.FORMED ->
-                answer.clusterId();
+            case ProbeRounds.Response.Answered(Probe.Answer probe)
+                when probe.phase() == Probe.Phase.FORMED ->
+                probe.clusterId();
             case ProbeRounds.Response.WrongNode(PeerId actual) -> actual.clusterId();
             case null, default -> null;
           };
@@ -196,7 +196,9 @@ final class StandingCheck {
     }
   }
 
-  /** A joining node, by what is known of the members now; once the check has passed. */
+  /**
+   * Returns a joining node's identity with the latest known members. Call after the check passed.
+   */
   Identity joining() {
     return latest.addresses().containsKey(config.name())
         ? identity
@@ -214,17 +216,17 @@ final class StandingCheck {
     return all;
   }
 
-  private void learn(NodeName from, Probe.Answer answer) {
-    if (answer.membersIndex() > latest.index()) {
+  private void learn(NodeName from, Probe.Answer probe) {
+    if (probe.membersIndex() > latest.index()) {
       SortedMap<NodeName, HostPort> addresses = new TreeMap<>();
-      answer
+      probe
           .peers()
           .forEach((name, address) -> addresses.put(new NodeName(name), HostPort.parse(address)));
       latest =
           new Members(
-              answer.membersIndex(),
+              probe.membersIndex(),
               addresses,
-              answer.listeners().stream().map(NodeName::new).collect(Collectors.toSet()),
+              probe.listeners().stream().map(NodeName::new).collect(Collectors.toSet()),
               "node " + from);
     }
   }
@@ -235,7 +237,7 @@ final class StandingCheck {
         && !latest.addresses().containsKey(config.name())) {
       throw new StartRefusedException(
           Kind.CONFLICT,
-          "node %s was removed from cluster %s, whose members are %s as of log index %d, as %s knows; to bring the node back, add it as a new member with an empty directory"
+          "node %s was removed from cluster %s, whose members are %s as of log index %d, according to %s; to bring the node back, add it as a new member with an empty directory"
               .formatted(
                   config.name(),
                   identity.clusterId(),
@@ -248,7 +250,7 @@ final class StandingCheck {
         && !Objects.equals(current, identity.peers().get(config.name()))) {
       throw new StartRefusedException(
           Kind.CONFLICT,
-          "node %s of cluster %s has moved to %s, as %s knows, and this directory is from before the move; start the node at its new address, with the directory that it has there"
+          "node %s of cluster %s has moved to %s, according to %s, and this directory is from before the move; start the node at its new address, with the directory that it has there"
               .formatted(config.name(), identity.clusterId(), current, latest.source()));
     }
   }

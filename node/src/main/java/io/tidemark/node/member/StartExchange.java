@@ -33,7 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What a node answers while Raft does not run: what its directory says. */
+/** Handles peer requests from the data directory's contents while Raft is not running. */
 final class StartExchange implements PeerExchange {
 
   private final NodeConfig config;
@@ -41,7 +41,7 @@ final class StartExchange implements PeerExchange {
   private volatile @Nullable Opened opened;
   private volatile @Nullable String wanted;
   private volatile Probe.Skips skips = Probe.Skips.NONE;
-  private volatile boolean askedBySelf;
+  private volatile boolean probedBySelf;
   private volatile Move move = Move.NONE;
   private volatile @Nullable RootKey founding;
 
@@ -52,22 +52,24 @@ final class StartExchange implements PeerExchange {
     this.self = self;
   }
 
-  /** From now on the directory is answered from; before, only that this node is starting. */
+  /**
+   * Starts responding from the directory. Until then, probes only report that the node is starting.
+   */
   void open(DataDirectory directory, SightingBook book) {
     opened = new Opened(directory, book);
   }
 
-  /** By which root key a cluster is to begin that this node founds; to be told before it opens. */
+  /** Sets the root key for a cluster that this node founds. Must be called before {@link #open}. */
   void found(@Nullable RootKey rootKey) {
     founding = rootKey;
   }
 
-  /** The cluster that this node is to join, as far as that is known. */
+  /** Sets the cluster that this node wants to join; null while that is unknown. */
   void want(@Nullable String clusterId) {
     wanted = clusterId;
   }
 
-  /** From now on the node applies for admission at its new address, although it has a past. */
+  /** Makes the node apply for admission at its new address, although it already has an identity. */
   void applyAgain(String clusterId) {
     wanted = clusterId;
     move = Move.NODE;
@@ -83,32 +85,34 @@ final class StartExchange implements PeerExchange {
     move = Move.NONE;
   }
 
-  /** Whether a question of this node came back to it: what its peers know leads here. */
+  /**
+   * Returns whether this node received its own probe, which proves that its address leads to it.
+   */
   boolean wasAskedBySelf() {
-    return askedBySelf;
+    return probedBySelf;
   }
 
-  /** From now on peers are told what this node skips, or would. */
+  /** Sets the offered and agreed skips that are reported to peers. */
   void tell(Probe.Skips found) {
     skips = found;
   }
 
   @Override
   public CompletableFuture<Probe.Answer> probe(Probe.Request request) {
-    askedBySelf |= request.node().equals(config.name().value());
+    probedBySelf |= request.node().equals(config.name().value());
     Opened now = opened;
     if (now == null) {
-      return told(Probe.Phase.STARTING, null);
+      return fromConfig(Probe.Phase.STARTING, null);
     }
     @Nullable Identity identity = now.directory().identity().orElse(null);
     if (identity == null) {
       return config.join() == null
-          ? told(Probe.Phase.EMPTY, null)
-          : told(Probe.Phase.APPLICANT, wanted);
+          ? fromConfig(Probe.Phase.EMPTY, null)
+          : fromConfig(Probe.Phase.APPLICANT, wanted);
     }
     Move moving = move;
     if (moving != Move.NONE && identity.phase() == Identity.Phase.FORMED) {
-      return told(
+      return fromConfig(
           moving == Move.NODE ? Probe.Phase.APPLICANT : Probe.Phase.STARTING,
           identity.clusterId(),
           identity.membersIndex());
@@ -117,12 +121,13 @@ final class StartExchange implements PeerExchange {
         recorded(identity, now.book().of(new NodeName(request.node())), skips));
   }
 
-  /** What a node answers that has nothing on disk. */
-  private CompletableFuture<Probe.Answer> told(Probe.Phase phase, @Nullable String clusterId) {
-    return told(phase, clusterId, -1);
+  /** Builds a probe response from the node's configuration rather than its identity file. */
+  private CompletableFuture<Probe.Answer> fromConfig(
+      Probe.Phase phase, @Nullable String clusterId) {
+    return fromConfig(phase, clusterId, -1);
   }
 
-  private CompletableFuture<Probe.Answer> told(
+  private CompletableFuture<Probe.Answer> fromConfig(
       Probe.Phase phase, @Nullable String clusterId, long membersIndex) {
     return CompletableFuture.completedFuture(
         new Probe.Answer(
@@ -137,7 +142,7 @@ final class StartExchange implements PeerExchange {
             text(founding)));
   }
 
-  /** What a node answers by its identity file. */
+  /** Builds a probe response from the identity file. */
   static Probe.Answer recorded(Identity identity, Probe.Sighting seen, Probe.Skips skips) {
     return new Probe.Answer(
         identity.node().value(),
@@ -203,7 +208,7 @@ final class StartExchange implements PeerExchange {
         new HandOver.Answer(null, "node %s is starting".formatted(config.name())));
   }
 
-  /** Records that the leader takes this node in; from then on it may run Raft. */
+  /** Records that the leader has admitted this node, which may then run Raft. */
   @Override
   public CompletableFuture<Admit.Answer> admit(Admit.Request request) {
     Opened now = opened;
@@ -237,7 +242,10 @@ final class StartExchange implements PeerExchange {
         && request.membersIndex() > identity.membersIndex();
   }
 
-  /** The storage first, as in forming: an identity without it is never mistaken for a new one. */
+  /**
+   * Creates the storage before the identity, as formation does, so that a member that lost its
+   * storage is never mistaken for a new one.
+   */
   private void admitted(DataDirectory directory, Admit.Request request) throws IOException {
     SortedMap<NodeName, HostPort> members = new TreeMap<>();
     request
@@ -293,7 +301,7 @@ final class StartExchange implements PeerExchange {
     return CompletableFuture.completedFuture(new Dismiss.Answer(false));
   }
 
-  /** Names and addresses as they travel. */
+  /** Converts names and addresses to their wire format. */
   static SortedMap<String, String> texts(Map<NodeName, ?> peers) {
     SortedMap<String, String> texts = new TreeMap<>();
     peers.forEach((name, address) -> texts.put(name.value(), address.toString()));

@@ -1,13 +1,13 @@
 package io.tidemark.node.member;
 
-/** Port: learns why a node that is starting does not go on. Called on the starting thread. */
+/** Is notified of why a starting node is waiting. Called on the starting thread. */
 @FunctionalInterface
 public interface StartProgress {
 
   /**
-   * The node waits, and may wait for ever.
+   * Reports that the node is waiting, possibly indefinitely.
    *
-   * @param reason one line for people: what for, and the way out
+   * @param reason one line for operators: what the node is waiting for, and how to resolve it
    */
   void waiting(String reason);
 }

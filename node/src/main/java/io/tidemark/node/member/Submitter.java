@@ -14,37 +14,40 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Submits to this node's own Raft server and says what may be concluded. Only what Ratis refuses
- * before it appends is {@link Submission.Refused}; {@code NotLeaderException} is not among that, as
- * Ratis also answers it for entries that a leader appended before it lost its leadership, and that
- * its successor may yet commit.
+ * Submits entries to the local Raft server and classifies the result. Only an entry that Ratis
+ * rejects before appending it is {@link Submission.Refused}. {@code NotLeaderException} does not
+ * qualify: Ratis also returns it for entries that a deposed leader has already appended, and that
+ * its successor may still commit.
  */
 final class Submitter {
 
   private final Division division;
-  private final LeaderAnswers answers;
+  private final LeaderAnswers pending;
 
-  Submitter(Division division, LeaderAnswers answers) {
+  Submitter(Division division, LeaderAnswers pending) {
     this.division = division;
-    this.answers = answers;
+    this.pending = pending;
   }
 
-  /** Submits, if this node leads. Completes normally, soon after the timeout at the latest. */
+  /**
+   * Submits an entry if this node is the leader. Completes normally, at the latest shortly after
+   * the timeout.
+   */
   CompletableFuture<Submission> submit(byte[] entry, long timeoutMillis) {
     if (!division.isLeaderReady()) {
       return CompletableFuture.completedFuture(
-          new Submission.Refused("node %s does not lead".formatted(division.self())));
+          new Submission.Refused("node %s is not the leader".formatted(division.self())));
     }
-    return answers.of(
+    return pending.of(
         division.self(),
         division
             .write(Message.valueOf(ByteString.copyFrom(entry)))
-            .<Submission>thenApply(this::concluded)
+            .<Submission>thenApply(this::toSubmission)
             .exceptionally(thrown -> new Submission.Unknown(reason(thrown))),
         timeoutMillis);
   }
 
-  private Submission concluded(RaftClientReply reply) {
+  private Submission toSubmission(RaftClientReply reply) {
     if (reply.isSuccess() && reply.getMessage() instanceof RepliesMessage(var replies)) {
       return new Submission.Committed(division.positionOf(reply.getLogIndex()), replies);
     }

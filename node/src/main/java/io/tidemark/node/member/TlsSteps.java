@@ -20,13 +20,13 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.NotSslRecordException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether this node and its peers are near enough to each other on the way from clear text to TLS.
- * A node that is two steps ahead, or behind, would cut itself off from a member that is well. Who
- * does not answer in time is not waited for.
+ * Checks that this node's peer TLS mode is compatible with its peers' modes. Migration from
+ * plaintext to TLS goes in steps, and a node that is two steps away from a healthy member could not
+ * communicate with it. Peers that don't respond in time are ignored.
  */
 final class TlsSteps {
 
-  private static final long ANSWER_MILLIS_MAX = 500;
+  private static final long REQUEST_MILLIS_MAX = 500;
 
   private final NodeConfig config;
   private final ExchangeClient client;
@@ -37,28 +37,28 @@ final class TlsSteps {
   }
 
   /**
-   * Asks all peers.
+   * Checks all peers.
    *
-   * @throws StartRefusedException if this node and one of them could not call each other
+   * @throws StartRefusedException if this node and a peer could not connect to each other
    */
   void require(SortedMap<NodeName, HostPort> peers) throws StartRefusedException {
     SortedMap<NodeName, CompletableFuture<Optional<PeerTlsMode>>> modes = new TreeMap<>();
     peers.forEach(
         (peer, address) -> {
           if (!peer.equals(config.name())) {
-            modes.put(peer, ask(peer, address));
+            modes.put(peer, requestMode(peer, address));
           }
         });
     for (Map.Entry<NodeName, HostPort> peer : peers.entrySet()) {
-      CompletableFuture<Optional<PeerTlsMode>> asked = modes.get(peer.getKey());
-      Optional<PeerTlsMode> found = asked == null ? Optional.empty() : asked.join();
+      CompletableFuture<Optional<PeerTlsMode>> request = modes.get(peer.getKey());
+      Optional<PeerTlsMode> found = request == null ? Optional.empty() : request.join();
       if (found.isPresent()) {
-        requireNear(peer.getKey(), peer.getValue(), found.get());
+        requireCompatible(peer.getKey(), peer.getValue(), found.get());
       }
     }
   }
 
-  private void requireNear(NodeName peer, HostPort address, PeerTlsMode found)
+  private void requireCompatible(NodeName peer, HostPort address, PeerTlsMode found)
       throws StartRefusedException {
     PeerTlsMode own = config.peerTls().mode();
     if (!found.fits(own)) {
@@ -69,19 +69,19 @@ final class TlsSteps {
     }
   }
 
-  /** Empty if nobody says in time how it is there. */
-  private CompletableFuture<Optional<PeerTlsMode>> ask(NodeName peer, HostPort address) {
+  /** Requests a peer's TLS mode. Completes with empty if it can't be determined in time. */
+  private CompletableFuture<Optional<PeerTlsMode>> requestMode(NodeName peer, HostPort address) {
     return client
-        .call(peer, address, Call.STATUS, new Inquiry.Request(""), ANSWER_MILLIS_MAX)
+        .call(peer, address, Call.STATUS, new Inquiry.Request(""), REQUEST_MILLIS_MAX)
         .handle(TlsSteps::mode);
   }
 
   private static Optional<PeerTlsMode> mode(
-      Inquiry.@Nullable Answer answer, @Nullable Throwable thrown) {
-    if (answer != null) {
-      Vitals vitals = answer.vitals();
+      Inquiry.@Nullable Answer response, @Nullable Throwable thrown) {
+    if (response != null) {
+      Vitals vitals = response.vitals();
       TlsState tls = vitals == null ? null : vitals.tls();
-      // One that says nothing is of a version without TLS.
+      // // A peer that reports no mode runs a version without TLS.
       return Optional.of(
           tls == null || tls.mode() == null ? PeerTlsMode.OFF : PeerTlsMode.parse(tls.mode()));
     }

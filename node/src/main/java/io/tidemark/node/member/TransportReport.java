@@ -5,7 +5,7 @@ import io.tidemark.node.peer.Vitals;
 import io.tidemark.node.tls.PeerTransport;
 import java.time.Instant;
 
-/** What a node says of itself, with how it talks to its peers. */
+/** Adds the peer TLS state to a node's status report. */
 record TransportReport(SelfReport node, PeerTransport transport) implements SelfReport {
 
   @Override

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
-/** What a read index is confirmed by. */
+/** Confirms read indexes through the local Raft server and status requests to the other voters. */
 record VotersAsked(Division division, PeerSurvey survey) implements ReadIndexes.Raft {
 
   @Override

@@ -7,7 +7,9 @@ import io.tidemark.core.Reply;
 import io.tidemark.replica.AppliedListener;
 import java.util.List;
 
-/** Passes on what was applied, notes who belongs to the cluster, and wakes who waits. */
+/**
+ * Forwards apply notifications, tracks the membership, and wakes callers that wait for an index.
+ */
 record WakingListener(AppliedListener next, AppliedWaits waits, MembershipWatch membership)
     implements AppliedListener {
 

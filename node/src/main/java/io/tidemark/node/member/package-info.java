@@ -1,6 +1,6 @@
 /**
- * A node as a member of the Raft group: how it starts, how entries reach the log, and what its
- * peers may ask of it.
+ * A node as a member of the Raft group: startup, routing entries to the log, and handling peer
+ * requests.
  */
 @NullMarked
 package io.tidemark.node.member;

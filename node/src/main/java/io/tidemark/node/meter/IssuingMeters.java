@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Counts what is issued, and times what it waits for. */
+/** Metrics for issued IDs, reservations and request waits. */
 public final class IssuingMeters implements IssuingMetrics {
 
   private final Map<Kind, Counter> issued = new EnumMap<>(Kind.class);
@@ -19,7 +19,7 @@ public final class IssuingMeters implements IssuingMetrics {
   private final Map<Kind, Timer> waited = new EnumMap<>(Kind.class);
   private final Map<Kind, Counter> clockRefused = new EnumMap<>(Kind.class);
 
-  /** Meters that start at zero. */
+  /** Registers the meters. */
   public IssuingMeters(MeterRegistry registry) {
     for (Kind kind : Kind.values()) {
       String name = kind.name().toLowerCase(Locale.ROOT);
@@ -34,7 +34,7 @@ public final class IssuingMeters implements IssuingMetrics {
       waited.put(
           kind,
           Timer.builder("tidemark.request.wait")
-              .description("How long requests waited because not enough was held")
+              .description("Time that requests waited for a reservation")
               .tag("kind", name)
               .register(registry));
       clockRefused.put(
@@ -48,7 +48,8 @@ public final class IssuingMeters implements IssuingMetrics {
 
   private static Timer refill(MeterRegistry registry, String kind, String outcome) {
     return Timer.builder("tidemark.refill")
-        .description("From asking for a range, window or worker number to its committed answer")
+        .description(
+            "Time from requesting a range, window or worker number until its outcome is known")
         .tag("kind", kind)
         .tag("outcome", outcome)
         .publishPercentiles(0.5, 0.99)

@@ -9,7 +9,7 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts and tells what happens to this member's snapshots and followers. */
+/** Counts and logs snapshot, follower and peer events. */
 public final class RaftEventMeters implements RaftEvents {
 
   private static final Logger LOG = LoggerFactory.getLogger(RaftEventMeters.class);
@@ -20,22 +20,22 @@ public final class RaftEventMeters implements RaftEvents {
   private final Counter slow;
   private final Counter mismatches;
 
-  /** Meters that start at zero. */
+  /** Registers the meters. */
   public RaftEventMeters(MeterRegistry registry) {
     taken = counter(registry, "snapshot.taken", "Snapshots that this node has taken");
     failed =
-        counter(registry, "snapshot.failed", "Snapshots, or witnesses, that could not be written");
-    refused =
-        counter(
-            registry, "snapshot.refused", "Received snapshots that were broken and thrown away");
-    slow =
-        counter(
-            registry, "raft.follower.slow", "Times that a follower was silent for long, on leader");
-    mismatches =
         counter(
             registry,
-            "peer.mismatches",
-            "Peer requests that reached another node than their addressee");
+            "snapshot.failed",
+            "Snapshots or durability markers that could not be written");
+    refused =
+        counter(registry, "snapshot.refused", "Received snapshots that were corrupt and discarded");
+    slow =
+        counter(
+            registry,
+            "raft.follower.slow",
+            "Times that this node, as leader, found a follower unresponsive");
+    mismatches = counter(registry, "peer.mismatches", "Peer requests that reached the wrong node");
   }
 
   @Override

@@ -14,12 +14,12 @@ import io.tidemark.node.member.RaftState;
 import java.time.InstantSource;
 import java.util.function.ToDoubleFunction;
 
-/** Shows Raft's state here. */
+/** Gauges for this node's Raft state. */
 public final class RaftMeters {
 
   private RaftMeters() {}
 
-  /** Shows a member from now on. */
+  /** Registers the gauges of a member. */
   public static void register(
       MeterRegistry registry, RaftMember member, NodeName self, InstantSource wall) {
     gauge(registry, member, "leader", "1 on the leader", s -> s.role().equals("leader") ? 1 : 0);
@@ -39,7 +39,7 @@ public final class RaftMeters {
         "Committed entries that are not applied here yet",
         s -> Math.max(0, s.commitIndex() - s.appliedIndex()));
     Gauge.builder("tidemark.raft.leader.known", member, m -> m.leader() == null ? 0 : 1)
-        .description("1 while a leader is in sight")
+        .description("1 while a leader is known")
         .register(registry);
     Gauge.builder(
             "tidemark.raft.voter",
@@ -57,7 +57,7 @@ public final class RaftMeters {
         .description("Rows of the replicated state")
         .register(registry);
     Gauge.builder("tidemark.state.rows.max", member, m -> m.read(view -> view.cluster().rowsMax()))
-        .description("Limit of the rows; from 80 % on nothing new is taken in")
+        .description("Row limit; new objects are rejected from 80% of it")
         .register(registry);
     for (TableEncoding<?, ?> table : Schema.CURRENT.tables()) {
       if (table.id().hasBudget()) {
@@ -68,7 +68,7 @@ public final class RaftMeters {
         .description("Size of the log's files")
         .register(registry);
     Gauge.builder("tidemark.snapshot.index", member, m -> m.latestSnapshot().index())
-        .description("Where the newest snapshot ends in the log; -1 without one")
+        .description("Last log index in the newest snapshot; -1 without one")
         .register(registry);
     Gauge.builder("tidemark.snapshot.size.bytes", member, m -> m.files().snapshotBytes())
         .description("Size of the newest snapshot; 0 without one")
@@ -77,7 +77,7 @@ public final class RaftMeters {
             "tidemark.snapshot.age.seconds",
             member,
             m -> Math.max(0, wall.millis() - m.files().snapshotMillis()) / 1e3)
-        .description("Since the newest snapshot was written, or since the start without one")
+        .description("Age of the newest snapshot, or time since startup if there is none")
         .register(registry);
     Gauge.builder(
             "tidemark.peer.certificate.seconds",
@@ -86,11 +86,11 @@ public final class RaftMeters {
                 m.certificateEnd()
                     .map(end -> (end.toEpochMilli() - wall.millis()) / 1e3)
                     .orElse(Double.NaN))
-        .description("Until the certificate ends by which peers know this node")
+        .description("Time until this node's peer certificate expires")
         .register(registry);
   }
 
-  /** Of a table whose rows don't count towards the limit of the whole state. */
+  /** Registers the gauges of a table that has its own row limit, outside the overall one. */
   private static void budget(MeterRegistry registry, RaftMember member, TableId<?, ?> table) {
     Gauge.builder("tidemark.state.table.rows", member, m -> m.read(view -> countOf(view, table)))
         .tag("table", table.name())
@@ -98,11 +98,11 @@ public final class RaftMeters {
         .register(registry);
     Gauge.builder("tidemark.state.table.rows.max", table, TableId::rowsMax)
         .tag("table", table.name())
-        .description("Limit of the table's rows; from 80 % on nothing new is taken in")
+        .description("Row limit of the table; new objects are rejected from 80% of it")
         .register(registry);
   }
 
-  /** Requests share rows, but not their limit. */
+  /** Idempotency records are batched into rows, but their limit counts records. */
   private static long countOf(View view, TableId<?, ?> table) {
     return table.equals(AnswerBatch.TABLE) ? AnswerCount.of(view) : view.table(table).rows();
   }

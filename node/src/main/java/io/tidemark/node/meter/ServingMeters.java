@@ -13,11 +13,11 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Shows what a node that serves holds, and how long that will do. */
+/** Gauges for what a serving node has reserved, and how long it will last. */
 public final class ServingMeters {
 
-  /** For how many sequences a scrape of the metrics looks up how much is left. */
-  private static final int STANDINGS_MAX = 1_000;
+  /** The most sequences whose remaining capacity one metrics scrape looks up. */
+  private static final int SEQUENCES_MAX = 1_000;
 
   private final Issuers opened;
   private final PeriodClock periodClock;
@@ -26,10 +26,10 @@ public final class ServingMeters {
   private final InstantSource wall;
 
   /**
-   * The meters of a process that is registered.
+   * Creates the gauges of a registered process.
    *
-   * @param opened what it issues by
-   * @param outlook tells how much is left of a sequence
+   * @param opened the node's issuers
+   * @param outlook computes the remaining capacity of a sequence
    */
   public ServingMeters(
       Issuers opened,
@@ -44,12 +44,12 @@ public final class ServingMeters {
     this.wall = wall;
   }
 
-  /** Shows them from now on. */
+  /** Registers the gauges. */
   public void register(
       MeterRegistry registry, IncarnationNumber number, Confirmation confirmation) {
     Gauge.builder("tidemark.confirmed.seconds", confirmation, Confirmation::remainingSeconds)
         .description(
-            "How long this node may go by the rules it knows without hearing of a majority")
+            "Time for which this node may still use its cached rules without reaching a majority")
         .register(registry);
     Gauge.builder("tidemark.buffer.values", opened, Issuers::sequenceValuesHeld)
         .description("Sequence values that this node could issue from memory")
@@ -65,40 +65,40 @@ public final class ServingMeters {
             "tidemark.layout.exhaustion.seconds",
             opened,
             o -> (o.endMillis() - wall.millis()) / 1e3)
-        .description("How long the first layout of IDs in use to run out of time still has IDs")
+        .description("Time until the first ID layout in use runs out of timestamps")
         .register(registry);
     Gauge.builder("tidemark.sequence.left.ratio", () -> leastLeft())
         .description("The smallest share of values left of any sequence that this node issues for")
         .register(registry);
     Gauge.builder("tidemark.sequence.exhaustion.seconds", () -> soonestExhaustionSeconds())
         .description(
-            "Until the first of these sequences is used up if it goes on as lately; infinite if"
-                + " none is within its period")
+            "Time until the first of this node's sequences is exhausted at its recent rate;"
+                + " infinite if none is exhausted within its period")
         .register(registry);
     Gauge.builder("tidemark.incarnation", number, IncarnationNumber::value)
-        .description("Number of this process")
+        .description("Incarnation number of this process")
         .register(registry);
     Gauge.builder("tidemark.clock.offset.seconds", periodClock, this::clockOffsetSeconds)
-        .description("This node's clock minus what the clocks of a majority have reached")
+        .description("This node's clock minus the time that a majority of the clocks has reached")
         .register(registry);
   }
 
   private double leastLeft() {
-    return standings().mapToDouble(Standing::leftShare).min().orElse(1);
+    return statuses().mapToDouble(Standing::leftShare).min().orElse(1);
   }
 
   private double soonestExhaustionSeconds() {
-    return standings()
-        .flatMap(standing -> standing.exhausted().stream())
+    return statuses()
+        .flatMap(status -> status.exhausted().stream())
         .mapToDouble(end -> Math.max(0, end.toEpochMilli() - wall.millis()) / 1e3)
         .min()
         .orElse(Double.POSITIVE_INFINITY);
   }
 
-  /** Of some of the sequences in use; a node may issue for very many. */
-  private Stream<Standing> standings() {
+  /** Returns the status of a bounded sample of the sequences in use, which may be very many. */
+  private Stream<Standing> statuses() {
     return opened.keysInUse().stream()
-        .limit(STANDINGS_MAX)
+        .limit(SEQUENCES_MAX)
         .flatMap(
             key ->
                 state.read(

@@ -6,19 +6,19 @@ import io.tidemark.node.peer.Vitals;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
-/** Shows how this node is off: its duty, its disk, its live store. */
+/** Gauges for this node's drain state, disk and live store. */
 public final class VitalsMeters {
 
   private VitalsMeters() {}
 
-  /** A size that is not known yet is shown as none at all. */
+  /** Registers the gauges. A size that is not known yet is reported as NaN. */
   public static void register(MeterRegistry registry, Supplier<Vitals> vitals) {
-    gauge(registry, vitals, "draining", "1 while off duty", v -> v.draining() ? 1 : 0);
+    gauge(registry, vitals, "draining", "1 while drained or stopping", v -> v.draining() ? 1 : 0);
     gauge(
         registry,
         vitals,
         "disk.usable.bytes",
-        "What can still be written to the disk of the data directory",
+        "Usable space on the disk of the data directory",
         v -> known(v.diskUsableBytes(), v.diskTotalBytes()));
     gauge(
         registry,
@@ -36,7 +36,7 @@ public final class VitalsMeters {
         registry,
         vitals,
         "map.max.bytes",
-        "The most that the live store can take",
+        "Maximum size of the live store",
         v -> known(v.mapBytes(), v.mapBytes()));
   }
 

@@ -1,4 +1,4 @@
-/** What a node shows of itself as metrics. */
+/** A node's metrics. */
 @NullMarked
 package io.tidemark.node.meter;
 

@@ -19,15 +19,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Says how the cluster and this node are. */
+/** Reports the status of the cluster and the health of this node. */
 public final class ClusterDesk {
 
-  /** How long the other members have to answer. */
+  /** How long the other members have to respond. */
   private static final long STATUS_MILLIS_MAX = 800;
 
   private ClusterDesk() {}
 
-  /** Asks all members; blocks for as long as they may take. */
+  /** Requests the status of all members. Blocks until they respond or time out. */
   public static Overview overview(
       NodeConfig config, @Nullable RaftMember member, String trouble, long nowMillis) {
     if (member == null) {
@@ -65,7 +65,9 @@ public final class ClusterDesk {
         Optional.of(new StoredAccess(member::read, member.rootKey() != null).access().mode()));
   }
 
-  /** How this node is, by its member and by why it can't issue. */
+  /**
+   * Returns this node's health, from its Raft member and the reason why it can't issue IDs, if any.
+   */
   public static Health health(@Nullable RaftMember member, String trouble) {
     List<Check> checks = new ArrayList<>();
     boolean raft = member == null || member.isRunning();
@@ -75,13 +77,13 @@ public final class ClusterDesk {
       NodeName leader = member.leader();
       checks.add(
           new Check(
-              "leader", leader != null, leader == null ? "none is in sight" : leader.value()));
+              "leader", leader != null, leader == null ? "no leader is known" : leader.value()));
     }
     checks.add(new Check("issuing", trouble.isEmpty(), trouble));
     return new Health(raft, raft && trouble.isEmpty(), checks);
   }
 
-  /** The members as configured, while the node has not met them. */
+  /** Returns the configured members, for use before Raft has started. */
   private static List<MemberStatus> listed(NodeConfig config, String trouble, long nowMillis) {
     List<MemberStatus> members = new ArrayList<>();
     for (Map.Entry<NodeName, HostPort> peer : config.peers().entrySet()) {

@@ -18,13 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes this node off duty and back, one change at a time, on a thread of its own.
+ * Drains and resumes this node, one change at a time, on a dedicated thread.
  *
  * <ol>
- *   <li>Off duty it issues nothing. It says so before it looks whether another member serves; so of
- *       two that are drained at once, neither takes the other for the one that is left.
- *   <li>Off duty it does not lead for long. It still stands for election, because it may be the
- *       only one whose log is new enough to win, and then passes leadership on to one that serves.
+ *   <li>A drained node issues no IDs. It reports itself as drained before its final check that
+ *       another member is serving. So if two nodes are drained concurrently, they can't both rely
+ *       on the other.
+ *   <li>A drained node does not stay leader. It still campaigns, because its log may be the only
+ *       one that is recent enough to win, and then transfers leadership to a serving voter.
  * </ol>
  */
 public final class DutyDesk implements Duty {
@@ -34,8 +35,8 @@ public final class DutyDesk implements Duty {
   private static final long STATUS_MILLIS_MAX = 800;
   private static final long HAND_OVER_MILLIS_MAX = 2_000;
 
-  /** Between two looks at whether this node leads. */
-  private static final long LOOK_MILLIS = 1_000;
+  /** The interval at which a drained node checks whether it is the leader. */
+  private static final long POLL_MILLIS = 1_000;
 
   private final NodeName self;
   private final long requestMillisMax;
@@ -43,31 +44,31 @@ public final class DutyDesk implements Duty {
   private final ReplicatedLog log;
   private final Peers peers;
   private final ScheduledExecutorService thread;
-  private volatile boolean off;
+  private volatile boolean drained;
 
-  /** Port: what stops while the node is off duty. */
+  /** The work that stops while the node is drained. */
   public interface Work {
 
-    /** Whether it ever began. */
+    /** Returns whether the node has started serving. */
     boolean isOpen();
 
     /**
-     * Stops issuing, lets requests that wait finish, and burns what is held.
+     * Stops issuing IDs, lets pending requests finish, and burns reserved IDs.
      *
-     * @param why what requests are told
-     * @param millisMax how long requests may take
-     * @return whether they all ended in time
+     * @param why the error for new requests
+     * @param millisMax how long to wait for pending requests
+     * @return whether they all finished in time
      */
     boolean pause(Problem why, long millisMax) throws InterruptedException;
 
-    /** Issues again, from what is reserved from now on. */
+    /** Resumes issuing IDs, from new reservations. */
     void resume();
   }
 
   /**
-   * A node on duty.
+   * Creates the service for a node that is not drained.
    *
-   * @param thread this desk's alone; ended by its owner
+   * @param thread used only by this service; the caller shuts it down
    */
   public DutyDesk(
       NodeConfig config,
@@ -83,39 +84,39 @@ public final class DutyDesk implements Duty {
     this.thread = thread;
   }
 
-  /** Begins to look, now and then, whether leadership must be passed on. */
+  /** Starts checking periodically whether leadership must be transferred. */
   public void start() {
-    Recurring.run(thread, "pass on leadership", LOOK_MILLIS, this::passOnIfOff);
+    Recurring.run(thread, "transfer leadership", POLL_MILLIS, this::transferIfDrained);
   }
 
-  /** Whether the node is off duty. */
+  /** Returns whether the node is drained. */
   public boolean isOff() {
-    return off;
+    return drained;
   }
 
   @Override
   public CompletableFuture<Result> leave(boolean force) {
-    return CompletableFuture.supplyAsync(() -> goOff(force), thread);
+    return CompletableFuture.supplyAsync(() -> doDrain(force), thread);
   }
 
   @Override
   public CompletableFuture<Result> resume() {
-    return CompletableFuture.supplyAsync(this::comeBack, thread);
+    return CompletableFuture.supplyAsync(this::doResume, thread);
   }
 
-  private Result goOff(boolean force) {
-    if (off) {
+  private Result doDrain(boolean force) {
+    if (drained) {
       return Result.done("");
     }
     if (!work.isOpen()) {
-      return Result.refused(Verdict.NOT_SERVING, "%s does not serve yet".formatted(self));
+      return Result.refused(Verdict.NOT_SERVING, "%s is not serving yet".formatted(self));
     }
     if (!force && successors().isEmpty()) {
       return lastServing();
     }
-    off = true;
+    drained = true;
     if (!force && successors().isEmpty()) {
-      off = false;
+      drained = false;
       return lastServing();
     }
     return pause();
@@ -127,22 +128,22 @@ public final class DutyDesk implements Duty {
       quiet =
           work.pause(
               Problem.unavailable(
-                  Problem.Code.DRAINING, "%s is drained; ask another node".formatted(self)),
+                  Problem.Code.DRAINING, "%s is drained; retry on another node".formatted(self)),
               requestMillisMax);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Result.refused(Verdict.NOT_SERVING, "%s is stopping".formatted(self));
     }
-    LOG.info("node {} is drained, until it is asked back", self);
-    String leading = passOn();
+    LOG.info("node {} is drained until it is resumed", self);
+    String leading = transferLeadership();
     return Result.done(
-        quiet ? leading : "requests still waited after %d ms".formatted(requestMillisMax));
+        quiet ? leading : "requests were still pending after %d ms".formatted(requestMillisMax));
   }
 
-  private Result comeBack() {
-    if (off) {
+  private Result doResume() {
+    if (drained) {
       work.resume();
-      off = false;
+      drained = false;
       LOG.info("node {} serves again", self);
     }
     return Result.done("");
@@ -151,21 +152,24 @@ public final class DutyDesk implements Duty {
   private Result lastServing() {
     return Result.refused(
         Verdict.LAST_SERVING,
-        "no other voter serves, so draining %s would stop all issuing; force it if that is meant"
+        "no other voter serves, so draining %s would stop all issuing; force it if that is intended"
             .formatted(self));
   }
 
-  private void passOnIfOff() {
-    if (off) {
-      String leading = passOn();
+  private void transferIfDrained() {
+    if (drained) {
+      String leading = transferLeadership();
       if (!leading.isEmpty()) {
         LOG.info("drained node {}: {}", self, leading);
       }
     }
   }
 
-  /** Passes leadership on if this node has it; tells why it still leads, empty if it does not. */
-  private String passOn() {
+  /**
+   * Transfers leadership if this node has it. Returns why the node is still the leader, or an empty
+   * string.
+   */
+  private String transferLeadership() {
     if (!self.equals(log.leader())) {
       return "";
     }
@@ -174,15 +178,16 @@ public final class DutyDesk implements Duty {
             .max(Comparator.comparingLong(MemberStatus::commitIndex))
             .map(MemberStatus::name);
     if (successor.isEmpty()) {
-      return "it still leads, because no other voter serves";
+      return "it is still the leader, because no other voter serves";
     }
     return switch (peers.handOver(successor, HAND_OVER_MILLIS_MAX).join()) {
       case LeadershipTransfer.Done _ -> "";
-      case LeadershipTransfer.Failed(String why) -> "it still leads, and tries again: " + why;
+      case LeadershipTransfer.Failed(String why) ->
+          "it is still the leader, and will retry: " + why;
     };
   }
 
-  /** The other voters that serve. */
+  /** Returns the other voters that are serving. */
   private List<MemberStatus> successors() {
     return peers.statuses(STATUS_MILLIS_MAX).join().stream()
         .filter(member -> !member.name().equals(self))

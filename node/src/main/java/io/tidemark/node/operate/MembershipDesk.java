@@ -15,12 +15,12 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Changes who belongs to the cluster, for operators. */
+/** Handles operators' requests for membership changes. */
 public final class MembershipDesk implements ClusterMembership {
 
   private static final Logger LOG = LoggerFactory.getLogger(MembershipDesk.class);
 
-  /** How long a call may take; a change that takes longer is asked for again. */
+  /** The timeout of one request. If a change takes longer, the client repeats the request. */
   private static final long CHANGE_MILLIS_MAX = 8_000;
 
   private static final long RETRY_MILLIS = 50;
@@ -29,14 +29,14 @@ public final class MembershipDesk implements ClusterMembership {
 
   private final Roster roster;
   private final ReplicatedLog log;
-  private final LeaderSight sight;
+  private final LeaderSight leaderTracker;
   private final LongSupplier nanos;
 
-  /** A desk that asks a roster for changes. */
-  public MembershipDesk(Roster roster, ReplicatedLog log, LeaderSight sight, LongSupplier nanos) {
+  public MembershipDesk(
+      Roster roster, ReplicatedLog log, LeaderSight leaderTracker, LongSupplier nanos) {
     this.roster = roster;
     this.log = log;
-    this.sight = sight;
+    this.leaderTracker = leaderTracker;
     this.nanos = nanos;
   }
 
@@ -44,9 +44,9 @@ public final class MembershipDesk implements ClusterMembership {
   public Answer<Changed> change(RequestContext context, MemberChange change) {
     long deadline = nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(CHANGE_MILLIS_MAX);
     Result result = roster.change(change, millisUntil(deadline)).join();
-    // A leader that is to leave hands over first; then another one has to be asked.
+    // // A leader that is being removed transfers leadership first, so retry with the new one.
     while (result.verdict() == MemberChange.Verdict.NO_LEADER
-        && !sight.isLost()
+        && !leaderTracker.isLost()
         && millisUntil(deadline) > RETRY_MILLIS) {
       if (!paused()) {
         break;
@@ -54,16 +54,16 @@ public final class MembershipDesk implements ClusterMembership {
       result = roster.change(change, millisUntil(deadline)).join();
     }
     if (result.verdict() == MemberChange.Verdict.DONE) {
-      LOG.info("{} is through, as asked", change.text());
+      LOG.info("{} is complete, as requested", change.text());
     }
-    return answer(result);
+    return toResult(result);
   }
 
-  private Answer<Changed> answer(Result result) {
+  private Answer<Changed> toResult(Result result) {
     String detail = result.detail();
     return switch (result.verdict()) {
       case DONE -> {
-        // So that who looks here next sees it.
+        // // Makes the change visible to the next read on this node.
         var _ = log.readPoint(READ_MILLIS_MAX).join();
         yield Answer.of(new Changed(true, result.membersIndex()));
       }

@@ -23,37 +23,37 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Does what operators ask of the cluster. */
+/** Handles operators' requests to test a commit, transfer leadership, drain and take snapshots. */
 public final class OperationsDesk implements ClusterOperations {
 
   private static final Logger LOG = LoggerFactory.getLogger(OperationsDesk.class);
 
   private static final long STATUS_MILLIS_MAX = 800;
 
-  /** A larger state may take longer; then the snapshot goes on, unwatched. */
+  /** A large state may take longer. The request then times out, but the snapshot continues. */
   private static final long SNAPSHOT_MILLIS_MAX = 60_000;
 
   private final CallerCommands commands;
   private final ReplicatedLog log;
   private final Peers peers;
-  private final LeaderSight sight;
+  private final LeaderSight leaderTracker;
   private final LongSupplier nanos;
   private final long drainMillisMax;
 
   /**
-   * @param drainMillisMax how long a member may take to go off duty
+   * @param drainMillisMax how long a member may take to drain
    */
   public OperationsDesk(
       CallerCommands commands,
       ReplicatedLog log,
       Peers peers,
-      LeaderSight sight,
+      LeaderSight leaderTracker,
       LongSupplier nanos,
       long drainMillisMax) {
     this.commands = commands;
     this.log = log;
     this.peers = peers;
-    this.sight = sight;
+    this.leaderTracker = leaderTracker;
     this.nanos = nanos;
     this.drainMillisMax = drainMillisMax;
   }
@@ -69,18 +69,18 @@ public final class OperationsDesk implements ClusterOperations {
 
   @Override
   public Answer<Transfer> transferLeadership(RequestContext context, Optional<NodeName> to) {
-    if (sight.isLost()) {
+    if (leaderTracker.isLost()) {
       return Answer.denied(lost());
     }
-    Optional<Problem> unfit = to.flatMap(name -> unfit(name, OperationsDesk::whyNotLeader));
-    if (unfit.isPresent()) {
-      return Answer.denied(unfit.get());
+    Optional<Problem> problem = to.flatMap(name -> checkMember(name, OperationsDesk::whyNotLeader));
+    if (problem.isPresent()) {
+      return Answer.denied(problem.get());
     }
     NodeName from = log.leader();
-    long left = sight.millisUntil(sight.deadlineNanos());
+    long left = leaderTracker.millisUntil(leaderTracker.deadlineNanos());
     return switch (peers.handOver(to, left).join()) {
       case LeadershipTransfer.Done(NodeName leader) -> {
-        LOG.info("{} leads after {}, as asked", leader, from);
+        LOG.info("leadership was transferred from {} to {}, as requested", from, leader);
         yield Answer.of(new Transfer(from, leader));
       }
       case LeadershipTransfer.Failed(String detail) ->
@@ -93,9 +93,9 @@ public final class OperationsDesk implements ClusterOperations {
   @Override
   public Answer<DutyChange> drain(
       RequestContext context, NodeName member, boolean drained, boolean force) {
-    Optional<Problem> unfit = unfit(member, OperationsDesk::whyNotAsked);
-    if (unfit.isPresent()) {
-      return Answer.denied(unfit.get());
+    Optional<Problem> problem = checkMember(member, OperationsDesk::whyUnreachable);
+    if (problem.isPresent()) {
+      return Answer.denied(problem.get());
     }
     Duty.Result change;
     try {
@@ -104,12 +104,12 @@ public final class OperationsDesk implements ClusterOperations {
       return Answer.denied(
           Problem.unknown(
               Problem.Code.MEMBER_UNFIT,
-              "%s did not tell what came of it: %s".formatted(member, e.getCause()),
+              "%s did not report the outcome: %s".formatted(member, e.getCause()),
               true));
     }
     return switch (change.verdict()) {
       case DONE -> {
-        LOG.info("node {} is {} duty, as asked", member, drained ? "off" : "on");
+        LOG.info("node {} was {}, as requested", member, drained ? "drained" : "resumed");
         yield Answer.of(new DutyChange(member, drained, log.leader(), change.detail()));
       }
       case LAST_SERVING ->
@@ -121,9 +121,9 @@ public final class OperationsDesk implements ClusterOperations {
 
   @Override
   public Answer<Snapshot> takeSnapshot(RequestContext context, NodeName member) {
-    Optional<Problem> unfit = unfit(member, OperationsDesk::whyNotAsked);
-    if (unfit.isPresent()) {
-      return Answer.denied(unfit.get());
+    Optional<Problem> problem = checkMember(member, OperationsDesk::whyUnreachable);
+    if (problem.isPresent()) {
+      return Answer.denied(problem.get());
     }
     SnapshotTake take;
     try {
@@ -133,12 +133,12 @@ public final class OperationsDesk implements ClusterOperations {
           e.getCause() instanceof TimeoutException
               ? Problem.unknown(
                   Problem.Code.SNAPSHOT_RUNNING,
-                  "%s goes on writing its snapshot after %d ms"
+                  "%s is still writing its snapshot after %d ms"
                       .formatted(member, SNAPSHOT_MILLIS_MAX),
                   true)
               : Problem.unknown(
                   Problem.Code.MEMBER_UNFIT,
-                  "%s did not tell what came of it: %s".formatted(member, e.getCause()),
+                  "%s did not report the outcome: %s".formatted(member, e.getCause()),
                   true));
     }
     return switch (take.verdict()) {
@@ -162,8 +162,8 @@ public final class OperationsDesk implements ClusterOperations {
     };
   }
 
-  private static String whyNotAsked(MemberStatus member) {
-    return member.state() == MemberStatus.State.UP ? "" : "does not answer";
+  private static String whyUnreachable(MemberStatus member) {
+    return member.state() == MemberStatus.State.UP ? "" : "does not respond";
   }
 
   private static String whyNotLeader(MemberStatus member) {
@@ -171,17 +171,17 @@ public final class OperationsDesk implements ClusterOperations {
       return "is a listener, and only a voter can lead";
     }
     if (member.state() != MemberStatus.State.UP) {
-      return "does not answer, so it can't lead now";
+      return "does not respond, so it can't lead now";
     }
     return member.isDraining() ? "is draining, and would pass leadership on" : "";
   }
 
   /**
-   * Why something can't be asked of a member; empty if it can.
+   * Checks that a member exists and is eligible for an operation; empty if it is.
    *
-   * @param why tells it of a member, empty if it can
+   * @param why returns why a member is not eligible, or an empty string
    */
-  private Optional<Problem> unfit(NodeName candidate, Function<MemberStatus, String> why) {
+  private Optional<Problem> checkMember(NodeName candidate, Function<MemberStatus, String> why) {
     for (MemberStatus member : peers.statuses(STATUS_MILLIS_MAX).join()) {
       if (member.name().equals(candidate)) {
         String reason = why.apply(member);
@@ -200,6 +200,6 @@ public final class OperationsDesk implements ClusterOperations {
 
   private static Problem lost() {
     return Problem.unavailable(
-        Problem.Code.NO_QUORUM, "no leader is in sight; a majority of the members is needed");
+        Problem.Code.NO_QUORUM, "no leader is known; a majority of the members must be reachable");
   }
 }

@@ -1,4 +1,4 @@
-/** What operators see of a cluster and do with it: its members, their duty, its leader. */
+/** Cluster administration: status, membership changes, draining and leadership transfer. */
 @NullMarked
 package io.tidemark.node.operate;
 

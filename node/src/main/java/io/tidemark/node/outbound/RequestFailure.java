@@ -11,8 +11,8 @@ import java.util.List;
 import javax.net.ssl.SSLException;
 
 /**
- * Says why an outgoing request failed. The JDK's HTTP client often has no message, or hides the
- * reason in a nested cause.
+ * Describes why an outgoing request failed. The JDK's HTTP client often has no message, or hides
+ * the reason in a nested cause.
  */
 public final class RequestFailure {
 

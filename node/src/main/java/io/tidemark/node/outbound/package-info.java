@@ -1,4 +1,6 @@
-/** What a node's HTTPS requests to other systems share: trusted CAs, and describing failures. */
+/**
+ * Shared support for a node's HTTPS requests to other systems: trusted CAs and failure messages.
+ */
 @NullMarked
 package io.tidemark.node.outbound;
 

@@ -3,18 +3,18 @@ package io.tidemark.node.peer;
 import java.time.Duration;
 import java.time.Instant;
 
-/** How long a certificate is good, seen from a moment. */
+/** The remaining validity of a certificate at a given time. */
 public record CertificateTerm(Instant end, Instant now) {
 
-  /** From when on somebody should renew it. */
+  /** A certificate should be renewed once less than this remains. */
   private static final Duration SHORT = Duration.ofDays(30);
 
-  /** Whether somebody should renew it. */
+  /** Returns whether the certificate should be renewed. */
   public boolean isShort() {
     return left().compareTo(SHORT) < 0;
   }
 
-  /** Such as {@code ends in 12 d, at 2026-12-30T10:00:00Z}. */
+  /** Returns a text such as {@code ends in 12 d, at 2026-12-30T10:00:00Z}. */
   @Override
   public String toString() {
     Duration left = left();

@@ -3,26 +3,26 @@ package io.tidemark.node.peer;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Port: takes a node off duty and back. Off duty it issues nothing and leads nothing, but it stays
- * a member and votes. No method blocks; a repeated call does no harm.
+ * Drains and resumes a node. A drained node issues no IDs and gives up leadership, but remains a
+ * member and votes. All methods are non-blocking and idempotent.
  */
 public interface Duty {
 
   /**
-   * Lets requests that wait finish, burns what is held, and passes leadership on.
+   * Drains the node: lets pending requests finish, burns reserved IDs and transfers leadership.
    *
-   * @param force also if no other member serves
+   * @param force drain even if no other member is serving
    * @return completes normally, within the node's {@code drainMillisMax}
    */
   CompletableFuture<Result> leave(boolean force);
 
-  /** Issues again. */
+  /** Resumes issuing IDs. */
   CompletableFuture<Result> resume();
 
   /**
-   * What came of it. Travels between nodes.
+   * The result of a drain or resume. Serialized between nodes.
    *
-   * @param detail why not; or, if done, what is not as it should be; empty otherwise
+   * @param detail the reason for a refusal, or a warning after success; otherwise empty
    */
   record Result(Verdict verdict, String detail) {
 
@@ -35,10 +35,10 @@ public interface Duty {
     }
   }
 
-  /** Whether it was done, or why not. */
+  /** Whether the change was made, or why not. */
   enum Verdict {
     DONE,
-    /** No other member serves; nothing was changed. */
+    /** No other member is serving; nothing was changed. */
     LAST_SERVING,
     /** The node is starting or stopping; nothing was changed. */
     NOT_SERVING

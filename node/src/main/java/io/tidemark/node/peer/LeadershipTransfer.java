@@ -2,12 +2,12 @@ package io.tidemark.node.peer;
 
 import io.tidemark.core.NodeName;
 
-/** Whether leadership passed on. */
+/** The result of a leadership transfer. */
 public sealed interface LeadershipTransfer {
 
-  /** It did. */
+  /** The transfer succeeded. */
   record Done(NodeName leader) implements LeadershipTransfer {}
 
-  /** It did not, as far as is known; it still may. */
+  /** The transfer is not known to have succeeded, but may still complete. */
   record Failed(String detail) implements LeadershipTransfer {}
 }

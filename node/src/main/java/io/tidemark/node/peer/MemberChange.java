@@ -5,13 +5,13 @@ import io.tidemark.node.config.HostPort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One change of who belongs to the cluster.
+ * One membership change.
  *
- * @param node who is added, promoted, removed or replaced
- * @param address where a node that is added is, or one that takes the place of a voter and is no
- *     listener yet; null otherwise
- * @param by who takes the place of a replaced voter: a new node, or a listener; null otherwise
- * @param expectedIndex of the configuration that is to be changed; {@link #ANY_INDEX} for any
+ * @param node the node to add, promote, remove or replace
+ * @param address the address of an added node, or of a replacement that is not a listener yet; null
+ *     otherwise
+ * @param by the replacement for a voter, either a new node or a listener; null otherwise
+ * @param expectedIndex the log index of the configuration to change, or {@link #ANY_INDEX}
  */
 public record MemberChange(
     Action action,
@@ -20,10 +20,10 @@ public record MemberChange(
     @Nullable NodeName by,
     long expectedIndex) {
 
-  /** Whatever configuration is in force. */
+  /** Matches any configuration. */
   public static final long ANY_INDEX = -1;
 
-  /** What is to be done. */
+  /** The kind of change. */
   public enum Action {
     /** A new node becomes a voter, once it has caught up. */
     ADD,
@@ -33,47 +33,47 @@ public record MemberChange(
     PROMOTE,
     /** A member leaves. */
     REMOVE,
-    /** A voter leaves and another node takes its place, at once. */
+    /** Another node atomically replaces a voter. */
     REPLACE
   }
 
-  /** How it went. */
+  /** The status of a change. */
   public enum Verdict {
     /** The configuration is committed. */
     DONE,
-    /** It goes on; ask again. */
+    /** The change is still in progress; repeat the request. */
     RUNNING,
-    /** No leader took it up; nothing was done. */
+    /** No leader accepted the change; nothing was done. */
     NO_LEADER,
-    /** Another change goes on, or came before; nothing was done. */
+    /** Another change is in progress or came first; nothing was done. */
     CONFLICT,
     /** There is no such member. */
     UNKNOWN_MEMBER,
-    /** The node may do it later: it does not run yet, or is not caught up; nothing was done. */
+    /** The node is not running or has not caught up yet; nothing was done. */
     NOT_YET,
-    /** The node can't do this; nothing was done. */
+    /** The change is not valid for this node; nothing was done. */
     UNFIT,
     /** A majority would be lost; nothing was done. */
     QUORUM_AT_RISK,
-    /** Whether it was done is not known. */
+    /** The outcome is unknown. */
     UNKNOWN
   }
 
   /**
-   * What came of it.
+   * The result of a change.
    *
-   * @param membersIndex of the configuration that is in force; -1 if unknown
-   * @param detail why it was not done; empty if it was
+   * @param membersIndex the log index of the current configuration; -1 if unknown
+   * @param detail the reason for a failure; otherwise empty
    */
   public record Result(Verdict verdict, long membersIndex, String detail) {
 
-    /** Nothing was done, or it isn't known. */
+    /** Returns the result of a change that failed or whose outcome is unknown. */
     public static Result not(Verdict verdict, String detail) {
       return new Result(verdict, -1, detail);
     }
   }
 
-  /** What is done, for people: {@code the addition of n4}. */
+  /** Describes the change for messages: {@code the addition of n4}. */
   public String text() {
     String text =
         switch (action) {
@@ -85,7 +85,7 @@ public record MemberChange(
     return "%s of %s%s".formatted(text, node, by == null ? "" : " by " + by);
   }
 
-  /** Whether it asks for the same, whatever it expects to find. */
+  /** Returns whether both are the same change, ignoring the expected index. */
   public boolean isSameAs(MemberChange other) {
     return new MemberChange(action, node, address, by, other.expectedIndex).equals(other);
   }

@@ -4,20 +4,20 @@ import io.tidemark.core.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one member of the cluster is, as it says itself or as is known of it.
+ * The status of one member, as reported by it or as known locally.
  *
- * @param httpAddress null if the member did not answer
- * @param raftRole {@code leader}, {@code follower}, {@code candidate}, {@code listener}; null if it
- *     did not answer
- * @param leader whom the member follows, null if nobody or unknown
+ * @param httpAddress null if the member did not respond
+ * @param raftRole {@code leader}, {@code follower}, {@code candidate} or {@code listener}; null if
+ *     it did not respond
+ * @param leader the leader that the member knows; null if none or unknown
  * @param term -1 if unknown
  * @param commitIndex -1 if unknown
  * @param appliedIndex -1 if unknown
  * @param version null if unknown
- * @param ready whether it can issue
- * @param trouble why it is not ready; empty if it is or if unknown
- * @param clockMillis its wall clock at the moment when all were asked, give or take half of what
- *     its answer took; -1 if unknown
+ * @param ready whether it can issue IDs
+ * @param trouble why it is not ready; empty if it is ready or the reason is unknown
+ * @param clockMillis its wall clock at the time the status requests were sent, accurate to half the
+ *     round trip; -1 if unknown
  * @param vitals null if unknown
  */
 public record MemberStatus(
@@ -37,23 +37,23 @@ public record MemberStatus(
     long clockMillis,
     @Nullable Vitals vitals) {
 
-  /** Whether it issues: it answers and says so. */
+  /** Returns whether the member responded and is ready to issue IDs. */
   public boolean serves() {
     return state == State.UP && ready;
   }
 
-  /** Whether it was asked to stop issuing, or is stopping. */
+  /** Returns whether the member is drained or stopping. */
   public boolean isDraining() {
     return vitals != null && vitals.draining();
   }
 
-  /** Part in the quorum. */
+  /** The member's role in the quorum. */
   public enum Role {
     VOTER,
     LISTENER
   }
 
-  /** Whether the member answers. */
+  /** Whether the member responds. */
   public enum State {
     UP,
     DOWN,

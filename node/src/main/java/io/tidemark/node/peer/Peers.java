@@ -8,15 +8,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Port: what a running member asks of the members beside the replicated log. Safe for use by many
- * threads; never blocks.
+ * Requests to other members that don't go through the replicated log. Thread-safe; never blocks.
  */
 public interface Peers {
 
   /**
-   * Asks every member of the cluster, this node included, how it is.
+   * Requests the status of every member, including this node.
    *
-   * @return completes within the timeout; a member that did not answer is {@link
+   * @return completes within the timeout; a member that did not respond is {@link
    *     MemberStatus.State#DOWN}
    */
   CompletableFuture<List<MemberStatus>> statuses(long timeoutMillis);
@@ -30,44 +29,46 @@ public interface Peers {
   Map<NodeName, CompletableFuture<Long>> voterClocks(long timeoutMillis);
 
   /**
-   * Waits until members have applied a log index, so that they have dropped what it ended.
+   * Waits until members have applied a log index, and so have dropped the holdings that it
+   * invalidates.
    *
-   * @return completes within the timeout with the members that have
+   * @return completes within the timeout with the members that have applied it
    */
   CompletableFuture<List<NodeName>> applied(LogPosition position, long timeoutMillis);
 
   /**
-   * Asks the leader, whoever it is, to hand leadership to another voter.
+   * Requests that the current leader transfer leadership to another voter.
    *
-   * @param to empty for the voter that holds most of the log
+   * @param to empty for the voter with the most up-to-date log
    * @return completes within the timeout
    */
   CompletableFuture<LeadershipTransfer> handOver(Optional<NodeName> to, long timeoutMillis);
 
   /**
-   * Takes a member off duty, this node included, or back.
+   * Drains or resumes a member, which may be this node.
    *
-   * @param drained whether to go off duty
-   * @param force go off duty also if no other member serves
-   * @return completes within the timeout; fails if the member's answer did not come
+   * @param drained true to drain, false to resume
+   * @param force drain even if no other member is serving
+   * @return completes within the timeout; fails if the member did not respond
    */
   CompletableFuture<Duty.Result> drain(
       NodeName member, boolean drained, boolean force, long timeoutMillis);
 
   /**
-   * Has a member, this node included, take a snapshot of its own.
+   * Makes a member, which may be this node, take a snapshot.
    *
-   * @return completes within the timeout; fails if the member's answer did not come
+   * @return completes within the timeout; fails if the member did not respond
    */
   CompletableFuture<SnapshotTake> takeSnapshot(NodeName member, long timeoutMillis);
 
   /**
-   * Asks the leader for the node that it lets in.
+   * Requests from the leader the node that it is currently adding.
    *
-   * @return completes normally, within the timeout; empty also if the leader did not answer
+   * @return completes normally within the timeout; empty if there is none or the leader did not
+   *     respond
    */
   CompletableFuture<Optional<PendingMember>> pending(long timeoutMillis);
 
-  /** Names of all members of the cluster as this node knows them, this node included. */
+  /** Returns the names of all members that this node knows, including itself. */
   List<NodeName> members();
 }

@@ -4,10 +4,10 @@ import io.tidemark.core.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that is let in and catches up, and becomes a member once it has.
+ * An admitted node that becomes a member once it has caught up.
  *
- * @param role that it will have
- * @param inPlaceOf who leaves when it becomes a member; null if nobody does
+ * @param role its future role
+ * @param inPlaceOf the member that it replaces, or null
  * @param lagEntries how many entries it is behind the leader; -1 if unknown
  */
 public record PendingMember(

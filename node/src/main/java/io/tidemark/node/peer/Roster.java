@@ -2,16 +2,15 @@ package io.tidemark.node.peer;
 
 import java.util.concurrent.CompletableFuture;
 
-/** Port: changes who belongs to the cluster. Safe for use by many threads; never blocks. */
+/** Changes the cluster's membership. Thread-safe; never blocks. */
 @FunctionalInterface
 public interface Roster {
 
   /**
-   * Asks the leader, whoever it is, for a change. The same change may be asked for again: it is
-   * made once.
+   * Sends a change to the current leader. Idempotent: a repeated change is made only once.
    *
-   * @return completes normally, within the timeout; with {@link MemberChange.Verdict#RUNNING} if it
-   *     takes longer
+   * @return completes normally within the timeout; with {@link MemberChange.Verdict#RUNNING} if the
+   *     change is still in progress
    */
   CompletableFuture<MemberChange.Result> change(MemberChange change, long timeoutMillis);
 }

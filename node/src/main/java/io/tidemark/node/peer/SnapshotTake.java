@@ -1,18 +1,18 @@
 package io.tidemark.node.peer;
 
 /**
- * What came of asking a member for a snapshot of its own, now. Travels between nodes.
+ * The result of an on-demand snapshot. Serialized between nodes.
  *
- * @param term of the entry where the member's newest snapshot ends; -1 if nothing came of it
- * @param index of that entry; -1 if nothing came of it
- * @param sizeBytes of the snapshot
- * @param tookMillis from the request to the durable file
- * @param detail why not; empty if it has one of now
+ * @param term the term of the last entry in the member's newest snapshot; -1 on failure
+ * @param index the index of that entry; -1 on failure
+ * @param sizeBytes the size of the snapshot
+ * @param tookMillis the time from the request until the file was durable
+ * @param detail the reason for a failure; otherwise empty
  */
 public record SnapshotTake(
     Verdict verdict, long term, long index, long sizeBytes, long tookMillis, String detail) {
 
-  /** No snapshot was taken. */
+  /** Returns the result of a request that produced no snapshot. */
   public static SnapshotTake not(Verdict verdict, String detail) {
     return new SnapshotTake(verdict, -1, -1, 0, 0, detail);
   }
@@ -20,9 +20,9 @@ public record SnapshotTake(
   /** Whether it was taken, or why not. */
   public enum Verdict {
     TAKEN,
-    /** Nothing was applied since the newest one, so that is as good. */
+    /** Nothing was applied since the newest snapshot, so it is still current. */
     UNCHANGED,
-    /** One that was asked for is still being written. */
+    /** An earlier on-demand snapshot is still being written. */
     BUSY,
     /** It could not be written. */
     FAILED,

@@ -3,15 +3,15 @@ package io.tidemark.node.peer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member says of itself beside its part in Raft. Travels between nodes: fields may be added,
- * and what an older node does not send is 0 or null.
+ * The non-Raft status that a member reports. Serialized between nodes; fields may be added, and
+ * those that an older node does not send are 0 or null.
  *
- * @param draining whether it was asked to stop issuing, or is stopping
- * @param diskUsableBytes what the member could still write to the disk of its data directory
+ * @param draining whether it is drained or stopping
+ * @param diskUsableBytes the usable space on the disk of its data directory
  * @param diskTotalBytes the size of that disk; 0 if unknown
  * @param mapUsedBytes how much of the live store's map is in use; negative if unknown
- * @param mapBytes the most that the live store can take; 0 if unknown
- * @param tls how it talks to the other members; null if unknown
+ * @param mapBytes the maximum size of the live store; 0 if unknown
+ * @param tls its peer TLS state; null if unknown
  */
 public record Vitals(
     boolean draining,
@@ -21,7 +21,7 @@ public record Vitals(
     long mapBytes,
     @Nullable TlsState tls) {
 
-  /** Of a member that does not say how it talks to the others. */
+  /** Creates vitals without a peer TLS state. */
   public Vitals(
       boolean draining,
       long diskUsableBytes,
@@ -31,7 +31,7 @@ public record Vitals(
     this(draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, null);
   }
 
-  /** The same, and how the member talks to the others. */
+  /** Returns a copy with the given peer TLS state. */
   public Vitals withTls(TlsState state) {
     return new Vitals(draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, state);
   }

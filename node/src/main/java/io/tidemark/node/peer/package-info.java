@@ -1,4 +1,4 @@
-/** Port: calls between members beside the replicated log. */
+/** Interfaces and types for requests between members that don't go through the replicated log. */
 @NullMarked
 package io.tidemark.node.peer;
 

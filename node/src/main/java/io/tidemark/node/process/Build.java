@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.Properties;
 
 /**
- * Which build this is.
+ * Identifies this build.
  *
  * @param version the version of the sources, such as {@code 0.1.0}
  * @param commit the abbreviated Git commit of the sources, or {@code unknown} if they were built
@@ -16,7 +16,7 @@ public record Build(String version, String commit) {
   private static final String RESOURCE = "build.properties";
 
   /**
-   * Reads what the build wrote beside this class.
+   * Reads the properties that the build generated next to this class.
    *
    * @throws IllegalStateException if the resource is missing or incomplete, which only a broken
    *     build causes
@@ -37,7 +37,7 @@ public record Build(String version, String commit) {
   private static String required(Properties properties, String key) {
     String value = properties.getProperty(key);
     if (value == null) {
-      throw new IllegalStateException(RESOURCE + " of this build does not say its " + key);
+      throw new IllegalStateException(RESOURCE + " of this build does not contain its " + key);
     }
     return value;
   }

@@ -14,29 +14,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares this node's clock with those of the voters, and says so when it is plainly wrong. Looks
- * on one thread, answers on any.
+ * Compares this node's clock with the voters' clocks, and warns if it is clearly wrong. One thread
+ * polls; any thread may read the result.
  */
 public final class ClockWatch {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClockWatch.class);
 
-  /** Why a node can't issue that waits for its first time window. */
+  /** The reason why a node that is waiting for its first time window can't issue IDs. */
   public static final String WINDOWLESS = "no time window is granted yet";
 
   private static final long STATUS_MILLIS_MAX = 800;
 
-  /** After that long it is said again. */
-  private static final long SILENCE_NANOS = TimeUnit.MINUTES.toNanos(10);
+  /** The interval at which the warning is repeated. */
+  private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private final NodeName self;
   private final Peers peers;
   private final LongSupplier nanos;
-  private long saidNanos;
+  private long warnedNanos;
   private volatile @Nullable ClockOffset off;
 
   /**
-   * A clock that nothing is known against.
+   * Creates a watch that has detected no offset yet.
    *
    * @param nanos elapsed time
    */
@@ -46,7 +46,7 @@ public final class ClockWatch {
     this.nanos = nanos;
   }
 
-  /** Asks all members for their clocks; blocks for as long as they may take. */
+  /** Requests all members' clocks. Blocks until they respond or time out. */
   public void look() {
     List<MemberStatus> members = peers.statuses(STATUS_MILLIS_MAX).join();
     Optional<MemberStatus> own =
@@ -58,8 +58,8 @@ public final class ClockWatch {
       if (before != null) {
         LOG.info("the clock of this machine agrees with the other voters' again");
       }
-    } else if (before == null || nanos.getAsLong() - saidNanos >= SILENCE_NANOS) {
-      saidNanos = nanos.getAsLong();
+    } else if (before == null || nanos.getAsLong() - warnedNanos >= REPEAT_NANOS) {
+      warnedNanos = nanos.getAsLong();
       long here = own.orElseThrow().clockMillis();
       LOG.warn(
           "the clock of this machine says {}, and is {} the other voters', which say {}; check its"
@@ -71,8 +71,8 @@ public final class ClockWatch {
   }
 
   /**
-   * How far this clock is from those of most other voters; empty if most of them agree with it, or
-   * none answered.
+   * Returns the median offset from the other voters' clocks; empty unless most responding voters
+   * disagree with this clock.
    */
   private Optional<ClockOffset> off(long ownMillis, List<MemberStatus> members) {
     List<ClockOffset> offsets =
@@ -89,9 +89,9 @@ public final class ClockWatch {
   }
 
   /**
-   * Why this node can't issue, as far as its clock explains it.
+   * Adds a wrong clock, if there is one, to the reason why this node can't issue IDs.
    *
-   * @param why as it is known otherwise; empty if it can
+   * @param why the reason known so far; empty if the node can issue IDs
    */
   public String explained(String why) {
     ClockOffset now = off;

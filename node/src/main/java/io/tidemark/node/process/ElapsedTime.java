@@ -9,13 +9,13 @@ import java.util.Locale;
 import java.util.function.LongSupplier;
 
 /**
- * Elapsed time that goes on while the machine sleeps. {@link System#nanoTime} stands still then, on
- * Linux: a virtual machine that was suspended for a day would go on with holdings that had to end
- * long before.
+ * A monotonic clock that keeps running while the machine is suspended. {@link System#nanoTime}
+ * stops during suspend on Linux, so a virtual machine that was suspended for a day would keep using
+ * holdings that expired long ago.
  *
- * <p>Never goes back, and no step of the wall clock moves it. Reads {@code CLOCK_BOOTTIME} on Linux
- * and {@code CLOCK_MONOTONIC}, which counts sleep there, on macOS: {@code clock_gettime(2)}. Safe
- * for use by many threads.
+ * <p>It never goes back, and wall clock steps don't affect it. It calls {@code clock_gettime(2)}
+ * with {@code CLOCK_BOOTTIME} on Linux, and on macOS with {@code CLOCK_MONOTONIC}, which includes
+ * sleep there. Thread-safe.
  */
 public final class ElapsedTime implements LongSupplier {
 
@@ -32,9 +32,9 @@ public final class ElapsedTime implements LongSupplier {
   }
 
   /**
-   * The elapsed time of this machine.
+   * Returns this machine's clock.
    *
-   * @throws UnsupportedOperationException if it has no clock of this kind
+   * @throws UnsupportedOperationException if the machine has no such clock
    */
   public static ElapsedTime ofMachine() {
     String system = System.getProperty("os.name", "").toLowerCase(Locale.ROOT);
@@ -48,7 +48,7 @@ public final class ElapsedTime implements LongSupplier {
         "no clock that counts sleep is known for %s; run on Linux or macOS".formatted(system));
   }
 
-  @SuppressWarnings("restricted") // The C library's own declaration of clock_gettime.
+  @SuppressWarnings("restricted") // // The descriptor matches the C declaration of clock_gettime.
   private static ElapsedTime of(int clock) {
     Linker linker = Linker.nativeLinker();
     MemorySegment address =
@@ -68,10 +68,10 @@ public final class ElapsedTime implements LongSupplier {
     return time;
   }
 
-  /** Nanoseconds since some moment before this process. */
+  /** Returns the nanoseconds since an arbitrary time before this process started. */
   @Override
   public long getAsLong() {
-    long[] timespec = new long[2]; // Seconds and nanoseconds, 64 bits each on what runs a JDK 25.
+    long[] timespec = new long[2]; // // Seconds and nanoseconds, 64 bits each wherever JDK 25 runs.
     int failed;
     try {
       failed = (int) clockGettime.invokeExact(clock, MemorySegment.ofArray(timespec));

@@ -18,15 +18,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Advances replicated time for the two things that are recorded without a command of their own: the
- * expiry of a transaction, and a change of the members. Otherwise it writes nothing.
+ * Advances replicated time for the two events that are recorded without a command of their own: the
+ * expiry of a transaction, and a membership change. Otherwise it writes nothing.
  */
 public final class ExtraClockReports {
 
   private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(200);
   private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(15);
 
-  /** How long a change of the members waits for the report before it. */
+  /** How long a membership change waits for the preceding report. */
   private static final long WAIT_MILLIS_MAX = 1_000;
 
   private static final long NOTHING_DUE = -1;
@@ -34,11 +34,11 @@ public final class ExtraClockReports {
   private final NodeName self;
   private final Proposer proposer;
   private final StateReader state;
-  private final BooleanSupplier leads;
+  private final BooleanSupplier isLeader;
   private final LongSupplier nanos;
   private final AtomicInteger changesRunning = new AtomicInteger();
 
-  // Used only by look().
+  // // Used only by the polling thread.
   private CompletableFuture<?> lastReport = CompletableFuture.completedFuture(null);
   private long lastNanos;
   private long lastDeadline = NOTHING_DUE;
@@ -47,23 +47,23 @@ public final class ExtraClockReports {
   /**
    * Creates the reporter of one node.
    *
-   * @param leads whether this node is the leader, which alone reports for expiries
+   * @param isLeader whether this node is the leader; only the leader reports for expiries
    */
   public ExtraClockReports(
       NodeName self,
       Proposer proposer,
       StateReader state,
-      BooleanSupplier leads,
+      BooleanSupplier isLeader,
       LongSupplier nanos) {
     this.self = self;
     this.proposer = proposer;
     this.state = state;
-    this.leads = leads;
+    this.isLeader = isLeader;
     this.nanos = nanos;
     this.lastNanos = nanos.getAsLong() - PAUSE_NANOS_MIN;
   }
 
-  /** A roster that keeps replicated time current before and during each change. */
+  /** Wraps membership changes so that replicated time is current before and during each one. */
   public Roster around(Roster roster) {
     return (change, timeoutMillis) -> {
       // A report that arrived after this node's removal would halt it before it has responded.
@@ -78,7 +78,7 @@ public final class ExtraClockReports {
   }
 
   /**
-   * Reports if there is a reason to. To be called at short intervals, by one thread at a time.
+   * Sends a report if one is needed. Called at short intervals, by one thread at a time.
    *
    * @param majorityMillis this node's estimate of the majority's time
    */
@@ -89,7 +89,7 @@ public final class ExtraClockReports {
     }
     if (changesRunning.get() == 0) {
       long deadline =
-          leads.getAsBoolean() ? state.read(view -> overdue(view, majorityMillis)) : NOTHING_DUE;
+          isLeader.getAsBoolean() ? state.read(view -> overdue(view, majorityMillis)) : NOTHING_DUE;
       // If the last report left the same transaction open, the clocks disagree: back off.
       boolean repeated = deadline == lastDeadline;
       if (deadline == NOTHING_DUE || (repeated && now - lastNanos < pauseNanos)) {
@@ -106,7 +106,7 @@ public final class ExtraClockReports {
     return proposer.proposeLater(new Command.ReportClock(), RequestContext.ofNode());
   }
 
-  /** The earliest deadline of an open transaction, if it has passed. */
+  /** Returns the earliest deadline of an open transaction, if it has passed. */
   private static long overdue(View view, long majorityMillis) {
     if (view.cluster().featureLevel() < ReplicatedState.REGISTRY_LEVEL) {
       return NOTHING_DUE; // One node's report can't advance replicated time.

@@ -6,7 +6,7 @@ import io.tidemark.store.LmdbStore;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Opens live stores, and knows how full the map of the latest one is. */
+/** Opens live stores, and reports the map usage of the latest one. */
 public final class LiveStores implements StoreFactory {
 
   private final long bytesMax;
@@ -30,13 +30,13 @@ public final class LiveStores implements StoreFactory {
     return bytesMax;
   }
 
-  /** How much of the map is in use; -1 if no store is open. */
+  /** Returns how much of the map is in use; -1 if no store is open. */
   long usedBytes() {
     LmdbStore store = latest;
     try {
       return store == null ? -1 : store.mapUsedBytes();
     } catch (IllegalStateException e) {
-      return -1; // It was closed, and another one opens, or none.
+      return -1; // // The store was closed, for replacement or shutdown.
     }
   }
 }

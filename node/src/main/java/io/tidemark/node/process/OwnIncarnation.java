@@ -7,17 +7,18 @@ import io.tidemark.core.IncarnationNumber;
 import io.tidemark.core.NodeName;
 
 /**
- * This process, as it is registered. It halts as soon as it has applied that another one is: it
- * would learn so by its next command as well, but until then two processes would run as one member.
+ * The registered incarnation of this process. Halts the process as soon as it applies a later
+ * registration for the same node. Its next command would reveal that too, but until then two
+ * processes would run as one member.
  */
 public record OwnIncarnation(NodeName node, IncarnationNumber number, FaultHandler faults) {
 
-  /** Compares with who is current in a state that is at least as fresh as this process. */
+  /** Checks the node's current incarnation in a state that includes this process's registration. */
   public void compareWith(ClusterRecord cluster) {
     registered(node, cluster.current().getOrDefault(node, IncarnationNumber.NONE));
   }
 
-  /** Takes note of a registration that took effect after this process' own. */
+  /** Handles a registration that was applied after this process's own. */
   public void registered(NodeName by, IncarnationNumber other) {
     if (by.equals(node) && other.compareTo(number) > 0) {
       faults.halt(

@@ -12,14 +12,14 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Registers this process as the node's current incarnation, for as long as that takes. The
- * process's random name makes a repeated registration the same one.
+ * Registers this process as the node's current incarnation, retrying indefinitely. The process's
+ * random nonce makes retries idempotent.
  */
 public final class Registration {
 
   private static final long RETRY_MILLIS = 100;
 
-  /** After a refusal, which every attempt writes into the log. */
+  /** The longer pause after a rejection, because every rejected attempt adds a log entry. */
   private static final long REFUSED_RETRY_MILLIS = 5_000;
 
   private final Proposer proposer;
@@ -30,10 +30,10 @@ public final class Registration {
   private volatile String trouble = "not registered yet";
 
   /**
-   * A registration that has not begun.
+   * Creates a registration without starting it.
    *
-   * @param processNonce names this process
-   * @param offer the secret that the cluster takes if it has none
+   * @param processNonce identifies this process
+   * @param offer the secret that the cluster adopts if it has none
    */
   public Registration(
       Proposer proposer,
@@ -46,13 +46,13 @@ public final class Registration {
     this.offer = offer;
   }
 
-  /** Completes on a thread of the log once the process is registered. */
+  /** Starts registering. The future completes on one of the log's threads. */
   public CompletableFuture<IncarnationNumber> start() {
     attempt();
     return registered;
   }
 
-  /** Why the process is not registered yet. */
+  /** Returns why the process is not registered yet. */
   public String trouble() {
     return trouble;
   }
@@ -76,8 +76,8 @@ public final class Registration {
     trouble =
         switch (proposal) {
           case Proposal.Decided decided -> "registration refused: " + decided.outcome();
-          case Proposal.Refused(String detail) -> "registration waits: " + detail;
-          case Proposal.Unknown(String detail) -> "registration waits: " + detail;
+          case Proposal.Refused(String detail) -> "registration is pending: " + detail;
+          case Proposal.Unknown(String detail) -> "registration is pending: " + detail;
         };
     long pause = proposal instanceof Proposal.Decided ? REFUSED_RETRY_MILLIS : RETRY_MILLIS;
     var _ = scheduler.schedule(this::attempt, pause, TimeUnit.MILLISECONDS);

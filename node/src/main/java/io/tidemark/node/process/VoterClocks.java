@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A reading is never extrapolated. It is a time that the voter's clock has really reached, so no
  * clock of this node can move replicated time by itself. An idle node reads nothing, and a busy one
- * reads in the background. Safe for use by many threads; never blocks.
+ * reads in the background. Thread-safe; never blocks.
  */
 public final class VoterClocks {
 
@@ -88,7 +88,7 @@ public final class VoterClocks {
     return round;
   }
 
-  /** With the lock: notes a new round, and returns the one that callers have to wait for. */
+  /** Records a new round and returns the one to wait for. The caller must hold the lock. */
   private CompletableFuture<Void> begin(CompletableFuture<Void> round, long now) {
     if (awaited == null || now - roundNanos >= STALE_NANOS) {
       awaited = round;
@@ -97,12 +97,14 @@ public final class VoterClocks {
     return awaited;
   }
 
-  /** What the other voters' clocks showed within the last second. */
+  /** Returns the other voters' clock readings from the last second. */
   public Map<NodeName, Long> readings() {
     return readingsSince(nanos.getAsLong() - TimeUnit.MILLISECONDS.toNanos(VALID_MILLIS));
   }
 
-  /** The time that a majority has reached by the current readings; 0 if there are too few. */
+  /**
+   * Returns the time that a majority has reached by the current readings; 0 if there are too few.
+   */
   public long majorityMillis() {
     return new ClockReadings(voters, self, wall.millis(), readings()).majorityMillis();
   }

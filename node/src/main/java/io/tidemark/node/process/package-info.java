@@ -1,6 +1,4 @@
-/**
- * What makes this process one of the cluster's: its registration, its clock, its disk, its build.
- */
+/** The state of this process as a cluster member: its registration, clock, disk space and build. */
 @NullMarked
 package io.tidemark.node.process;
 

@@ -17,8 +17,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that decides the state of a restored cluster. Two nodes with the same plan compute the same
- * state under the same cluster id; with different plans they are of different clusters.
+ * All inputs that determine the state of a restored cluster. Nodes with the same plan compute the
+ * same state and cluster id; nodes with different plans get different cluster ids.
  *
  * @param backup the verified backup
  * @param peers all members of the new cluster
@@ -37,13 +37,13 @@ public record RestorePlan(
     long clockErrorMillisMax,
     @Nullable RootKey rootKey) {
 
-  /** How many processes can register in a second; more than 7 nodes can start. */
+  /** An upper bound on registrations per second; more than 7 nodes can start in that time. */
   public static final long INCARNATIONS_PER_SECOND_MAX = 10;
 
-  /** How many incarnation numbers are passed over whatever the age. */
+  /** The number of incarnation numbers that are skipped regardless of the backup's age. */
   public static final long INCARNATIONS_MIN = 1L << 16;
 
-  /** By how much clocks are taken to differ if nobody says more. */
+  /** The default bound on clock error. */
   public static final long CLOCK_ERROR_MILLIS_DEFAULT = 60_000;
 
   public RestorePlan {
@@ -51,7 +51,7 @@ public record RestorePlan(
   }
 
   /**
-   * A plan by the age of the backup.
+   * Creates a plan that derives the values to skip from a rate and the backup's age.
    *
    * @param valuesPerSecondMax how many values of any one line can have been reserved in a second
    */
@@ -72,14 +72,17 @@ public record RestorePlan(
         clockErrorMillisMax);
   }
 
-  /** A plan by values, in which the backup's age only tells how many processes were started. */
+  /**
+   * Creates a plan that skips a fixed number of values. The backup's age only bounds the number of
+   * incarnations.
+   */
   public static RestorePlan byValues(
       SnapshotContent backup,
       SortedMap<NodeName, HostPort> peers,
       long valuesMax,
       long restoredMillis,
       long clockErrorMillisMax) {
-    // Both are added: two restores of one backup, one after the other, never share a number.
+    // // A sum, so that two successive restores of one backup never share a number.
     long incarnations =
         INCARNATIONS_MIN
             + INCARNATIONS_PER_SECOND_MAX * ageSeconds(backup, restoredMillis, clockErrorMillisMax);
@@ -87,21 +90,21 @@ public record RestorePlan(
         backup, peers, valuesMax, incarnations, restoredMillis, clockErrorMillisMax, null);
   }
 
-  /** The same plan with another bound of processes. */
+  /** Returns a copy with a different bound on incarnations. */
   public RestorePlan withIncarnations(long max) {
     return new RestorePlan(
         backup, peers, valuesMax, max, restoredMillis, clockErrorMillisMax, rootKey);
   }
 
-  /** The same plan for a cluster that begins with a root key. */
+  /** Returns a copy for a cluster that starts with a root key. */
   public RestorePlan withRootKey(RootKey root) {
     return new RestorePlan(
         backup, peers, valuesMax, incarnationsMax, restoredMillis, clockErrorMillisMax, root);
   }
 
   /**
-   * The new cluster's id: a UUID of version 8 (RFC 9562, section 5.8) made of the SHA-256 of all of
-   * the plan, and of the version of what a restore does to the state.
+   * Returns the new cluster's id: a version 8 UUID (RFC 9562, section 5.8) derived from the SHA-256
+   * of the whole plan and the version of the restore algorithm.
    */
   public String clusterId() {
     MessageDigest digest = Sha256.begin();
@@ -121,23 +124,25 @@ public record RestorePlan(
     return new UUID(high, low).toString();
   }
 
-  /** What is done to the state. */
+  /** Returns the transformation to apply to the backup's state. */
   public Restoration restoration() {
     return new Restoration(
         clusterId(), valuesMax, incarnationsMax, restoredMillis, clockErrorMillisMax, rootKey);
   }
 
-  /** When the old cluster had stopped. */
+  /** Returns the time by which the old cluster had stopped. */
   public Instant restoredAt() {
     return Instant.ofEpochMilli(restoredMillis);
   }
 
-  /** From when on the new cluster issues snowflakes. */
+  /** Returns the time from which the new cluster issues snowflakes. */
   public Instant snowflakesFrom() {
     return Instant.ofEpochMilli(restoration().floorMillis(backup.cluster()));
   }
 
-  /** From when on a period that begins has given nothing away yet, in UTC. */
+  /**
+   * Returns the time, in UTC, from which a newly starting period has no IDs from the old cluster.
+   */
   public Instant periodsFrom() {
     return Instant.ofEpochMilli(restoration().floorMillis(backup.cluster()));
   }

@@ -14,17 +14,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Makes the data directory of one node of a restored cluster. */
+/** Creates the data directory of one node of a restored cluster. */
 public final class RestoredDirectory {
 
   private RestoredDirectory() {}
 
   /**
-   * Writes the directory. The identity comes last: a directory in which this was interrupted is
-   * refused by every start.
+   * Writes the directory. The identity file is written last, so a node refuses to start on an
+   * interrupted restore.
    *
    * @param backup may be encrypted
-   * @param directory does not exist, or is empty
+   * @param directory must be missing or empty
    * @return the new state, which is the same on every node
    * @throws StartRefusedException if the directory is not empty, or is in use
    * @throws IOException if the disk fails

@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A task that is run at intervals for as long as its scheduler lives. A scheduler by itself would
- * end it, without a word, at the first run that throws.
+ * A periodic task that runs until its scheduler shuts down. A plain scheduled task would be
+ * cancelled silently after the first run that throws.
  */
 public final class Recurring implements Runnable {
 
@@ -23,10 +23,10 @@ public final class Recurring implements Runnable {
   }
 
   /**
-   * Runs a task, the first time at once.
+   * Schedules a task, with the first run immediately.
    *
-   * @param name what it does, for the log
-   * @param pauseMillis between the end of one run and the beginning of the next
+   * @param name describes the task in log messages
+   * @param pauseMillis between the end of one run and the start of the next
    */
   public static void run(
       ScheduledExecutorService scheduler, String name, long pauseMillis, Runnable task) {
@@ -35,7 +35,7 @@ public final class Recurring implements Runnable {
             new Recurring(name, task), 0, pauseMillis, TimeUnit.MILLISECONDS);
   }
 
-  /** Says of failures in a row only the first. */
+  /** Runs the task once. Logs only the first of consecutive failures. */
   @Override
   public void run() {
     try {
@@ -43,7 +43,7 @@ public final class Recurring implements Runnable {
       failing = false;
     } catch (RuntimeException | Error e) {
       if (!failing) {
-        LOG.error("failed to {}; trying on", name, e);
+        LOG.error("failed to {}; will keep retrying", name, e);
       }
       failing = true;
     }

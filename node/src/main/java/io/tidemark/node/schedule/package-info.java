@@ -1,4 +1,4 @@
-/** What a node does at intervals. */
+/** Periodic tasks. */
 @NullMarked
 package io.tidemark.node.schedule;
 

@@ -44,15 +44,15 @@ import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
 /**
- * A cluster's own authority, which vouches for its members. For the command line only: a node reads
- * what this made, and never makes any.
+ * A cluster's private CA, which issues its members' certificates. Only the command line uses it; a
+ * node reads certificates and never creates any.
  *
- * @param certificate signed by itself
- * @param key of the certificate
+ * @param certificate self-signed
+ * @param key the certificate's private key
  */
 public record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
 
-  /** A certificate is good from so long before it was made, for nodes whose clocks are behind. */
+  /** Certificates are backdated by this much, for nodes whose clocks are behind. */
   static final Duration BACKDATED = Duration.ofHours(1);
 
   private static final String CURVE = "secp256r1";
@@ -65,9 +65,9 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
   private static final int NAME_BYTES = 4;
 
   /**
-   * Makes a new one, with a name of its own, so that two are never mistaken for each other.
+   * Creates a CA with a random name, so that two CAs are never confused.
    *
-   * @param life how long it is good
+   * @param life how long it is valid
    */
   public static CertificateAuthority create(Instant now, Duration life) {
     KeyPair pair = newKey();
@@ -88,23 +88,23 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
         pair.getPrivate());
   }
 
-  /** Makes a key pair for a node or an authority: ECDSA on P-256. */
+  /** Generates an ECDSA P-256 key pair for a node or a CA. */
   public static KeyPair newKey() {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
       generator.initialize(new ECGenParameterSpec(CURVE));
       return generator.generateKeyPair();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java makes no key on " + CURVE, e);
+      throw new IllegalStateException("this JDK can't generate a key on " + CURVE, e);
     }
   }
 
   /**
-   * Vouches for a node.
+   * Issues a peer certificate for a node.
    *
-   * @param key of the node
-   * @param life how long, but never beyond this authority's own end
-   * @throws IllegalArgumentException if this authority has ended
+   * @param key the node's public key
+   * @param life how long it is valid, but never longer than this CA
+   * @throws IllegalArgumentException if this CA has expired
    */
   public X509Certificate issue(NodeName node, PublicKey key, Instant now, Duration life) {
     return issue(
@@ -145,7 +145,7 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
       Duration life) {
     Instant last = certificate.getNotAfter().toInstant();
     if (!now.isBefore(last)) {
-      throw new IllegalArgumentException("the authority ended at " + last);
+      throw new IllegalArgumentException("the CA expired at " + last);
     }
     Instant end = now.plus(life);
     ExtensionsGenerator extensions = new ExtensionsGenerator();
@@ -208,7 +208,7 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
           CertificateFactory.getInstance("X.509")
               .generateCertificate(new ByteArrayInputStream(new DERSequence(parts).getEncoded()));
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("a certificate can't be made", e);
+      throw new IllegalStateException("a certificate can't be created", e);
     }
   }
 

@@ -16,54 +16,54 @@ import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes connections by TLS on a port, and in clear text unless that is refused. The first bytes
- * tell which it is: a record of TLS begins as no connection of HTTP/2 does.
+ * Accepts TLS and, if allowed, plaintext on the same port. The first bytes identify the protocol,
+ * because a TLS record never starts like an HTTP/2 connection.
  */
 final class FirstBytes implements InternalProtocolNegotiator.ProtocolNegotiator {
 
   private final InternalProtocolNegotiator.ProtocolNegotiator secure;
-  private final InternalProtocolNegotiator.ProtocolNegotiator clear =
+  private final InternalProtocolNegotiator.ProtocolNegotiator plaintext =
       InternalProtocolNegotiators.serverPlaintext();
 
-  private final boolean takesClear;
+  private final boolean acceptsPlaintext;
   private final RefusedConnections log;
 
-  FirstBytes(SslContext context, boolean takesClear, RefusedConnections log) {
+  FirstBytes(SslContext context, boolean acceptsPlaintext, RefusedConnections log) {
     this.secure = InternalProtocolNegotiators.serverTls(context);
-    this.takesClear = takesClear;
+    this.acceptsPlaintext = acceptsPlaintext;
     this.log = log;
   }
 
   @Override
   public AsciiString scheme() {
-    return clear.scheme();
+    return plaintext.scheme();
   }
 
   @Override
   public ChannelHandler newHandler(GrpcHttp2ConnectionHandler connection) {
-    return new Choice(connection);
+    return new Detector(connection);
   }
 
   @Override
   public void close() {
     secure.close();
-    clear.close();
+    plaintext.close();
   }
 
-  /** Steps aside for the one or the other as soon as it knows. */
-  private final class Choice extends ByteToMessageDecoder {
+  /** Replaces itself with the TLS or plaintext handler once it has detected the protocol. */
+  private final class Detector extends ByteToMessageDecoder {
 
-    /** The head of a record: its type, its version and its length. */
+    /** The header of a TLS record: type, version and length. */
     private static final int HEAD_BYTES = 5;
 
     private final GrpcHttp2ConnectionHandler connection;
     private @Nullable ProtocolNegotiationEvent begun;
 
-    Choice(GrpcHttp2ConnectionHandler connection) {
+    Detector(GrpcHttp2ConnectionHandler connection) {
       this.connection = connection;
     }
 
-    /** gRPC tells its handler to begin; whoever takes over is told instead. */
+    /** Holds back gRPC's start event for the handler that takes over. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
       if (event instanceof ProtocolNegotiationEvent start) {
@@ -79,26 +79,26 @@ final class FirstBytes implements InternalProtocolNegotiator.ProtocolNegotiator 
         return;
       }
       boolean encrypted = SslHandler.isEncrypted(in, false);
-      if (!encrypted && !takesClear) {
+      if (!encrypted && !acceptsPlaintext) {
         refuse(context, in);
         return;
       }
-      ChannelHandler next = (encrypted ? secure : clear).newHandler(connection);
+      ChannelHandler next = (encrypted ? secure : plaintext).newHandler(connection);
       context.pipeline().addAfter(context.name(), null, next);
       if (begun != null) {
         context.fireUserEventTriggered(begun);
       }
-      context.pipeline().remove(this); // What was read goes on to the next.
+      context.pipeline().remove(this); // // Passes the buffered bytes to the next handler.
     }
 
     private void refuse(ChannelHandlerContext context, ByteBuf in) {
       in.skipBytes(in.readableBytes());
       log.refused(
-          "%s calls in clear text, and this node takes TLS only; a member there needs peer_tls.mode 'prefer' first"
+          "%s connects in plaintext, and this node accepts only TLS; a member there needs peer_tls.mode 'prefer' first"
               .formatted(
                   context.channel().remoteAddress() instanceof InetSocketAddress from
                       ? from.getAddress().getHostAddress()
-                      : "somebody"));
+                      : "an unknown client"));
       var _ = context.close();
     }
   }

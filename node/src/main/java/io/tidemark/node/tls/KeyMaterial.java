@@ -19,71 +19,70 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a node proves itself by to its peers, and whom it believes, as the files say now. What was
- * replaced is read at the next look; what can't be used leaves all as it was. Safe for use by many
- * threads.
+ * This node's peer certificate, private key and trusted CAs. Changed files are reloaded on the next
+ * access; if they are unusable, the previous material stays in use. Thread-safe.
  */
 final class KeyMaterial {
 
   private static final Logger LOG = LoggerFactory.getLogger(KeyMaterial.class);
 
   private final TlsFiles own;
-  private final Path authority;
+  private final Path caFile;
   private List<Object> seen;
-  private volatile Held held;
+  private volatile Held loaded;
 
   /**
-   * What was read together.
+   * The material from one load.
    *
-   * @param chain the node's own certificate first
+   * @param chain starts with the node's own certificate
    */
   record Held(PrivateKey key, List<X509Certificate> chain, Authorities authorities) {}
 
   /**
-   * @param settings with TLS
+   * @param settings must enable TLS
    * @throws IllegalArgumentException if the files can't be used
    */
   KeyMaterial(PeerTls settings) {
     this.own = Objects.requireNonNull(settings.own());
-    this.authority = Objects.requireNonNull(settings.authority());
-    this.seen = marks();
-    this.held = read();
+    this.caFile = Objects.requireNonNull(settings.authority());
+    this.seen = fingerprints();
+    this.loaded = read();
   }
 
-  /** Looks whether a file was replaced. */
+  /** Returns the current material, reloading it if a file has changed. */
   Held now() {
-    List<Object> marks = marks();
+    List<Object> fingerprints = fingerprints();
     synchronized (this) {
-      if (!marks.equals(seen)) {
-        seen = marks;
-        renew();
+      if (!fingerprints.equals(seen)) {
+        seen = fingerprints;
+        reload();
       }
     }
-    return held;
+    return loaded;
   }
 
-  private void renew() {
+  private void reload() {
     try {
       Held found = read();
       requireSameNode(found);
-      if (!found.equals(held)) {
-        held = found;
+      if (!found.equals(loaded)) {
+        loaded = found;
         LOG.info(
-            "new connections to peers get the new certificate in {}, valid until {}, and believe {}"
-                + " authorities",
+            "new connections to peers get the new certificate in {}, valid until {}, and trust {}"
+                + " CAs",
             own.certificate(),
             found.chain().getFirst().getNotAfter().toInstant(),
             found.authorities().certificates().size());
       }
     } catch (RuntimeException e) {
-      // One file may come before the other.
-      LOG.warn("what peers know this node by stays as it was: {}", e.getMessage());
+      // // The certificate and the key may be replaced one after the other.
+      LOG.warn("the peer certificate was not reloaded: {}", e.getMessage());
     }
   }
 
   /** Peers would refuse another node's certificate, or one for HTTPS. */
   private void requireSameNode(Held found) {
-    Optional<NodeName> node = NodeUri.in(held.chain().getFirst());
+    Optional<NodeName> node = NodeUri.in(loaded.chain().getFirst());
     if (node.isPresent() && !node.equals(NodeUri.in(found.chain().getFirst()))) {
       throw new IllegalArgumentException(
           "%s is not a peer certificate of node %s; give each node its own"
@@ -93,15 +92,15 @@ final class KeyMaterial {
 
   private Held read() {
     TlsFiles.Identity identity = own.identity();
-    return new Held(identity.key(), identity.chain(), Authorities.read(authority));
+    return new Held(identity.key(), identity.chain(), Authorities.read(caFile));
   }
 
-  /** What differs once a file was replaced; a file that is gone has a mark, too. */
-  private List<Object> marks() {
-    return List.of(mark(own.certificate()), mark(own.key()), mark(authority));
+  /** Returns attributes that change when a file is replaced or deleted. */
+  private List<Object> fingerprints() {
+    return List.of(fingerprint(own.certificate()), fingerprint(own.key()), fingerprint(caFile));
   }
 
-  private static Object mark(Path file) {
+  private static Object fingerprint(Path file) {
     try {
       BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
       // Repairing the owner or the permissions changes none of the other attributes.

@@ -13,13 +13,13 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proves this node by what its files hold when a connection is made. Java asks for an alias first,
- * and by it for the key and its certificates: an alias keeps what it was given for, so that the two
- * fit also if the files are replaced in between.
+ * Presents this node's current certificate in each handshake. JSSE first chooses an alias, and then
+ * looks up the key and the chain by that alias. Each alias is bound to one load of the files, so
+ * the key and the chain match even if the files are replaced in between.
  */
 final class OwnKey extends X509ExtendedKeyManager {
 
-  /** More handshakes than go on at once. */
+  /** More than the number of concurrent handshakes. */
   private static final int ALIASES_MAX = 1 << 10;
 
   private final KeyMaterial keyMaterial;
@@ -43,25 +43,25 @@ final class OwnKey extends X509ExtendedKeyManager {
   }
 
   private @Nullable String choose(String... keyTypes) {
-    KeyMaterial.Held held = keyMaterial.now();
-    if (!Arrays.asList(keyTypes).contains(held.key().getAlgorithm())) {
+    KeyMaterial.Held loaded = keyMaterial.now();
+    if (!Arrays.asList(keyTypes).contains(loaded.key().getAlgorithm())) {
       return null;
     }
     String alias = String.valueOf(Math.floorMod(next.getAndIncrement(), ALIASES_MAX));
-    chosen.put(alias, held);
+    chosen.put(alias, loaded);
     return alias;
   }
 
   @Override
   public X509Certificate @Nullable [] getCertificateChain(@Nullable String alias) {
-    KeyMaterial.Held held = alias == null ? null : chosen.get(alias);
-    return held == null ? null : held.chain().toArray(X509Certificate[]::new);
+    KeyMaterial.Held loaded = alias == null ? null : chosen.get(alias);
+    return loaded == null ? null : loaded.chain().toArray(X509Certificate[]::new);
   }
 
   @Override
   public @Nullable PrivateKey getPrivateKey(@Nullable String alias) {
-    KeyMaterial.Held held = alias == null ? null : chosen.get(alias);
-    return held == null ? null : held.key();
+    KeyMaterial.Held loaded = alias == null ? null : chosen.get(alias);
+    return loaded == null ? null : loaded.key();
   }
 
   @Override

@@ -28,30 +28,30 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How this node takes calls on the Raft port, and how it calls its peers there: in clear text, or
- * by TLS with a certificate on both sides. Safe for use by many threads.
+ * Configures incoming and outgoing connections on the Raft port, in plaintext or with mutual TLS.
+ * Thread-safe.
  */
 public final class PeerTransport {
 
   private static final String PROTOCOL = "TLSv1.3";
 
   /**
-   * Whoever connects again proves itself again: a session that is taken up needs no certificate,
-   * and might outlive the one that it began with. Zero would be no bound.
+   * Effectively disables session resumption. A resumed session needs no certificate and could
+   * outlive the one that it began with. Zero would mean no limit.
    */
   private static final long SESSION_SECONDS_MAX = 1;
 
   private final PeerTlsMode mode;
-  private final Whereabouts whereabouts = new Whereabouts();
+  private final Whereabouts expectedPeers = new Whereabouts();
   private final @Nullable Secure secure;
 
-  /** What there is only with TLS. */
+  /** The state that exists only with TLS. */
   private record Secure(
       KeyMaterial keyMaterial,
       OwnKey key,
       PeerTrust trust,
-      SslContext taking,
-      SslContext calling,
+      SslContext serverContext,
+      SslContext clientContext,
       RefusedConnections log) {}
 
   /**
@@ -70,7 +70,7 @@ public final class PeerTransport {
     this.secure = mode.takesTls() ? secure(settings, wall, mismatchCounter) : null;
   }
 
-  /** In clear text. */
+  /** Returns a plaintext transport. */
   public static PeerTransport clear() {
     return new PeerTransport(PeerTls.OFF, InstantSource.system());
   }
@@ -79,7 +79,7 @@ public final class PeerTransport {
     KeyMaterial keyMaterial = new KeyMaterial(settings);
     OwnKey key = new OwnKey(keyMaterial);
     RefusedConnections log = new RefusedConnections(wall);
-    PeerTrust trust = new PeerTrust(keyMaterial, whereabouts, wall, log, mismatchCounter);
+    PeerTrust trust = new PeerTrust(keyMaterial, expectedPeers, wall, log, mismatchCounter);
     return new Secure(
         keyMaterial,
         key,
@@ -89,7 +89,9 @@ public final class PeerTransport {
         log);
   }
 
-  /** Java's own TLS: Netty's other one unpacks a library at each start. */
+  /**
+   * Uses the JDK's TLS, because Netty's OpenSSL provider unpacks a native library at each start.
+   */
   private static SslContext context(SslContextBuilder builder, PeerTrust trust) {
     try {
       return GrpcSslContexts.configure(builder, SslProvider.JDK)
@@ -98,7 +100,7 @@ public final class PeerTransport {
           .sessionTimeout(SESSION_SECONDS_MAX)
           .build();
     } catch (SSLException e) {
-      throw new IllegalStateException("this Java offers no " + PROTOCOL, e);
+      throw new IllegalStateException("this JDK does not support " + PROTOCOL, e);
     }
   }
 
@@ -106,25 +108,25 @@ public final class PeerTransport {
     return mode;
   }
 
-  /** Has a server take calls as this node's mode says. */
+  /** Configures a server for this node's TLS mode. */
   public NettyServerBuilder take(NettyServerBuilder server) {
     if (secure == null) {
       return server;
     }
     return server.protocolNegotiator(
-        new FirstBytes(secure.taking(), mode.takesClear(), secure.log()));
+        new FirstBytes(secure.serverContext(), mode.takesClear(), secure.log()));
   }
 
-  /** Has a channel call as this node's mode says. */
+  /** Configures an outgoing channel for this node's TLS mode. */
   public NettyChannelBuilder call(NettyChannelBuilder channel) {
     return secure == null || !mode.callsByTls()
         ? channel.usePlaintext()
-        : channel.sslContext(secure.calling());
+        : channel.sslContext(secure.clientContext());
   }
 
   /**
-   * Has Ratis call as this node's mode says. It sets up its server by the same, which {@link #take}
-   * then replaces.
+   * Configures Ratis' outgoing connections for this node's TLS mode. Ratis applies the same
+   * settings to its server, where {@link #take} then replaces them.
    */
   public void call(Parameters raft) {
     if (secure != null && mode.callsByTls()) {
@@ -139,17 +141,19 @@ public final class PeerTransport {
     }
   }
 
-  /** From now on only this node, or another that was expected, is believed to be at the address. */
+  /**
+   * Records a node's address. From then on, only nodes recorded for that address are trusted there.
+   */
   public void expect(NodeName node, HostPort address) {
-    whereabouts.expect(node, address);
+    expectedPeers.expect(node, address);
   }
 
-  /** The members whose address this is or was; empty if there is none. */
+  /** Returns the members that have or had this address. */
   public Set<NodeName> expectedAt(HostPort address) {
-    return whereabouts.at(address);
+    return expectedPeers.at(address);
   }
 
-  /** Who is at the other end of a connection; empty in clear text. */
+  /** Returns the node at the other end of a connection; empty for plaintext. */
   public static Optional<NodeName> callerOf(Attributes connection) {
     SSLSession session = connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
     if (session == null) {
@@ -158,11 +162,11 @@ public final class PeerTransport {
     try {
       return NodeUri.in((X509Certificate) session.getPeerCertificates()[0]);
     } catch (SSLPeerUnverifiedException e) {
-      throw new IllegalStateException("a caller by TLS without a certificate", e);
+      throw new IllegalStateException("a TLS client without a certificate", e);
     }
   }
 
-  /** When this node's certificate ends, as the file is now; empty in clear text. */
+  /** Returns when the current certificate expires; empty for plaintext. */
   public Optional<Instant> certificateEnd() {
     return Optional.ofNullable(secure)
         .map(with -> with.keyMaterial().now().chain().getFirst().getNotAfter().toInstant());

@@ -15,26 +15,26 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Believes certificates of nodes that an authority vouches for; of a node that is called, only that
- * of the member which is to be found there. The name of the host plays no part: a member stays who
- * it is wherever it runs.
+ * Trusts node certificates that a trusted CA has issued. On an outgoing connection, the certificate
+ * must also name the member that is expected at the address. Host names are not verified, because a
+ * member keeps its identity wherever it runs.
  */
 final class PeerTrust extends X509ExtendedTrustManager {
 
   private final KeyMaterial keyMaterial;
-  private final Whereabouts whereabouts;
+  private final Whereabouts expectedPeers;
   private final InstantSource wall;
   private final RefusedConnections log;
   private final Runnable mismatchCounter;
 
   PeerTrust(
       KeyMaterial keyMaterial,
-      Whereabouts whereabouts,
+      Whereabouts expectedPeers,
       InstantSource wall,
       RefusedConnections log,
       Runnable mismatchCounter) {
     this.keyMaterial = keyMaterial;
-    this.whereabouts = whereabouts;
+    this.expectedPeers = expectedPeers;
     this.wall = wall;
     this.log = log;
     this.mismatchCounter = mismatchCounter;
@@ -44,54 +44,55 @@ final class PeerTrust extends X509ExtendedTrustManager {
   public void checkClientTrusted(
       X509Certificate[] chain, String authType, @Nullable SSLEngine engine)
       throws CertificateException {
-    var _ = vouched(chain, "a caller");
+    var _ = verify(chain, "a caller");
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
       throws CertificateException {
     HostPort address = addressOf(engine);
-    NodeName shown = vouched(chain, "who answers at " + address);
-    Set<NodeName> expected = whereabouts.at(address);
-    // A newcomer's own list may lack members; by the certificate it knows whom it has found.
-    if (!expected.isEmpty() && !expected.contains(shown)) {
+    NodeName presented = verify(chain, "the server at " + address);
+    Set<NodeName> expected = expectedPeers.at(address);
+    // // A joining node may not know every member yet, so it accepts any node at an unknown
+    // address.
+    if (!expected.isEmpty() && !expected.contains(presented)) {
       mismatchCounter.run();
       throw refused(
-          "who answers at %s has the certificate of node %s, and %s is to be found there"
-              .formatted(address, shown, expected));
+          "the server at %s has the certificate of node %s, but %s is expected there"
+              .formatted(address, presented, expected));
     }
   }
 
   /**
-   * Says whose certificate it is.
+   * Validates a chain and returns the node that it identifies.
    *
-   * @param who shows it
+   * @param presenter describes the presenter in error messages
    */
-  private NodeName vouched(X509Certificate[] chain, String who) throws CertificateException {
+  private NodeName verify(X509Certificate[] chain, String presenter) throws CertificateException {
     Instant now = wall.instant();
     X509Certificate own = chain[0];
     NodeName node = NodeUri.in(own).orElse(null);
     if (node == null) {
-      throw refused(who + " has a certificate that names no node");
+      throw refused(presenter + " has a certificate that names no node");
     }
     if (now.isAfter(own.getNotAfter().toInstant())) {
       throw refused(
-          "%s has a certificate of node %s that ended at %s; renew it: tidemark certs renew %s"
-              .formatted(who, node, own.getNotAfter().toInstant(), node));
+          "%s has a certificate of node %s that expired at %s; renew it: tidemark certs renew %s"
+              .formatted(presenter, node, own.getNotAfter().toInstant(), node));
     }
     try {
       keyMaterial.now().authorities().requireVouched(List.of(chain), now);
     } catch (CertificateException e) {
       throw refused(
-          "%s has a certificate of node %s that no authority of this node vouches for"
-              .formatted(who, node));
+          "%s has a certificate of node %s that no CA trusted by this node has issued"
+              .formatted(presenter, node));
     }
     return node;
   }
 
   private static HostPort addressOf(SSLEngine engine) {
     String host = engine.getPeerHost();
-    // gRPC gives host and port in one where the host is none by RFC 3986, as one with '_'.
+    // // gRPC passes host and port as one string if the host is invalid by RFC 3986, e.g. with '_'.
     return HostPort.parse(engine.getPeerPort() < 0 ? host : host + ":" + engine.getPeerPort());
   }
 
@@ -100,7 +101,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
     return new CertificateException(why);
   }
 
-  /** To whoever asks for a certificate all are the same: the other side knows its own one. */
+  /** Sends no CA hints, because each peer has only one certificate to choose from. */
   @Override
   public X509Certificate[] getAcceptedIssuers() {
     return new X509Certificate[0];
@@ -109,13 +110,13 @@ final class PeerTrust extends X509ExtendedTrustManager {
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String authType)
       throws CertificateException {
-    throw new CertificateException("peers are known by connections of Netty alone");
+    throw new CertificateException("peers can only be verified on Netty connections");
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String authType)
       throws CertificateException {
-    throw new CertificateException("peers are known by connections of Netty alone");
+    throw new CertificateException("peers can only be verified on Netty connections");
   }
 
   @Override

@@ -6,7 +6,7 @@ import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 
-/** Certificates and keys as files have them (RFC 7468). */
+/** Encodes certificates and keys as PEM (RFC 7468). */
 public final class PemText {
 
   private static final int LINE_LETTERS = 64;
@@ -21,7 +21,7 @@ public final class PemText {
     }
   }
 
-  /** Not encrypted. */
+  /** Encodes a private key without encryption. */
   public static String of(PrivateKey key) {
     return text("PRIVATE KEY", key.getEncoded());
   }

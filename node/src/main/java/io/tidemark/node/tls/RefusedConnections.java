@@ -7,18 +7,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says which connections were refused, and why. Peers try again and again, so the same is said once
- * a minute. Safe for use by many threads.
+ * Logs refused connections with the reason. Peers retry constantly, so each message is logged at
+ * most once a minute. Thread-safe.
  */
 final class RefusedConnections {
 
   private static final Logger LOG = LoggerFactory.getLogger(RefusedConnections.class);
 
-  private static final long SAY_AGAIN_MILLIS = 60_000;
-  private static final int SAID_MAX = 100;
+  private static final long REPEAT_MILLIS = 60_000;
+  private static final int MESSAGES_MAX = 100;
 
   private final InstantSource wall;
-  private final Map<String, Long> said = new ConcurrentHashMap<>();
+  private final Map<String, Long> loggedMillis = new ConcurrentHashMap<>();
 
   RefusedConnections(InstantSource wall) {
     this.wall = wall;
@@ -26,8 +26,8 @@ final class RefusedConnections {
 
   void refused(String why) {
     long now = wall.millis();
-    said.values().removeIf(last -> now - last >= SAY_AGAIN_MILLIS);
-    if (said.size() < SAID_MAX && said.putIfAbsent(why, now) == null) {
+    loggedMillis.values().removeIf(last -> now - last >= REPEAT_MILLIS);
+    if (loggedMillis.size() < MESSAGES_MAX && loggedMillis.putIfAbsent(why, now) == null) {
       LOG.warn("refused a connection: {}", why);
     }
   }

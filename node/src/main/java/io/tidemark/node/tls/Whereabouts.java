@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
- * Which node is to be found at an address. An address may go to another name, and then both are
- * expected there. Safe for use by many threads.
+ * The nodes that are expected at each address. If an address is reassigned to another node, both
+ * are expected there. Thread-safe.
  */
 final class Whereabouts {
 
@@ -20,7 +20,7 @@ final class Whereabouts {
     var _ = expected.computeIfAbsent(address, _ -> new ConcurrentSkipListSet<>()).add(node);
   }
 
-  /** Empty if nobody is known to be there. */
+  /** Returns an empty set for an unknown address. */
   Set<NodeName> at(HostPort address) {
     return Collections.unmodifiableSet(expected.getOrDefault(address, Set.of()));
   }

@@ -1,7 +1,4 @@
-/**
- * How a node and its peers know one another on the Raft port: who is at the other end of a
- * connection is what its certificate says, and every member has one.
- */
+/** Mutual TLS on the Raft port. Every member has a certificate that identifies it to its peers. */
 @NullMarked
 package io.tidemark.node.tls;
 

@@ -52,7 +52,7 @@ final class KeyFileTest {
     Files.writeString(file, KEY.reveal() + "\n" + other);
     assertRefused(file, "holds 2 keys");
     Files.writeString(file, KEY.reveal().replace("tmk_a", "tmk_b"));
-    assertRefused(file, "has a letter wrong");
+    assertRefused(file, "is mistyped");
   }
 
   private static void assertRefused(Path file, String reason) {

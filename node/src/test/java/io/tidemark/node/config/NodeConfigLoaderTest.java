@@ -88,7 +88,7 @@ final class NodeConfigLoaderTest {
     }
     String mixed =
         refused("", FLAGS, Map.of("TIDEMARK_CORS_ORIGINS", "*,https://app.example.com")).getFirst();
-    assertTrue(mixed.contains("give it alone"), mixed);
+    assertTrue(mixed.contains("can't be combined"), mixed);
   }
 
   @Test

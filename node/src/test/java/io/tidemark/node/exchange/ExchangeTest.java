@@ -117,7 +117,7 @@ class ExchangeTest {
           client.call(N1, address, Call.APPLIED, new Applied.Request("c", 3, 9), 2_000);
       assertEquals(10, call(Call.READ_INDEX, new ReadIndex.Request("c", 10)).index());
       CompletionException thrown = assertThrows(CompletionException.class, never::join);
-      assertEquals("no answer within 2000 ms", thrown.getCause().getMessage());
+      assertEquals("no response within 2000 ms", thrown.getCause().getMessage());
       assertEquals(address.port(), server.port());
     }
   }

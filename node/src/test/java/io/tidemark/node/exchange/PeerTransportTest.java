@@ -229,7 +229,7 @@ class PeerTransportTest {
     StatusRuntimeException e =
         assertThrows(StatusRuntimeException.class, () -> votes.requestVote(vote("n3")));
     assertEquals(Status.Code.PERMISSION_DENIED, e.getStatus().getCode());
-    assertTrue(String.valueOf(e.getMessage()).contains("that of node n2"), e.getMessage());
+    assertTrue(String.valueOf(e.getMessage()).contains("belongs to node n2"), e.getMessage());
   }
 
   private static RequestVoteRequestProto vote(String candidate) {

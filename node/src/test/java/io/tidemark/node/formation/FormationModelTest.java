@@ -75,7 +75,7 @@ class FormationModelTest {
         if (node != kept) {
           String reason = network.waitingFor(node);
           assertTrue(reason.contains(network.name(kept) + " "), reason);
-          assertTrue(reason.contains("does not answer"), reason);
+          assertTrue(reason.contains("does not respond"), reason);
           assertTrue(reason.contains("lost its directory"), reason);
         }
       }
@@ -148,8 +148,9 @@ class FormationModelTest {
     network.restore(2, "another");
     network.settle();
     assertEquals(Set.of(), network.clusterIds());
-    assertTrue(network.refusal(0).contains("node n3 is of cluster another"), network.refusal(0));
-    assertTrue(network.refusal(2).contains("node n1 is of cluster one"), network.refusal(2));
+    assertTrue(
+        network.refusal(0).contains("node n3 belongs to cluster another"), network.refusal(0));
+    assertTrue(network.refusal(2).contains("node n1 belongs to cluster one"), network.refusal(2));
   }
 
   @Test

@@ -217,7 +217,7 @@ class MemberStartTest {
                     .allMatch(
                         node ->
                             node.waitingFor.contains("n3 (")
-                                && node.waitingFor.contains("does not answer")));
+                                && node.waitingFor.contains("does not respond")));
     CompletableFuture<RaftMember> third = cluster.node(3).start();
     for (CompletableFuture<RaftMember> wiped : List.of(first, second)) {
       StartRefusedException refusal = refusal(wiped);
@@ -292,7 +292,7 @@ class MemberStartTest {
             NodeLimits.DEFAULT);
     StartRefusedException refusal = unchanged(clone);
     assertEquals(Kind.CONFLICT, refusal.kind());
-    assertTrue(refusal.getMessage().contains("runs already, at"), refusal.getMessage());
+    assertTrue(refusal.getMessage().contains("is already running at"), refusal.getMessage());
     original.close();
     clone.start().get(60, TimeUnit.SECONDS);
     clone.close();

@@ -68,7 +68,7 @@ class MisroutedPeerTest {
     // Nor does the second address help a node through its start check.
     first.close();
     var _ = first.start();
-    await(() -> first.waitingFor.contains("1 of 4 other members answered: [n2]"));
+    await(() -> first.waitingFor.contains("1 of 4 other members responded: [n2]"));
 
     // Once the address is right again, the member that belongs there is found.
     forward.close();

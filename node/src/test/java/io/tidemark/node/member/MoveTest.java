@@ -122,7 +122,7 @@ class MoveTest {
       SortedMap<NodeName, HostPort> peers =
           move == Move.NODE ? withNewAddresses(N3) : withNewAddresses(N1, N2, N3);
       String refusal = refusal(node(N3, copy, peers, move));
-      assertTrue(refusal.contains("runs already"), refusal);
+      assertTrue(refusal.contains("is already running"), refusal);
     }
     cluster.node(3).close();
     String others = refusal(node(N3, copy, withNewAddresses(N1, N2, N3), Move.CLUSTER));

@@ -135,7 +135,7 @@ final class DutyDeskTest {
 
     Duty.Result forced = done(() -> desk.leave(true));
     assertEquals(Duty.Verdict.DONE, forced.verdict());
-    assertTrue(forced.detail().contains("still leads"), forced.detail());
+    assertTrue(forced.detail().contains("still the leader"), forced.detail());
     assertEquals(List.of(), peers.asked, "to nobody that is drained");
   }
 

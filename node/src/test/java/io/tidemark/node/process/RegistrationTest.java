@@ -52,7 +52,8 @@ final class RegistrationTest {
     log.next(Fate.LOSE_REPLY, Fate.REFUSE, Fate.LOSE_ENTRY);
     CompletableFuture<IncarnationNumber> registered = registration.start();
     assertFalse(registered.isDone());
-    assertTrue(registration.trouble().startsWith("registration waits"), registration.trouble());
+    assertTrue(
+        registration.trouble().startsWith("registration is pending"), registration.trouble());
     scheduler.passMillis(99);
     assertEquals(1, log.submitted().size());
     scheduler.passMillis(301);
