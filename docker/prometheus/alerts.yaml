@@ -8,7 +8,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.node }} does not answer"
-          action: "Look at its log. A node that lost its disk: docs/operations/operations.md, A node that lost its disk."
+          action: "Check its log and exit code; see docs/operations/disk-failures.md."
 
       - alert: TidemarkNoLeader
         expr: (max(tidemark_raft_leader_known{job="tidemark"}) or vector(0)) == 0
@@ -28,7 +28,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "only {{ $value }} voters follow a leader: one failure more, and nothing can be reserved"
-          action: "Bring back what is down; tidemark cluster status tells which."
+          action: "Restart the nodes that are down; tidemark cluster status shows which nodes."
 
       - alert: TidemarkWrongPeer
         # DNS can be stale for a moment while a pod restarts.
@@ -71,7 +71,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.node }} holds too little to answer from memory"
-          action: "See TidemarkRefillSlow; else the load rose faster than the holdings: spread it over more nodes."
+          action: "See TidemarkRefillSlow; otherwise the load grew faster than reservations: spread it over more nodes."
 
       - alert: TidemarkSequenceEndsSoon
         expr: tidemark_sequence_exhaustion_seconds{job="tidemark"} < 7 * 86400
@@ -79,7 +79,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "a sequence ends in {{ $value | humanizeDuration }} if it goes on like this"
-          action: "tidemark namespace list shows which; make a new namespace before."
+          action: "tidemark namespace list shows which; create a new namespace before it is exhausted."
 
       - alert: TidemarkLayoutEndsSoon
         expr: tidemark_layout_exhaustion_seconds{job="tidemark"} < 365 * 86400
@@ -122,7 +122,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the certificate by which peers know {{ $labels.node }} ends in {{ $value | humanizeDuration }}"
-          action: "Renew it, without a restart: docs/operations/operations.md, TLS between nodes."
+          action: "Renew it, without a restart: docs/operations/tls.md, Renew certificates."
 
       - alert: TidemarkDiskFull
         expr: >-
@@ -131,7 +131,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.node }} has {{ $value | humanizePercentage }} of its disk left; it halts on a full one"
-          action: "Make room: docs/operations/operations.md, How much disk."
+          action: "Free disk space; see docs/operations/storage.md, Disk space."
 
       - alert: TidemarkMapFull
         expr: tidemark_map_used_bytes{job="tidemark"} / tidemark_map_max_bytes{job="tidemark"} > 0.8
@@ -139,7 +139,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "the live store of {{ $labels.node }} takes {{ $value | humanizePercentage }} of its map"
-          action: "Delete namespaces; docs/operations/operations.md, When the state is full."
+          action: "Restart the node to rebuild its live store; see docs/operations/storage.md, When the state is full."
 
       - alert: TidemarkStateFull
         expr: tidemark_state_rows{job="tidemark"} / tidemark_state_rows_max{job="tidemark"} > 0.7
@@ -147,7 +147,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the state has {{ $value | humanizePercentage }} of its rows; from 80 % on nothing new is taken in"
-          action: "Delete or consolidate namespaces; docs/operations/operations.md, When the state is full."
+          action: "Stop creating namespaces; deleting them frees no rows. See docs/operations/storage.md, When the state is full."
 
       - alert: TidemarkCompensationDead
         expr: max(tidemark_compensations_dead{job="tidemark"}) > 0
