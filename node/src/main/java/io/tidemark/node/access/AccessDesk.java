@@ -40,10 +40,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and changes who may do what, through the replicated log. */
+/** Manages the access mode, API keys and tenants through the replicated log. */
 public final class AccessDesk implements AccessControl {
 
-  /** How long the answer to a change waits for the members to have it in force. */
+  /** How long the response to a change waits for all members to apply it. */
   private static final long IN_FORCE_MILLIS_MAX = 1_000;
 
   private final NodeName self;
@@ -58,8 +58,10 @@ public final class AccessDesk implements AccessControl {
   private final InstantSource wall;
 
   /**
-   * @param read makes a linearizable read, and blocks; null, or why it could not be made
-   * @param holdMillisMax how long a member that doesn't answer can go by what was before
+   * Creates the service.
+   *
+   * @param read performs a blocking linearizable read; returns null, or why it failed
+   * @param holdMillisMax how long an unreachable member can keep using outdated state
    */
   public AccessDesk(
       NodeName self,
@@ -91,7 +93,7 @@ public final class AccessDesk implements AccessControl {
 
   @Override
   public Answer<Standing> access(RequestContext context) {
-    return fresh(
+    return readLinearizable(
         view -> {
           AccessRecord access = AccessRecord.of(view);
           return Answer.of(new Standing(access.mode(), access.roots().size(), gate.denials()));
@@ -111,8 +113,8 @@ public final class AccessDesk implements AccessControl {
 
   @Override
   public Answer<Issued> resetRootKey(RequestContext context, String offered) {
-    KeyDraw draw = draw();
-    if (draw == null) {
+    KeyDraw generator = keyGenerator();
+    if (generator == null) {
       return Answer.denied(secretless());
     }
     try {
@@ -120,15 +122,15 @@ public final class AccessDesk implements AccessControl {
         return Answer.denied(
             Problem.refused(
                 Problem.Code.CREDENTIALS_INVALID,
-                "that is not what stands in %s of node %s; it changes with every use and every start"
+                "the proof does not match the content of %s on node %s; it changes with every use and every start"
                     .formatted(proof.file(), self)));
       }
     } catch (IOException e) {
       throw new UncheckedIOException("the proof in the data directory can't be written", e);
     }
-    KeyText key = draw.draw();
+    KeyText key = generator.draw();
     Caller disk = Caller.ofDisk(self.value());
-    return issued(
+    return storeKey(
         new RequestContext(disk, context.requestId()),
         key,
         new AccessCommand.ResetRootKey(key.id(), key.hash()));
@@ -146,12 +148,12 @@ public final class AccessDesk implements AccessControl {
     if (refusal != null) {
       return Answer.denied(refusal);
     }
-    KeyDraw draw = draw();
-    if (draw == null) {
+    KeyDraw generator = keyGenerator();
+    if (generator == null) {
       return Answer.denied(secretless());
     }
-    KeyText key = draw.draw();
-    return issued(
+    KeyText key = generator.draw();
+    return storeKey(
         context,
         key,
         new AccessCommand.CreateKey(
@@ -176,7 +178,7 @@ public final class AccessDesk implements AccessControl {
       return Answer.denied(refusal);
     }
     KeyText key = KeyDraw.secretFor(id, random);
-    return issued(context, key, new AccessCommand.RotateKey(id, key.hash(), overlap.toMillis()));
+    return storeKey(context, key, new AccessCommand.RotateKey(id, key.hash(), overlap.toMillis()));
   }
 
   @Override
@@ -192,12 +194,12 @@ public final class AccessDesk implements AccessControl {
 
   @Override
   public Answer<KeyRecord> key(RequestContext context, KeyId id) {
-    return fresh(view -> key(view, context.tenant(), id));
+    return readLinearizable(view -> key(view, context.tenant(), id));
   }
 
   @Override
   public Answer<List<KeyRecord>> keys(RequestContext context, @Nullable KeyId after, int limit) {
-    return fresh(
+    return readLinearizable(
         view -> {
           List<KeyRecord> keys = new ArrayList<>();
           view.table(KeyRecord.TABLE)
@@ -218,7 +220,7 @@ public final class AccessDesk implements AccessControl {
   @Override
   public Answer<Verdict> check(
       RequestContext context, KeyId id, Permission permission, Optional<NamespaceName> namespace) {
-    return fresh(
+    return readLinearizable(
         view ->
             switch (key(view, context.tenant(), id)) {
               case Answer.Denied<KeyRecord>(Problem problem) -> Answer.denied(problem);
@@ -259,7 +261,7 @@ public final class AccessDesk implements AccessControl {
 
   @Override
   public Answer<TenantRecord> tenant(RequestContext context, TenantId name) {
-    return fresh(
+    return readLinearizable(
         view -> {
           TenantRecord tenant = TenantRecord.of(view, name);
           return tenant == null
@@ -272,7 +274,7 @@ public final class AccessDesk implements AccessControl {
 
   @Override
   public Answer<List<TenantRecord>> tenants(RequestContext context) {
-    return fresh(
+    return readLinearizable(
         view -> {
           List<TenantRecord> tenants = new ArrayList<>();
           view.table(TenantRecord.TABLE).scanAll((name, tenant) -> tenants.add(tenant));
@@ -306,11 +308,12 @@ public final class AccessDesk implements AccessControl {
   }
 
   /**
-   * Proposed twice, it could bring back a key that was revoked meanwhile, or a secret that was
-   * rotated away. So if the answer is lost, what is stored tells what became of it.
+   * Proposes a command that stores a key, at most once. A second proposal could bring back a key
+   * that was revoked meanwhile, or a secret that was rotated away. If the result is lost, the
+   * stored key shows whether the command took effect.
    */
-  private Answer<Issued> issued(RequestContext context, KeyText key, AccessCommand command) {
-    Answer<Issued> answer =
+  private Answer<Issued> storeKey(RequestContext context, KeyText key, AccessCommand command) {
+    Answer<Issued> result =
         commands.untilProposed(
             context,
             command,
@@ -319,10 +322,10 @@ public final class AccessDesk implements AccessControl {
                     ? new Issued(key, stored, inForce(position))
                     : null);
     boolean lost =
-        answer instanceof Answer.Denied<Issued>(Problem problem)
+        result instanceof Answer.Denied<Issued>(Problem problem)
             && problem.effect() == Problem.Effect.UNKNOWN;
     if (!lost || read.get() != null) {
-      return answer;
+      return result;
     }
     KeyRecord stored =
         state
@@ -330,7 +333,7 @@ public final class AccessDesk implements AccessControl {
             .filter(found -> found.secret().isSame(key.hash()))
             .orElse(null);
     return stored == null
-        ? answer
+        ? result
         : Answer.of(new Issued(key, stored, inForce(state.read(view -> view.cluster().applied()))));
   }
 
@@ -338,7 +341,7 @@ public final class AccessDesk implements AccessControl {
     return state.read(view -> view.cluster().featureLevel());
   }
 
-  private @Nullable KeyDraw draw() {
+  private @Nullable KeyDraw keyGenerator() {
     ClusterSecret secret =
         state.read(view -> Optional.ofNullable(view.cluster().secret())).orElse(null);
     return secret == null ? null : new KeyDraw(secret, random);
@@ -347,13 +350,13 @@ public final class AccessDesk implements AccessControl {
   static Problem secretless() {
     return Problem.refused(
         Problem.Code.UNKNOWN_FEATURE,
-        "keys need the cluster's secret, which is drawn when a node starts after every member was"
-            + " upgraded; restart a node");
+        "keys need the cluster's secret, which is generated when a node starts after every member"
+            + " was upgraded; restart a node");
   }
 
-  private <T> Answer<T> fresh(Function<View, Answer<T>> query) {
-    Problem unread = read.get();
-    return unread == null ? state.read(query) : Answer.denied(unread);
+  private <T> Answer<T> readLinearizable(Function<View, Answer<T>> query) {
+    Problem readFailure = read.get();
+    return readFailure == null ? state.read(query) : Answer.denied(readFailure);
   }
 
   InForce inForce(LogPosition position) {

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** All that a serving node has to do with access, wired together. */
+/** Wires together the access control components of a serving node. */
 public final class AccessService {
 
   private static final long SWEEP_MILLIS = 1_000;
@@ -45,7 +45,7 @@ public final class AccessService {
   private static final long USE_MILLIS = 60_000;
   private static final long REFUSALS_MILLIS = 60_000;
 
-  /** So often whoever holds a connection open is judged anew, so that the use of a key is seen. */
+  /** How often callers on open connections are re-authenticated, so that key use is recorded. */
   private static final long RENEW_MILLIS = 20 * 60_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(AccessService.class);
@@ -59,7 +59,7 @@ public final class AccessService {
   private final Function<Proposer, IssuerKeys> issuerKeys;
 
   /**
-   * Wires it; does nothing on its own before {@link #start}.
+   * Creates the components. Background work begins with {@link #start}.
    *
    * @param beginsClosed see {@link StoredAccess}
    */
@@ -139,30 +139,30 @@ public final class AccessService {
     return issuers;
   }
 
-  /** Vouches for all events up to this one, by a key that everybody can verify. */
+  /** Signs a checkpoint that covers all events up to this one, with a publicly verifiable key. */
   public Answer<String> signCheckpoint(String event, String hash, Instant time) {
     return tokens.signCheckpoint(event, hash, time);
   }
 
-  /** Begins what has to be done now and then. */
+  /** Starts the periodic tasks. */
   public void start(ScheduledExecutorService scheduler, Proposer proposer) {
     if (known.access().mode() == AccessMode.OFF && !http.isLoopback()) {
       LOG.warn(
-          "access is off: whoever reaches {} may do everything; 'tidemark access enable' changes"
-              + " that, see docs/operations/security.md",
+          "access is off: any client that can reach {} has full access; 'tidemark access enable'"
+              + " changes that, see docs/operations/security.md",
           http);
     }
     KeyUse use = new KeyUse(gate, known, proposer);
-    Recurring.run(scheduler, "end keys", SWEEP_MILLIS, gate::sweep);
+    Recurring.run(scheduler, "expire keys", SWEEP_MILLIS, gate::sweep);
     Recurring.run(scheduler, "report keys in use", USE_MILLIS, use::report);
     Recurring.run(
-        scheduler, "tell of refused requests", REFUSALS_MILLIS, () -> tellRefusals(proposer));
+        scheduler, "record refused requests", REFUSALS_MILLIS, () -> recordRefusals(proposer));
     Recurring.run(
-        scheduler, "renew keys of issuers", ISSUERS_MILLIS, issuerKeys.apply(proposer)::look);
-    Recurring.run(scheduler, "judge callers anew", RENEW_MILLIS, gate::renew);
+        scheduler, "refresh issuer keys", ISSUERS_MILLIS, issuerKeys.apply(proposer)::look);
+    Recurring.run(scheduler, "re-authenticate callers", RENEW_MILLIS, gate::renew);
   }
 
-  private void tellRefusals(Proposer proposer) {
+  private void recordRefusals(Proposer proposer) {
     List<EventCommand.Refusal> refusals = gate.refused().take();
     if (!refusals.isEmpty()) {
       var _ =

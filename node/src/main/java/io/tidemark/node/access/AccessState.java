@@ -9,26 +9,26 @@ import io.tidemark.core.TenantRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Port: what decides about access in the replicated state as this node has applied it. Never
- * blocks. Safe for use by many threads.
+ * Port: reads the access control data in this node's copy of the replicated state. Never blocks.
+ * Thread-safe.
  */
 public interface AccessState {
 
-  /** The mode, and who may do everything. */
+  /** Returns the access mode and the root keys. */
   AccessRecord access();
 
-  /** The key of this id; null if there is none, or no longer. */
+  /** Returns the key with this id, or null if it doesn't exist. */
   @Nullable KeyRecord key(KeyId id);
 
-  /** The tenant of this name; null if there is none. */
+  /** Returns the tenant with this name, or null if it doesn't exist. */
   @Nullable TenantRecord tenant(TenantId name);
 
-  /** Whether there are others than the default one. */
+  /** Returns whether any tenant other than the default one exists. */
   boolean hasTenants();
 
-  /** By which ids of keys are drawn; null if the cluster has none. */
+  /** Returns the secret used to generate key ids, or null if the cluster has none. */
   @Nullable ClusterSecret secret();
 
-  /** Replicated time: Unix time in milliseconds, 0 if there is none yet. */
+  /** Returns replicated time in Unix milliseconds, or 0 if there is none yet. */
   long replicatedMillis();
 }

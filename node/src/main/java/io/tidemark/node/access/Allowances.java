@@ -13,8 +13,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * What keys and tenants may use on this node. All who share a limit share its allowance, and it
- * goes on where it stood when something else about them changes. Safe for use by many threads.
+ * Holds the quotas of keys and tenants on this node. Callers under the same limit share one quota,
+ * which keeps its balance when other properties of the key or tenant change. Thread-safe.
  */
 final class Allowances {
 
@@ -26,8 +26,10 @@ final class Allowances {
   private final LongSupplier nanos;
 
   /**
-   * @param shares takes shares of a tenant's day
-   * @param replicatedMillis replicated time: Unix time in milliseconds
+   * Creates an empty set of quotas.
+   *
+   * @param shares reserves shares of a tenant's daily quota
+   * @param replicatedMillis replicated time in Unix milliseconds
    */
   Allowances(Function<TenantId, Shares> shares, LongSupplier replicatedMillis, LongSupplier nanos) {
     this.shares = shares;
@@ -35,12 +37,12 @@ final class Allowances {
     this.nanos = nanos;
   }
 
-  /** Of whoever has the key, beside all others of the tenant. */
+  /** Returns the key's quota combined with its tenant's. */
   IdAllowance of(KeyRecord key, TenantRecord tenant) {
     return BothAllowances.of(ofKey(key), of(tenant));
   }
 
-  /** Of all that a tenant has. */
+  /** Returns the quota that all callers of a tenant share. */
   IdAllowance of(TenantRecord tenant) {
     TenantLimits limits = tenant.limits();
     IdAllowance rate =

@@ -5,10 +5,10 @@ import io.tidemark.node.service.IdAllowance;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Two limits that hold at once. */
+/** Two quotas that both apply. */
 record BothAllowances(IdAllowance first, IdAllowance second) implements IdAllowance {
 
-  /** Both, or the one that limits anything. */
+  /** Combines two quotas, omitting one that is unlimited. */
   static IdAllowance of(IdAllowance first, IdAllowance second) {
     if (first.equals(UNLIMITED)) {
       return second;
@@ -32,14 +32,14 @@ record BothAllowances(IdAllowance first, IdAllowance second) implements IdAllowa
         : taken;
   }
 
-  /** At most one of the two goes by days; the other doesn't mind. */
+  /** Refunds both. At most one of them is a daily quota; the other ignores the day. */
   @Override
   public void giveBack(int count, long day) {
     first.giveBack(count, day);
     second.giveBack(count, day);
   }
 
-  /** What the second refuses, or can't say, was not taken of the first either. */
+  /** Refunds the first quota if the second one refuses or can't decide without blocking. */
   private @Nullable Answer<Long> joined(long day, @Nullable Answer<Long> ofSecond, int count) {
     if (!(ofSecond instanceof Answer.Granted<Long>(Long other))) {
       first.giveBack(count, day);

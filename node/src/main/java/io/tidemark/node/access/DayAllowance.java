@@ -10,63 +10,62 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * So many IDs a day, of the whole cluster. Nodes take shares of it through the log and give IDs out
- * of them, so that the limit is never passed, and few requests wait for it. What is left of a share
- * ends with its day.
+ * A tenant's cluster-wide daily ID quota. Each node reserves shares of it through the log and
+ * serves requests from them, so the limit is never exceeded and few requests wait. The unused part
+ * of a share expires with its day.
  *
  * <ol>
- *   <li>IDs count for the day of the share that they were taken from; given back on another day,
- *       they are lost.
- *   <li>Shares are taken one after the other, each for all who wait: many requests at once must not
- *       take the whole day to one node.
- *   <li>What the log refuses once is refused from memory until the day ends. So whoever goes on
- *       asking costs the others nothing.
+ *   <li>IDs are charged to the day of their share. A refund on another day is lost.
+ *   <li>Shares are reserved one at a time, each for all waiting requests, so that a burst of
+ *       requests can't move the whole day's quota to one node.
+ *   <li>Once the log refuses a request size, it is refused from memory until the day ends, so a
+ *       client that keeps retrying costs other clients nothing.
  * </ol>
  */
 final class DayAllowance implements IdAllowance {
 
   static final long DAY_MILLIS = 86_400_000;
 
-  /** A share is this part of the limit: so much can be left unused on a node at midnight. */
+  /** A share is the limit divided by this. That much can be left unused on a node at midnight. */
   private static final long SHARES = 200;
 
   private final long perDay;
   private final long createdMillis;
   private final LongSupplier replicatedMillis;
   private final Shares shares;
-  private final ReentrantLock asking = new ReentrantLock();
+  private final ReentrantLock reserving = new ReentrantLock();
   private final AtomicLong wanted = new AtomicLong();
-  private volatile Unanswered last = new Unanswered(null);
+  private volatile LastFailure last = new LastFailure(null);
   private long day = -1;
   private long left;
   private long usedUpDay = -1;
   private long refusedFrom;
   private String refusal = "";
 
-  /** Port: takes shares through the log. */
+  /** Port: reserves shares through the log. */
   @FunctionalInterface
   interface Shares {
-    /** Takes from {@code min} to {@code wanted} IDs. Blocks. */
+    /** Reserves between {@code min} and {@code wanted} IDs. Blocks. */
     Answer<Share> take(long min, long wanted);
   }
 
   /**
-   * What may be given out on a day.
+   * A number of IDs that may be issued on one day.
    *
-   * @param day of UTC, counted from 1970-01-01
+   * @param day the UTC epoch day
    */
   record Share(long day, long count) {}
 
-  /** Why the log gave no answer the last time; whoever waited for it meanwhile gets none either. */
-  private static final class Unanswered {
+  /** The last failure to reserve a share. Requests that were waiting at the time fail with it. */
+  private static final class LastFailure {
     final @Nullable Problem problem;
 
-    Unanswered(@Nullable Problem problem) {
+    LastFailure(@Nullable Problem problem) {
       this.problem = problem;
     }
   }
 
-  /** What a tenant may use in a day. */
+  /** Creates the daily quota of a tenant. */
   DayAllowance(TenantRecord tenant, LongSupplier replicatedMillis, Shares shares) {
     this.perDay = tenant.limits().idsPerDay();
     this.createdMillis = tenant.createdMillis();
@@ -74,7 +73,7 @@ final class DayAllowance implements IdAllowance {
     this.shares = shares;
   }
 
-  /** Whether this is the tenant's limit still, and not one of a deleted tenant of that name. */
+  /** Returns whether the tenant still has this limit, and was not deleted and recreated. */
   boolean isOf(TenantRecord tenant) {
     return perDay == tenant.limits().idsPerDay() && createdMillis == tenant.createdMillis();
   }
@@ -101,23 +100,25 @@ final class DayAllowance implements IdAllowance {
 
   @Override
   public Answer<Long> take(int count) {
-    Unanswered before = last;
+    LastFailure before = last;
     wanted.addAndGet(count);
-    asking.lock();
+    reserving.lock();
     try {
       Answer<Long> taken = tryTake(count);
       if (taken != null) {
         return taken;
       }
-      Unanswered now = last;
-      return now != before && now.problem != null ? Answer.denied(now.problem) : ask(count);
+      LastFailure now = last;
+      return now != before && now.problem != null
+          ? Answer.denied(now.problem)
+          : reserveShare(count);
     } finally {
-      asking.unlock();
+      reserving.unlock();
       wanted.addAndGet(-count);
     }
   }
 
-  private Answer<Long> ask(int count) {
+  private Answer<Long> reserveShare(int count) {
     long now = replicatedMillis.getAsLong();
     return switch (shares.take(count, Math.max(wanted.get(), perDay / SHARES))) {
       case Answer.Denied<Share>(Problem problem)
@@ -126,7 +127,7 @@ final class DayAllowance implements IdAllowance {
         yield Answer.denied(Problem.limited(problem.detail(), secondsLeft(now)));
       }
       case Answer.Denied<Share>(Problem problem) -> {
-        last = new Unanswered(problem);
+        last = new LastFailure(problem);
         yield Answer.denied(problem);
       }
       case Answer.Granted<Share>(Share share) -> {
@@ -136,7 +137,7 @@ final class DayAllowance implements IdAllowance {
     };
   }
 
-  /** Keeps what is left of a share once a request has got its own. */
+  /** Adds a share to the balance, minus the IDs of the request that reserved it. */
   private synchronized void add(Share share, int used) {
     if (share.day() > day) {
       day = share.day();

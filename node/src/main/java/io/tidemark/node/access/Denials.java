@@ -14,31 +14,32 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What nobody granted lately, so that one sees who would be locked out before access is enforced.
- * Keeps the latest of each sort. Safe for use by many threads.
+ * Records recent unauthorized requests, so that operators can see which clients would be locked out
+ * before they enforce access. Groups identical requests and keeps the most recent groups.
+ * Thread-safe.
  */
 final class Denials {
 
-  private static final int SORTS_MAX = 200;
+  private static final int GROUPS_MAX = 200;
 
-  /** So many new sorts a minute go into the log: callers can invent names without end. */
-  private static final int NEWS_PER_MINUTE_MAX = 60;
+  /** Limits how many new groups are logged per minute, because callers can invent names. */
+  private static final int LOGGED_PER_MINUTE_MAX = 60;
 
   private static final long MINUTE_MILLIS = 60_000;
 
   private final InstantSource wall;
-  private final Map<Sort, Count> counts =
+  private final Map<Group, Count> counts =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Sort, Count> eldest) {
-          return size() > SORTS_MAX;
+        protected boolean removeEldestEntry(Map.Entry<Group, Count> eldest) {
+          return size() > GROUPS_MAX;
         }
       };
 
   private long minute;
-  private int news;
+  private int logged;
 
-  private record Sort(
+  private record Group(
       Principal principal,
       String from,
       Permission permission,
@@ -52,9 +53,9 @@ final class Denials {
   }
 
   /**
-   * Takes note of a request.
+   * Records a request.
    *
-   * @return whether it is the first of its sort, and to be told
+   * @return whether it is the first of its group and should be logged
    */
   synchronized boolean note(
       Principal principal,
@@ -64,33 +65,33 @@ final class Denials {
       String fault) {
     Count now =
         counts.merge(
-            new Sort(principal, from, permission, namespace, fault),
+            new Group(principal, from, permission, namespace, fault),
             new Count(1, wall.instant()),
             (old, one) -> new Count(old.times() + 1, one.last()));
-    return now.times() == 1 && isWorthTelling(now.last());
+    return now.times() == 1 && mayLog(now.last());
   }
 
-  private boolean isWorthTelling(Instant last) {
+  private boolean mayLog(Instant last) {
     long present = last.toEpochMilli() / MINUTE_MILLIS;
     if (present != minute) {
       minute = present;
-      news = 0;
+      logged = 0;
     }
-    return ++news <= NEWS_PER_MINUTE_MAX;
+    return ++logged <= LOGGED_PER_MINUTE_MAX;
   }
 
-  /** The latest first. */
+  /** Returns the groups, newest first. */
   synchronized List<Denial> latest() {
     List<Denial> latest = new ArrayList<>();
     counts.forEach(
-        (sort, count) ->
+        (group, count) ->
             latest.add(
                 new Denial(
-                    sort.principal(),
-                    sort.from(),
-                    sort.permission(),
-                    sort.namespace(),
-                    sort.fault(),
+                    group.principal(),
+                    group.from(),
+                    group.permission(),
+                    group.namespace(),
+                    group.fault(),
                     count.times(),
                     count.last())));
     latest.sort(Comparator.comparing(Denial::last).reversed());

@@ -16,9 +16,9 @@ import java.util.HexFormat;
 import java.util.Set;
 
 /**
- * A random text in this node's directory, which only the node's own user can read. Whoever knows it
- * can read the directory, and with it all that the node knows, so they may also make themselves a
- * root key. It counts once, and is drawn anew at every start. Safe for use by many threads.
+ * A random secret in this node's data directory that only the node's OS user can read. A caller
+ * that knows it can read the directory, and thus all of the node's data, so it may also reset the
+ * root key. The secret is valid once, and is regenerated at every start. Thread-safe.
  */
 public final class DiskProof {
 
@@ -37,18 +37,18 @@ public final class DiskProof {
     this.text = text;
   }
 
-  /** Writes a proof into a directory. */
+  /** Writes a new proof into a directory. */
   public static DiskProof in(Path directory, SecureRandom random) throws IOException {
     Path file = directory.toAbsolutePath().normalize().resolve(NAME);
     return new DiskProof(file, random, write(file, random));
   }
 
-  /** Where it stands. */
+  /** Returns the path of the file. */
   public Path file() {
     return file;
   }
 
-  /** Whether the text is what stands in the file; if so, it no longer does afterwards. */
+  /** Returns whether the text matches the proof, and replaces the proof if it does. */
   synchronized boolean take(String offered) throws IOException {
     boolean same =
         MessageDigest.isEqual(

@@ -15,9 +15,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has a new cluster begin with the root key that its founders agreed on. Each of them proposes it,
- * after every start, until the state that it has applied says who may do what; the first proposal
- * counts. Until then the node must serve nobody.
+ * Installs the root key that the founding members of a new cluster agreed on. Each member proposes
+ * it after every start, until its applied state contains an access record; the first proposal wins.
+ * Until then the node must not serve requests.
  */
 public final class Founding {
 
@@ -30,9 +30,9 @@ public final class Founding {
   private final CompletableFuture<Void> founded = new CompletableFuture<>();
 
   /**
-   * A founding that has not begun.
+   * Creates the bootstrap; {@link #start} runs it.
    *
-   * @param root by which key the cluster begins; null if there is nothing to wait for
+   * @param root the initial root key; null if there is nothing to wait for
    */
   public Founding(
       @Nullable RootKey root,
@@ -45,12 +45,12 @@ public final class Founding {
     this.scheduler = scheduler;
   }
 
-  /** Whether this node knows who may do what. */
+  /** Returns whether this node has the initial access state, or needs none. */
   public boolean isDone() {
-    return root == null || founded.isDone() || state.read(Founding::isSaid);
+    return root == null || founded.isDone() || state.read(Founding::hasAccessRecord);
   }
 
-  /** Completes once this node knows who may do what. Needs a registered process. */
+  /** Returns a future that completes once {@link #isDone}. The process must be registered. */
   public CompletableFuture<Void> start() {
     attempt();
     return founded;
@@ -63,7 +63,8 @@ public final class Founding {
     }
     boolean known =
         state.read(view -> view.cluster().featureLevel() >= ReplicatedState.ACCESS_LEVEL);
-    if (!known) { // Until every founder is registered; a refusal would be an entry of the log.
+    if (!known) { // Wait until every founding member is registered; each rejected proposal would
+                  // add a log entry.
       retry();
       return;
     }
@@ -78,7 +79,7 @@ public final class Founding {
     var _ = scheduler.schedule(this::attempt, RETRY_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private static boolean isSaid(View view) {
+  private static boolean hasAccessRecord(View view) {
     return view.table(AccessRecord.TABLE).get(OneRow.KEY) != null;
   }
 }

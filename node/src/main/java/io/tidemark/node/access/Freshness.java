@@ -4,18 +4,18 @@ import io.tidemark.node.service.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Port: whether what this node has applied is in force. That lasts for a while after a linearizable
- * read, and ends without a majority. Safe for use by many threads.
+ * Port: reports whether this node's applied state is confirmed as current. A confirmation lasts for
+ * a while after a linearizable read, and expires without a quorum. Thread-safe.
  */
 public interface Freshness {
 
-  /** Whether it is. Never blocks. */
+  /** Returns whether the state is confirmed. Never blocks. */
   boolean isLive();
 
   /**
-   * Waits until it is, which it usually is. Blocks.
+   * Blocks until the state is confirmed, which it usually is already.
    *
-   * @return null once it is, or why that can't be said
+   * @return null on success, or why it could not be confirmed
    */
   @Nullable Problem await();
 }

@@ -24,23 +24,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides who may pass, from memory. {@link KnownCallers} says who they are.
+ * Authorizes requests from memory. {@link KnownCallers} authenticates the callers.
  *
  * <ol>
- *   <li>A credential is refused only if that is certain. One that this node may not have heard of
- *       yet costs a linearizable read, and is unavailable, not wrong, while nobody can tell.
- *   <li>While access is enforced, and until a node has caught up, all but watching and rescuing the
- *       cluster needs a confirmed state, so that a node that was cut off doesn't go on by keys that
- *       were revoked, or without any.
+ *   <li>A credential is rejected only if it is certainly invalid. One that this node may not have
+ *       applied yet costs a linearizable read; if that read fails, the result is "unavailable", not
+ *       "invalid".
+ *   <li>While access is enforced, and until a node has caught up, everything except monitoring and
+ *       operating the cluster requires confirmed state. A partitioned node therefore can't keep
+ *       accepting revoked keys, or requests without a key.
  * </ol>
  *
- * <p>Safe for use by many threads.
+ * <p>Thread-safe.
  */
 public final class Gate implements Admission {
 
   private static final Logger LOG = LoggerFactory.getLogger(Gate.class);
 
-  /** What a cluster is watched and rescued by: it goes on by the keys last known. */
+  /** Permissions needed to monitor and repair a cluster. They use the last known keys. */
   private static final Set<Permission> UNCONFIRMED =
       EnumSet.of(Permission.MONITOR, Permission.OPERATE);
 
@@ -50,20 +51,20 @@ public final class Gate implements Admission {
   private final Allowances allowances;
   private final Denials denials;
   private final RefusedRequests refused = new RefusedRequests();
-  private final LookBudget looks;
+  private final LookBudget lookups;
   private final TokenReader tokens;
   private final KnownCallers callers;
   private volatile boolean hasCaughtUp;
 
-  /** Whether this node began without data: it can't tell yet whether keys are needed. */
+  /** Whether this node started without data, and so doesn't know yet whether keys are required. */
   private final boolean isNew;
 
   /**
-   * A gate that goes by the state that this node has applied.
+   * Creates an authorizer over this node's applied state.
    *
-   * @param tokens what this node has applied about tokens
-   * @param read makes a linearizable read, and blocks; null, or why it could not be made
-   * @param shares takes shares of what a tenant may use in a day
+   * @param tokens the applied state about tokens
+   * @param read performs a blocking linearizable read; returns null, or why it failed
+   * @param shares reserves shares of a tenant's daily quota
    * @param nanos monotonic clock
    */
   public Gate(
@@ -81,36 +82,36 @@ public final class Gate implements Admission {
     this.allowances = new Allowances(shares, state::replicatedMillis, nanos);
     this.callers = new KnownCallers(state, this.tokens, allowances, nanos);
     this.denials = new Denials(wall);
-    this.looks = new LookBudget(nanos);
+    this.lookups = new LookBudget(nanos);
     this.isNew = state.replicatedMillis() == 0;
   }
 
-  /** To be called after this node has applied a change of access, and now and then. */
+  /** Invalidates cached callers. Call it after applying an access change, and periodically. */
   public void renew() {
     callers.renew();
   }
 
-  /** Ends what was judged by a key that has ended since. To be called again and again. */
+  /** Invalidates cached callers if one of their credentials has expired. Call it periodically. */
   public void sweep() {
     callers.sweep();
   }
 
-  /** The keys that were used since the last call. */
+  /** Returns the keys that were used since the last call. */
   public Set<KeyId> takeUsed() {
     return callers.takeUsed();
   }
 
-  /** Judges the tokens of others than this cluster. */
+  /** Returns the verifier for tokens of external issuers. */
   OutsideTokens outsideTokens() {
     return tokens.outside();
   }
 
-  /** What was refused, and not told yet. */
+  /** Returns the refusals that are not recorded in the audit log yet. */
   RefusedRequests refused() {
     return refused;
   }
 
-  /** What nobody granted lately, the latest first. */
+  /** Returns recent unauthorized requests, newest first. */
   public List<Denial> denials() {
     return denials.latest();
   }
@@ -131,19 +132,21 @@ public final class Gate implements Admission {
     if (caller != null) {
       return Answer.of(caller);
     }
-    if (!looks.take()) {
+    if (!lookups.take()) {
       return Answer.denied(
           Problem.unavailable(
               Problem.Code.OVERLOADED,
               "too many keys that this node doesn't know are being looked up"));
     }
-    Problem unread = read.get();
-    if (unread != null) {
-      return Answer.denied(unread);
+    Problem readFailure = read.get();
+    if (readFailure != null) {
+      return Answer.denied(readFailure);
     }
     Caller found = callers.lookAfterRead(credential);
     return found == null
-        ? Answer.denied(Problem.unavailable(Problem.Code.NO_QUORUM, "access changes just now"))
+        ? Answer.denied(
+            Problem.unavailable(
+                Problem.Code.NO_QUORUM, "access settings are changing; retry the request"))
         : Answer.of(found);
   }
 
@@ -152,17 +155,17 @@ public final class Gate implements Admission {
     if (tenant.equals(caller.tenant())) {
       return Answer.of(caller);
     }
-    // In every mode: nothing but a root key leads there.
+    // In every access mode, only a root key may act in another tenant.
     if (!caller.grants().isRoot()) {
       refused.count(caller, Permission.ROOT, null);
       return Answer.denied(Refusals.of(caller, Permission.ROOT, null));
     }
-    TenantRecord there = state.tenant(tenant);
-    return there == null
+    TenantRecord target = state.tenant(tenant);
+    return target == null
         ? Answer.denied(
             Problem.refused(
                 Problem.Code.TENANT_NOT_FOUND, "tenant %s does not exist".formatted(tenant)))
-        : Answer.of(caller.in(tenant).with(allowances.of(there)));
+        : Answer.of(caller.in(tenant).with(allowances.of(target)));
   }
 
   @Override

@@ -14,7 +14,7 @@ final class GrantCheck {
   private GrantCheck() {}
 
   /**
-   * Why the tenant gets no credential with these grants; null if it may have one.
+   * Returns why the tenant may not have a credential with these grants, or null if it may.
    *
    * @param level the cluster's feature level. A member of an older version could not decode an
    *     entry with a role that it doesn't know, so such an entry must not reach the log

@@ -20,22 +20,22 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues to those who may have IDs, and no more than they may have. Judges the very request that is
- * carried out, whatever protocol it came by.
+ * Enforces permissions and quotas on ID requests, for every protocol. It checks the same request
+ * object that is then executed.
  */
 public final class GuardedIssuing implements IdIssuing {
 
   private final IdIssuing issuing;
   private final Admission gate;
 
-  /** Issues without a thread that waits; null if that can't be. */
+  /** Issues without blocking a thread; returns null if that is not possible. */
   @FunctionalInterface
   private interface Later<T> {
 
     @Nullable CompletableFuture<Answer<T>> apply(IssueRequest request);
   }
 
-  /** Guards what issues. */
+  /** Wraps an issuer that does not check permissions itself. */
   public GuardedIssuing(IdIssuing issuing, Admission gate) {
     this.issuing = issuing;
     this.gate = gate;
@@ -56,11 +56,11 @@ public final class GuardedIssuing implements IdIssuing {
       case null -> null;
       case Answer.Denied<Long>(Problem problem) -> Answer.denied(problem);
       case Answer.Granted<Long>(Long day) -> {
-        Answer<IdText> answer = issuing.tryIssue(request, text);
-        if (!(answer instanceof Answer.Granted<IdText>)) {
+        Answer<IdText> result = issuing.tryIssue(request, text);
+        if (!(result instanceof Answer.Granted<IdText>)) {
           allowance.giveBack(request.count(), day);
         }
-        yield answer;
+        yield result;
       }
     };
   }
@@ -88,41 +88,44 @@ public final class GuardedIssuing implements IdIssuing {
     return switch (caller.allowance().take(request.count())) {
       case Answer.Denied<Long>(Problem problem) -> Answer.denied(problem);
       case Answer.Granted<Long>(Long day) -> {
-        Answer<T> answer = issue.apply(request);
-        if (!(answer instanceof Answer.Granted<T>)) {
+        Answer<T> result = issue.apply(request);
+        if (!(result instanceof Answer.Granted<T>)) {
           caller.allowance().giveBack(request.count(), day);
         }
-        yield answer;
+        yield result;
       }
     };
   }
 
-  /** Of the tenant that was named, if one was, before it was known who asks. */
+  /**
+   * Continues with a freshly authenticated caller, in the tenant that the request named, if any.
+   */
   private <T> Answer<T> guardedFor(
       Caller identified,
       @Nullable TenantId named,
       IssueRequest request,
       Function<IssueRequest, Answer<T>> issue) {
-    Answer<Caller> there = named == null ? Answer.of(identified) : gate.into(identified, named);
-    return switch (there) {
+    Answer<Caller> inTenant = named == null ? Answer.of(identified) : gate.into(identified, named);
+    return switch (inTenant) {
       case Answer.Denied<Caller>(Problem problem) -> Answer.denied(problem);
       case Answer.Granted<Caller>(Caller caller) -> guarded(request.by(caller), issue);
     };
   }
 
   /**
-   * Why nobody can say whether the caller's key still counts; null if it does. What a node that was
-   * cut off hears first may be that it was revoked.
+   * Returns null if the caller's authentication is still current, or else a retryable problem. The
+   * first thing that a partitioned node learns may be that the key was revoked.
    */
   private @Nullable Problem confirmed() {
     if (gate.isInForce(Permission.ISSUE)) {
       return null;
     }
-    long judged = gate.generation();
+    long generationBefore = gate.generation();
     Problem stale = gate.confirm(Permission.ISSUE);
-    return stale == null && gate.generation() != judged
+    return stale == null && gate.generation() != generationBefore
         ? Problem.unavailable(
-            Problem.Code.NO_QUORUM, "access was changed while this node was cut off; ask again")
+            Problem.Code.NO_QUORUM,
+            "access was changed while this node was cut off; retry the request")
         : stale;
   }
 
@@ -169,8 +172,8 @@ public final class GuardedIssuing implements IdIssuing {
     return allowance.equals(IdAllowance.UNLIMITED)
         ? later
         : later.whenComplete(
-            (answer, _) -> {
-              if (!(answer instanceof Answer.Granted<T>)) {
+            (result, _) -> {
+              if (!(result instanceof Answer.Granted<T>)) {
                 allowance.giveBack(request.count(), day);
               }
             });

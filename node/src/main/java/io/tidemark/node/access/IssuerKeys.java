@@ -15,13 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the keys of outside issuers up to date. The leader asks each issuer now and then; another
- * node does when it has seen a token with an unknown key. Neither asks one issuer more than once a
- * minute. If an issuer doesn't answer, its old keys stay.
+ * Keeps the keys of external token issuers up to date. The leader fetches each issuer's keys
+ * periodically, and any node fetches them after it sees a token with an unknown key. No node
+ * contacts an issuer more than once a minute. If a fetch fails, the old keys stay.
  */
 final class IssuerKeys {
 
-  /** Fetches the keys at an address, and blocks. */
+  /** Fetches the keys from a URL. Blocks. */
   @FunctionalInterface
   interface Source {
     List<String> at(String address) throws KeyFetch.FailedException;
@@ -30,7 +30,7 @@ final class IssuerKeys {
   private static final Logger LOG = LoggerFactory.getLogger(IssuerKeys.class);
 
   private static final long PAUSE_NANOS = TokenIssuerRecord.KEYS_PAUSE_MILLIS * 1_000_000;
-  private static final long USUAL_NANOS = 10 * PAUSE_NANOS;
+  private static final long REFRESH_NANOS = 10 * PAUSE_NANOS;
 
   private final TokenState tokens;
   private final OutsideTokens seen;
@@ -38,7 +38,7 @@ final class IssuerKeys {
   private final Source fetch;
   private final Proposer proposer;
   private final LongSupplier nanos;
-  private final Map<IssuerName, Long> askedNanos = new HashMap<>();
+  private final Map<IssuerName, Long> fetchedNanos = new HashMap<>();
 
   IssuerKeys(
       TokenState tokens,
@@ -55,7 +55,7 @@ final class IssuerKeys {
     this.nanos = nanos;
   }
 
-  /** Asks whom it is time to ask. To be called again and again; never blocks. */
+  /** Starts the fetches that are due. Call it periodically; it never blocks. */
   synchronized void look() {
     Set<IssuerName> wanted = seen.takeWanted();
     boolean leading = leads.getAsBoolean();
@@ -64,11 +64,11 @@ final class IssuerKeys {
       if (issuer.trusted().keysFrom().isEmpty()) {
         continue;
       }
-      // Whoever put the issuer has fetched its keys just before.
-      long since = now - askedNanos.computeIfAbsent(issuer.name(), name -> now - PAUSE_NANOS);
+      // The request that stored the issuer has just fetched its keys.
+      long since = now - fetchedNanos.computeIfAbsent(issuer.name(), name -> now - PAUSE_NANOS);
       if (since >= PAUSE_NANOS
-          && (wanted.contains(issuer.name()) || (leading && since >= USUAL_NANOS))) {
-        askedNanos.put(issuer.name(), now);
+          && (wanted.contains(issuer.name()) || (leading && since >= REFRESH_NANOS))) {
+        fetchedNanos.put(issuer.name(), now);
         var _ = Thread.ofVirtual().name("tidemark-issuer-keys").start(() -> renew(issuer));
       }
     }

@@ -5,29 +5,29 @@ import io.tidemark.access.KeyText;
 import io.tidemark.core.ClusterSecret;
 import java.security.SecureRandom;
 
-/** Draws keys that nobody can guess. */
+/** Generates unguessable API keys. */
 public final class KeyDraw {
 
   private final KeyIds ids;
   private final SecureRandom random;
 
-  /** Draws for the cluster that has this secret. */
+  /** Creates a generator for the cluster with this secret. */
   public KeyDraw(ClusterSecret secret, SecureRandom random) {
     this.ids = new KeyIds(secret);
     this.random = random;
   }
 
-  /** A key that nobody has yet. */
+  /** Generates a new key. */
   public KeyText draw() {
     return secretFor(ids.of(letters(KeyIds.RANDOM_LENGTH, random)), random);
   }
 
-  /** A key for a cluster that doesn't exist yet. */
+  /** Generates a key for a cluster that doesn't exist yet. */
   public static KeyText forNewCluster(SecureRandom random) {
     return secretFor(new KeyId(letters(KeyId.LENGTH, random)), random);
   }
 
-  /** The id of a key that signs tokens. */
+  /** Generates the id of a token signing key. */
   static KeyId signingKeyId(ClusterSecret secret, SecureRandom random) {
     return KeyIds.ofSigningKeys(secret).of(letters(KeyIds.RANDOM_LENGTH, random));
   }
@@ -40,7 +40,7 @@ public final class KeyDraw {
     return letters.toString();
   }
 
-  /** The key of this id with another secret. */
+  /** Generates a new secret for the key with this id. */
   static KeyText secretFor(KeyId id, SecureRandom random) {
     byte[] bytes = new byte[KeyText.SECRET_BYTES];
     random.nextBytes(bytes);

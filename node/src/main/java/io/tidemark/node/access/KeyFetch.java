@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Fetches the public keys of an issuer: by HTTPS, or from this machine, without redirects, within
- * bounds of size and time.
+ * Fetches the public keys of an issuer over HTTPS, or over HTTP from localhost. It follows no
+ * redirects, and limits the size and duration of the response.
  */
 final class KeyFetch implements IssuerKeys.Source {
 
@@ -38,11 +38,11 @@ final class KeyFetch implements IssuerKeys.Source {
     private static final long serialVersionUID = 1;
 
     FailedException(String address, String reason) {
-      super("%s does not answer with keys: %s".formatted(address, reason));
+      super("%s did not return keys: %s".formatted(address, reason));
     }
   }
 
-  /** Whether keys may be fetched there. */
+  /** Returns whether keys may be fetched from this URL. */
   static boolean isAllowed(String address) {
     try {
       URI uri = new URI(address);
@@ -93,12 +93,12 @@ final class KeyFetch implements IssuerKeys.Source {
             .sslContext(trust.context())
             .connectTimeout(TIME_MAX)
             .build()) {
-      CompletableFuture<HttpResponse<String>> answer =
+      CompletableFuture<HttpResponse<String>> response =
           client.sendAsync(
               HttpRequest.newBuilder(URI.create(address)).timeout(TIME_MAX).build(),
               BodyHandlers.limiting(BodyHandlers.ofString(), BYTES_MAX));
       try {
-        return answer.get(TIME_MAX.toMillis(), TimeUnit.MILLISECONDS);
+        return response.get(TIME_MAX.toMillis(), TimeUnit.MILLISECONDS);
       } catch (ExecutionException e) {
         throw new FailedException(
             address, RequestFailure.describe(Objects.requireNonNullElse(e.getCause(), e)));
@@ -106,7 +106,7 @@ final class KeyFetch implements IssuerKeys.Source {
         throw new FailedException(
             address, "the request timed out after %d s".formatted(TIME_MAX.toSeconds()));
       } finally {
-        answer.cancel(true);
+        response.cancel(true);
         client.shutdownNow();
       }
     } catch (InterruptedException _) {

@@ -9,8 +9,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The ids of a cluster's keys. Their last characters are a code that only this cluster can compute,
- * so that an invented id is known for one without asking anybody.
+ * Builds and verifies key ids. An id ends with an HMAC that only this cluster can compute, so a
+ * node can reject a made-up id without a quorum read.
  */
 final class KeyIds {
 
@@ -18,7 +18,7 @@ final class KeyIds {
 
   private static final int CODE_LENGTH = 6;
 
-  /** How many characters of an id are drawn. */
+  /** The number of random characters in an id. */
   static final int RANDOM_LENGTH = KeyId.LENGTH - CODE_LENGTH;
 
   private static final String ALGORITHM = "HmacSHA256";
@@ -28,7 +28,7 @@ final class KeyIds {
   private final SecretKeySpec secret;
   private final String purpose;
 
-  /** The ids of API keys. */
+  /** Creates the scheme for API key ids. */
   KeyIds(ClusterSecret secret) {
     this(secret, API_KEYS);
   }
@@ -38,30 +38,30 @@ final class KeyIds {
     this.purpose = purpose;
   }
 
-  /** The ids of the keys that sign tokens. */
+  /** Returns the scheme for the ids of token signing keys. */
   static KeyIds ofSigningKeys(ClusterSecret secret) {
     return new KeyIds(secret, SIGNING_KEYS);
   }
 
-  /** The id that begins with these characters. */
-  KeyId of(String drawn) {
-    return new KeyId(drawn + code(drawn));
+  /** Returns the id that starts with these random characters. */
+  KeyId of(String randomPart) {
+    return new KeyId(randomPart + code(randomPart));
   }
 
-  /** Whether this cluster can have drawn the id. */
+  /** Returns whether this cluster could have generated the id. */
   boolean isOwn(KeyId id) {
     return MessageDigest.isEqual(
         bytes(id.value()), bytes(of(id.value().substring(0, RANDOM_LENGTH)).value()));
   }
 
-  private String code(String drawn) {
+  private String code(String randomPart) {
     byte[] digest;
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
       mac.init(secret);
-      digest = mac.doFinal(bytes(purpose + drawn));
+      digest = mac.doFinal(bytes(purpose + randomPart));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has " + ALGORITHM, e);
+      throw new IllegalStateException("the JDK lacks " + ALGORITHM, e);
     }
     StringBuilder code = new StringBuilder();
     for (int i = 0; i < CODE_LENGTH; i++) {

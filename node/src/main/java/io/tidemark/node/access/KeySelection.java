@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Those of an issuer's published keys that fit into the replicated state.
+ * The subset of an issuer's published keys that fits into the replicated state.
  *
  * @param warnings which keys were left out, and why; empty if none were
  */
@@ -44,7 +44,7 @@ record KeySelection(List<String> keys, List<String> warnings) {
     return new KeySelection(List.copyOf(fitting.subList(0, kept)), List.copyOf(warnings));
   }
 
-  /** What to do about an issuer that publishes more keys than are stored. */
+  /** Returns advice for an issuer that publishes more keys than can be stored. */
   static String advice(int featureLevel) {
     return featureLevel < ReplicatedState.REGISTRY_LEVEL
         ? "upgrade every member to raise the limit to " + TokenIssuerRecord.KEYS_MAX

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Has the cluster know which keys are in use, to the hour: one entry of the log for many keys. What
- * is lost with a node is noted when the key is used again.
+ * Records the hour in which each key was last used, batching many keys into one log entry. If a
+ * node crashes before reporting, the key's next use is recorded instead.
  */
 public final class KeyUse {
 
@@ -20,27 +20,27 @@ public final class KeyUse {
   private final AccessState state;
   private final Proposer proposer;
 
-  /** Reports what passes a gate. */
+  /** Creates a reporter for the keys that the authorizer sees. */
   public KeyUse(Gate gate, AccessState state, Proposer proposer) {
     this.gate = gate;
     this.state = state;
     this.proposer = proposer;
   }
 
-  /** Reports the keys that were not known to be used in this hour. To be called again and again. */
+  /** Reports the used keys that have no recorded use in this hour. Call it periodically. */
   public void report() {
     long hour = state.replicatedMillis() / HOUR_MILLIS * HOUR_MILLIS;
-    List<KeyId> news = new ArrayList<>();
+    List<KeyId> unreported = new ArrayList<>();
     for (KeyId id : gate.takeUsed()) {
       KeyRecord key = state.key(id);
       if (key != null
           && key.usedMillis() < hour
-          && news.size() < AccessCommand.NoteKeyUse.IDS_MAX) {
-        news.add(id);
+          && unreported.size() < AccessCommand.NoteKeyUse.IDS_MAX) {
+        unreported.add(id);
       }
     }
-    if (!news.isEmpty()) {
-      var _ = proposer.propose(new AccessCommand.NoteKeyUse(news), RequestContext.ofNode());
+    if (!unreported.isEmpty()) {
+      var _ = proposer.propose(new AccessCommand.NoteKeyUse(unreported), RequestContext.ofNode());
     }
   }
 }

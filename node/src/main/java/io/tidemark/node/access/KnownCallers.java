@@ -23,56 +23,58 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says who shows a credential, by what this node has applied.
+ * Authenticates credentials against this node's applied state, and caches the results.
  *
  * <ol>
- *   <li>Whatever was judged holds until the replicated state says otherwise: each change of access
- *       begins a new {@linkplain #generation generation}, and so does the end of a key.
- *   <li>A credential is wrong only if that is certain; nothing is said of one that this node may
- *       not have heard of yet. An id that this cluster never drew is wrong for certain.
- *   <li>Only a credential leads to another tenant than {@link TenantId#DEFAULT}, so there it counts
- *       in every mode. A key that may have been another tenant's never leads to the default one:
- *       its owner would get IDs of a namespace that only has the same name.
+ *   <li>A cached result is valid until the replicated state changes it: every access change and
+ *       every key expiry starts a new {@linkplain #generation generation}.
+ *   <li>A credential is reported as invalid only if that is certain. There is no result for one
+ *       that this node may not have applied yet. A key id that this cluster never generated is
+ *       certainly invalid.
+ *   <li>Tenants other than {@link TenantId#DEFAULT} can only be reached with a credential, so their
+ *       grants apply in every access mode. An invalid key that may have belonged to another tenant
+ *       never falls back to the default tenant: its owner would get IDs from a different namespace
+ *       with the same name.
  * </ol>
  *
- * <p>Safe for use by many threads.
+ * <p>Thread-safe.
  */
 final class KnownCallers {
 
-  /** How many credentials are remembered; all are forgotten when there are more. */
-  private static final int REMEMBERED_MAX = 20_000;
+  /** The maximum number of cached credentials. The cache is cleared when it is full. */
+  private static final int CACHED_MAX = 20_000;
 
-  /** Longer ones that are wrong are judged anew each time: anybody can invent them. */
-  private static final int WRONG_LENGTH_MAX = 2_048;
+  /** Longer invalid credentials are not cached, because any client can make them up. */
+  private static final int INVALID_LENGTH_MAX = 2_048;
 
-  /** How long a credential that is wrong for certain is taken for wrong without asking again. */
-  private static final long WRONG_NANOS = 1_000_000_000;
+  /** How long an invalid credential stays cached. */
+  private static final long INVALID_CACHE_NANOS = 1_000_000_000;
 
   private final AccessState state;
   private final TokenReader tokens;
   private final Allowances allowances;
   private final LongSupplier nanos;
-  private final Map<String, Known> remembered = new ConcurrentHashMap<>();
+  private final Map<String, Cached> cached = new ConcurrentHashMap<>();
   private final Set<KeyId> used = ConcurrentHashMap.newKeySet();
-  private volatile Moment moment;
+  private volatile Settings settings;
 
-  /** When the next of the keys ends that callers were judged by. */
+  /** The earliest expiry among the credentials of cached callers. */
   private long nextEndMillis = Long.MAX_VALUE;
 
-  /** By what is judged. */
-  private record Moment(AccessMode mode, long generation) {}
+  /** The access mode and the generation, which are read together. */
+  private record Settings(AccessMode mode, long generation) {}
 
   /**
-   * Who shows a credential.
+   * A cached authentication result.
    *
-   * @param networks from which it counts; none for any
-   * @param wrongUntilNanos of one that does not count: when to look again
+   * @param networks the networks from which the credential is valid; empty for any
+   * @param invalidUntilNanos for an invalid credential, when to check it again
    */
-  private record Known(
-      Caller caller, List<Network> networks, long generation, long wrongUntilNanos) {}
+  private record Cached(
+      Caller caller, List<Network> networks, long generation, long invalidUntilNanos) {}
 
   /**
-   * Callers by the state that this node has applied.
+   * Creates an empty cache over this node's applied state.
    *
    * @param nanos monotonic clock
    */
@@ -81,146 +83,146 @@ final class KnownCallers {
     this.tokens = tokens;
     this.allowances = allowances;
     this.nanos = nanos;
-    this.moment = new Moment(state.access().mode(), 0);
+    this.settings = new Settings(state.access().mode(), 0);
   }
 
-  /** To be called after this node has applied a change of access, and now and then. */
+  /** Starts a new generation. Call it after applying an access change, and periodically. */
   synchronized void renew() {
     nextEndMillis = Long.MAX_VALUE;
-    moment = new Moment(state.access().mode(), moment.generation() + 1);
-    remembered.clear();
+    settings = new Settings(state.access().mode(), settings.generation() + 1);
+    cached.clear();
   }
 
-  /** Ends what was judged by a key that has ended since. To be called again and again. */
+  /** Starts a new generation if a cached credential has expired. Call it periodically. */
   synchronized void sweep() {
     if (state.replicatedMillis() >= nextEndMillis) {
       renew();
     }
   }
 
-  /** The keys that were used since the last call. */
+  /** Returns the keys that were used since the last call. */
   Set<KeyId> takeUsed() {
     Set<KeyId> taken = new HashSet<>(used);
     used.removeAll(taken);
     return taken;
   }
 
-  /** How strictly access is handled. */
+  /** Returns the access mode. */
   AccessMode mode() {
-    return moment.mode();
+    return settings.mode();
   }
 
-  /** Changes with all that callers are judged by. */
+  /** Returns a counter that increases whenever the cache is invalidated. */
   long generation() {
-    return moment.generation();
+    return settings.generation();
   }
 
-  /** Whoever shows a credential; null if the majority may know better than this node. */
+  /** Authenticates a credential, or returns null if that requires a quorum read. */
   @Nullable Caller known(Credential credential) {
     String text = credential.text();
-    Moment now = moment;
+    Settings now = settings;
     if (text == null) {
       return now.mode() == AccessMode.OFF
           ? Caller.ANYONE
           : Caller.unknown(isOpen(now), "", credential.from().getHostAddress());
     }
-    Known known = remembered.get(text);
+    Cached known = cached.get(text);
     if (known == null
         || known.generation() != now.generation()
         || (!known.caller().fault().isEmpty()
-            && known.wrongUntilNanos() - nanos.getAsLong() <= 0)) {
-      known = look(text, false);
+            && known.invalidUntilNanos() - nanos.getAsLong() <= 0)) {
+      known = lookUp(text, false);
     }
     return known == null ? null : at(credential.from(), known, now);
   }
 
   /**
-   * The same after a linearizable read, which leaves nothing that this node has not heard of; null
-   * if that can't be told all the same.
+   * Authenticates a credential after a linearizable read has brought this node up to date. Returns
+   * null if there is still no result.
    */
   @Nullable Caller lookAfterRead(Credential credential) {
-    Known known = look(credential.text() == null ? "" : credential.text(), true);
-    return known == null ? null : at(credential.from(), known, moment);
+    Cached known = lookUp(credential.text() == null ? "" : credential.text(), true);
+    return known == null ? null : at(credential.from(), known, settings);
   }
 
   /**
-   * Looks a credential up in what this node has applied.
+   * Looks up a credential in this node's applied state.
    *
-   * @param certain whether that shows all that was committed before the call
-   * @return null if the majority may know better
+   * @param certain whether that state includes everything committed before the call
+   * @return null if the quorum may have newer state
    */
-  private @Nullable Known look(String text, boolean certain) {
-    Moment now = moment;
+  private @Nullable Cached lookUp(String text, boolean certain) {
+    Settings now = settings;
     if (TokenReader.isToken(text)) {
-      return lookAtToken(text, certain, now);
+      return lookUpToken(text, certain, now);
     }
     KeyText key = KeyText.parse(text).orElse(null);
     if (key == null) {
-      // Not remembered: it costs little to see, and can be long.
-      return wrong(
+      // Not cached: the check is cheap, and the text can be long.
+      return invalid(
           now,
           isOpen(now),
           text.startsWith(KeyText.PREFIX)
-              ? "the key has a letter wrong, or was not copied whole"
-              : "the credential is neither a token nor a key of Tidemark, which begins with "
+              ? "the key is mistyped or incomplete"
+              : "the credential is neither a token nor a Tidemark API key, which begins with "
                   + KeyText.PREFIX);
     }
     KeyRecord stored = state.key(key.id());
     long millis = state.replicatedMillis();
     if (stored != null && stored.accepts(key.hash(), millis)) {
-      return remember(text, holder(stored, stored.endOf(key.hash()), now));
+      return cache(text, holder(stored, stored.endOf(key.hash()), now));
     }
     boolean open = isOpen(now) && mayBeOfDefault(stored);
     if (stored != null && !stored.isLive(millis)) {
-      return remember(text, wrong(now, open, "key %s has expired".formatted(key.id())));
+      return cache(text, invalid(now, open, "key %s has expired".formatted(key.id())));
     }
     ClusterSecret secret = state.secret();
-    boolean drawnHere = stored != null || secret == null || new KeyIds(secret).isOwn(key.id());
-    if (drawnHere && !certain) {
+    boolean generatedHere = stored != null || secret == null || new KeyIds(secret).isOwn(key.id());
+    if (generatedHere && !certain) {
       return null;
     }
-    return remember(
+    return cache(
         text,
-        drawnHere
-            ? wrong(now, open, "key %s was revoked or rotated".formatted(key.id()))
-            : wrong(now, isOpen(now), "the key is not of this cluster"));
+        generatedHere
+            ? invalid(now, open, "key %s was revoked or rotated".formatted(key.id()))
+            : invalid(now, isOpen(now), "the key does not belong to this cluster"));
   }
 
-  /** Whether a key that doesn't count can't have been another tenant's. */
+  /** Returns whether an invalid key can only have belonged to the default tenant. */
   private boolean mayBeOfDefault(@Nullable KeyRecord stored) {
     return stored == null ? !state.hasTenants() : stored.tenant().equals(TenantId.DEFAULT);
   }
 
-  /** A token counts as the key that it was made for, as long as both do. */
-  private @Nullable Known lookAtToken(String text, boolean certain, Moment now) {
+  /** Looks up a token. The cluster's own tokens act as their key while both are valid. */
+  private @Nullable Cached lookUpToken(String text, boolean certain, Settings now) {
     boolean open = isOpen(now) && mayBeOfDefault(null);
     return switch (tokens.read(text)) {
-      case Reading.Wrong(String fault) -> remember(text, wrong(now, open, fault));
-      case Reading.Unheard(String fault) ->
-          certain ? remember(text, wrong(now, open, fault)) : null;
-      case Reading.OfIssuer token -> remember(text, ofIssuer(token, now));
+      case Reading.Wrong(String fault) -> cache(text, invalid(now, open, fault));
+      case Reading.Unheard(String fault) -> certain ? cache(text, invalid(now, open, fault)) : null;
+      case Reading.OfIssuer token -> cache(text, ofIssuer(token, now));
       case Reading.OfKey token -> {
         KeyRecord stored = state.key(token.key());
         long endMillis = stored == null ? 0 : token.endOf(stored);
         if (stored != null && state.replicatedMillis() < endMillis) {
-          yield remember(text, holder(stored, endMillis, now));
+          yield cache(text, holder(stored, endMillis, now));
         }
         yield certain
-            ? remember(
+            ? cache(
                 text,
-                wrong(
+                invalid(
                     now,
                     isOpen(now) && mayBeOfDefault(stored),
-                    "key %s of the token has ended, or was rotated".formatted(token.key())))
+                    "key %s of the token has expired, or was revoked or rotated"
+                        .formatted(token.key())))
             : null;
       }
     };
   }
 
-  private Known ofIssuer(Reading.OfIssuer token, Moment now) {
-    noteEnd(token.endMillis());
+  private Cached ofIssuer(Reading.OfIssuer token, Settings now) {
+    trackExpiry(token.endMillis());
     TenantRecord tenant = state.tenant(token.issuer().tenant());
-    return new Known(
+    return new Cached(
         caller(
             Principal.ofToken(token.issuer().name().value(), token.subject()),
             token.issuer().tenant(),
@@ -232,14 +234,14 @@ final class KnownCallers {
         0);
   }
 
-  private Known holder(KeyRecord stored, long endMillis, Moment now) {
-    noteEnd(endMillis);
+  private Cached holder(KeyRecord stored, long endMillis, Settings now) {
+    trackExpiry(endMillis);
     used.add(stored.id());
     TenantRecord tenant = state.tenant(stored.tenant());
     IdAllowance allowance = tenant == null ? IdAllowance.UNLIMITED : allowances.of(stored, tenant);
     List<Network> networks =
         stored.networks().stream().flatMap(network -> Network.parse(network).stream()).toList();
-    return new Known(
+    return new Cached(
         caller(Principal.of(stored.id()), stored.tenant(), stored.grants(), allowance, now),
         networks,
         now.generation(),
@@ -247,48 +249,48 @@ final class KnownCallers {
   }
 
   private static Caller caller(
-      Principal principal, TenantId tenant, Grants grants, IdAllowance allowance, Moment now) {
+      Principal principal, TenantId tenant, Grants grants, IdAllowance allowance, Settings now) {
     boolean open = isOpen(now) && tenant.equals(TenantId.DEFAULT);
     return new Caller(principal, tenant, grants, open, "", "", allowance);
   }
 
-  private Known wrong(Moment now, boolean open, String fault) {
-    return new Known(
+  private Cached invalid(Settings now, boolean open, String fault) {
+    return new Cached(
         Caller.unknown(open, fault, ""),
         List.of(),
         now.generation(),
-        nanos.getAsLong() + WRONG_NANOS);
+        nanos.getAsLong() + INVALID_CACHE_NANOS);
   }
 
-  private Known remember(String text, Known known) {
-    if (text.length() > WRONG_LENGTH_MAX && !known.caller().fault().isEmpty()) {
+  private Cached cache(String text, Cached known) {
+    if (text.length() > INVALID_LENGTH_MAX && !known.caller().fault().isEmpty()) {
       return known;
     }
-    if (remembered.size() >= REMEMBERED_MAX) {
-      remembered.clear();
+    if (cached.size() >= CACHED_MAX) {
+      cached.clear();
     }
-    remembered.put(text, known);
+    cached.put(text, known);
     return known;
   }
 
-  private static boolean isOpen(Moment now) {
+  private static boolean isOpen(Settings now) {
     return now.mode() != AccessMode.ENFORCE;
   }
 
-  private static Caller at(InetAddress address, Known known, Moment now) {
-    boolean counts =
+  private static Caller at(InetAddress address, Cached known, Settings now) {
+    boolean allowed =
         known.networks().isEmpty()
             || known.networks().stream().anyMatch(network -> network.contains(address));
-    return counts
+    return allowed
         ? known.caller().at(address.getHostAddress())
         : Caller.unknown(
             isOpen(now) && known.caller().tenant().equals(TenantId.DEFAULT),
-            "%s does not count from %s"
+            "%s is not valid from %s"
                 .formatted(known.caller().principal(), address.getHostAddress()),
             address.getHostAddress());
   }
 
-  private synchronized void noteEnd(long endMillis) {
+  private synchronized void trackExpiry(long endMillis) {
     nextEndMillis = Math.min(nextEndMillis, endMillis);
   }
 }

@@ -3,8 +3,8 @@ package io.tidemark.node.access;
 import java.util.function.LongSupplier;
 
 /**
- * So many looks at the majority a second: who invents secrets must not keep the leader busy. Safe
- * for use by many threads.
+ * Limits the rate of quorum reads for unknown credentials, so that a client that makes up secrets
+ * can't overload the leader. Thread-safe.
  */
 final class LookBudget {
 
@@ -13,20 +13,20 @@ final class LookBudget {
 
   private final LongSupplier nanos;
   private long secondBeganNanos;
-  private int looks;
+  private int lookups;
 
   LookBudget(LongSupplier nanos) {
     this.nanos = nanos;
     this.secondBeganNanos = nanos.getAsLong();
   }
 
-  /** Whether another look may be made now. */
+  /** Returns whether another read is allowed now, and counts it. */
   synchronized boolean take() {
     long now = nanos.getAsLong();
     if (now - secondBeganNanos >= SECOND_NANOS) {
       secondBeganNanos = now;
-      looks = 0;
+      lookups = 0;
     }
-    return ++looks <= PER_SECOND_MAX;
+    return ++lookups <= PER_SECOND_MAX;
   }
 }

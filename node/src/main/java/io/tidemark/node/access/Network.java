@@ -3,13 +3,10 @@ package io.tidemark.node.access;
 import java.net.InetAddress;
 import java.util.Optional;
 
-/**
- * Addresses that begin with the same bits: {@code 10.1.0.0/16}, {@code 2001:db8::/32}, or a single
- * one.
- */
+/** A CIDR block, such as {@code 10.1.0.0/16} or {@code 2001:db8::/32}, or a single address. */
 public record Network(InetAddress address, int bits) {
 
-  /** Reads a network; empty for anything else, names of hosts included. */
+  /** Parses a network; returns empty for anything else, including host names. */
   public static Optional<Network> parse(String text) {
     int slash = text.indexOf('/');
     String literal = slash < 0 ? text : text.substring(0, slash);
@@ -31,10 +28,10 @@ public record Network(InetAddress address, int bits) {
       return Optional.empty();
     }
     Network network = new Network(address, Integer.parseInt(length));
-    return network.hasNothingBehind() ? Optional.of(network) : Optional.empty();
+    return network.hasNoHostBits() ? Optional.of(network) : Optional.empty();
   }
 
-  /** Whether the address lies in it. */
+  /** Returns whether the address is in this network. */
   public boolean contains(InetAddress other) {
     byte[] own = address.getAddress();
     byte[] theirs = other.getAddress();
@@ -49,8 +46,8 @@ public record Network(InetAddress address, int bits) {
     return true;
   }
 
-  /** {@code 10.1.2.3/16} is a slip: was the host meant, or the network? */
-  private boolean hasNothingBehind() {
+  /** Rejects input such as {@code 10.1.2.3/16}, which could mean the host or the network. */
+  private boolean hasNoHostBits() {
     byte[] own = address.getAddress();
     for (int bit = bits; bit < own.length * Byte.SIZE; bit++) {
       if (at(own, bit) != 0) {

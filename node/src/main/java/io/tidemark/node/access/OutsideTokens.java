@@ -12,14 +12,14 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the tokens of issuers outside of the cluster. What counts is what the cluster was told
- * about the issuer; the token only says which issuer it is of (RFC 8725).
+ * Verifies tokens of external issuers. The issuer's stored configuration decides how a token is
+ * verified; the token only selects the issuer (RFC 8725).
  *
- * <p>Safe for use by many threads.
+ * <p>Thread-safe.
  */
 final class OutsideTokens {
 
-  /** By how much an issuer's clock may differ. */
+  /** The tolerated clock skew of an issuer. */
   private static final long SKEW_MILLIS = 60_000;
 
   private final TokenState tokens;
@@ -29,7 +29,7 @@ final class OutsideTokens {
     this.tokens = tokens;
   }
 
-  /** The issuers whose tokens named unknown keys since the last call. */
+  /** Returns the issuers whose tokens named unknown keys since the last call. */
   Set<IssuerName> takeWanted() {
     Set<IssuerName> taken = Set.copyOf(wanted);
     wanted.removeAll(taken);
@@ -43,16 +43,16 @@ final class OutsideTokens {
             .filter(entry -> token.audience().contains(entry.trusted().audience()))
             .toList();
     if (known.isEmpty()) {
-      return new Reading.Wrong("the token is of an issuer, or for an audience, that nobody trusts");
+      return new Reading.Wrong("the token's issuer or audience is not trusted");
     }
     String subject = token.subject();
     List<TokenIssuerRecord> matching =
         known.stream().filter(entry -> entry.trusted().isAbout(subject)).toList();
     if (subject.isEmpty()
         || subject.length() > TokenIssuer.LENGTH_MAX
-        || subject.chars().anyMatch(Character::isISOControl) // It is written to logs.
+        || subject.chars().anyMatch(Character::isISOControl) // The subject is written to logs.
         || matching.isEmpty()) {
-      return new Reading.Wrong("the token's issuer is not trusted about its subject");
+      return new Reading.Wrong("the token's issuer is not trusted for its subject");
     }
     TokenIssuerRecord issuer = choose(matching, subject);
     return issuer == null
@@ -63,8 +63,8 @@ final class OutsideTokens {
   }
 
   /**
-   * The entry that fits the subject most closely. Several match if an earlier version stored an
-   * overlap, or if the token has several audiences.
+   * Returns the entry that fits the subject most closely. Several match if an earlier version
+   * stored an overlap, or if the token has several audiences.
    *
    * @return null if the choice would decide the caller's tenant, or the closest entries differ in
    *     their grants
@@ -94,19 +94,22 @@ final class OutsideTokens {
       return new Reading.Wrong("the token has expired");
     }
     if (token.beginMillis() - SKEW_MILLIS > nowMillis) {
-      return new Reading.Wrong("the token doesn't count yet");
+      return new Reading.Wrong("the token is not valid yet");
     }
     return signed(token, issuer);
   }
 
-  /** An unknown key is asked for later and once for all, so that nobody can make a node call. */
+  /**
+   * Checks the signature. An unknown key only schedules a rate-limited fetch, so that clients can't
+   * make a node send requests at will.
+   */
   private Reading signed(SignedToken token, TokenIssuerRecord issuer) {
     List<String> named =
         issuer.keys().stream().filter(key -> PublishedKeys.isNamed(key, token.keyId())).toList();
     if (named.isEmpty()) {
       wanted.add(issuer.name());
       return new Reading.Wrong(
-          "the token is signed by a key that issuer %s has not published, or only just now"
+          "the token is signed by a key that issuer %s has not published, or published only just now"
               .formatted(issuer.name()));
     }
     return named.stream().anyMatch(token::isSignedBy)

@@ -11,16 +11,16 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what issuers publish (JWK sets, RFC 7517). */
+/** Parses the JWK sets (RFC 7517) that issuers publish. */
 final class PublishedKeys {
 
   private PublishedKeys() {}
 
   /**
-   * The keys that can verify tokens, each with what is needed for that only: issuers add
+   * Returns the keys that can verify tokens, stripped to the fields needed for that. Issuers add
    * certificates that are longer than the keys.
    *
-   * @return all of them, for {@link KeySelection} to bound; none if the text is no JWK set
+   * @return all such keys, for {@link KeySelection} to limit; none if the text is not a JWK set
    */
   static List<String> in(String text) {
     try {
@@ -37,12 +37,12 @@ final class PublishedKeys {
     }
   }
 
-  /** Whether the key may verify a token that names this one; empty names none. */
+  /** Returns whether the key matches a token's key id. An empty id matches every key. */
   static boolean isNamed(String key, String id) {
     return id.isEmpty() || id.equals(idOf(key));
   }
 
-  /** The {@code kid} of a key; empty if it has none. */
+  /** Returns the {@code kid} of a key, or the empty string if it has none. */
   static String idOf(String key) {
     try {
       return Objects.requireNonNullElse(JWK.parse(key).getKeyID(), "");

@@ -6,21 +6,22 @@ import io.tidemark.node.service.Problem;
 import java.util.function.LongSupplier;
 
 /**
- * So many IDs a second, of this node. What one request takes beyond the limit must pass before the
- * next one is granted: so a request for more than a second's worth is served, and paid for.
+ * A token bucket that limits IDs per second on this node. A request may overdraw the bucket, and
+ * later requests are refused until the debt is repaid. A request for more than one second's worth
+ * of IDs can therefore succeed.
  */
 final class RateAllowance implements IdAllowance {
 
   private static final double NANOS_PER_SECOND = 1e9;
 
-  private final String whose;
+  private final String owner;
   private final long perSecond;
   private final LongSupplier nanos;
   private double left;
   private long lastNanos;
 
-  RateAllowance(String whose, long perSecond, LongSupplier nanos) {
-    this.whose = whose;
+  RateAllowance(String owner, long perSecond, LongSupplier nanos) {
+    this.owner = owner;
     this.perSecond = perSecond;
     this.nanos = nanos;
     this.left = perSecond;
@@ -39,7 +40,7 @@ final class RateAllowance implements IdAllowance {
     if (left <= 0) {
       return Answer.denied(
           Problem.limited(
-              "%s may have %d IDs a second from each node".formatted(whose, perSecond),
+              "%s may have %d IDs a second from each node".formatted(owner, perSecond),
               (int) Math.min(Integer.MAX_VALUE, 1 + (long) (-left / perSecond))));
     }
     left -= count;

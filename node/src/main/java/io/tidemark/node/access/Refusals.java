@@ -6,15 +6,15 @@ import io.tidemark.node.service.Caller;
 import io.tidemark.node.service.Problem;
 import org.jspecify.annotations.Nullable;
 
-/** Tells callers why they may not do something, and what would help. */
+/** Builds the problems that explain why a caller is not authorized, and what it needs. */
 final class Refusals {
 
   private Refusals() {}
 
   /**
-   * Somebody may not do something.
+   * Returns the problem for a caller that lacks a permission.
    *
-   * @param namespace which one it is about; null if it is about none, or about any
+   * @param namespace the affected namespace; null for none or any
    */
   static Problem of(Caller caller, Permission permission, @Nullable NamespaceName namespace) {
     if (!caller.fault().isEmpty()) {

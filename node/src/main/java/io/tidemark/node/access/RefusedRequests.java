@@ -12,46 +12,50 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what was refused until the cluster is told of it. Callers can invent sorts without end, so
- * that only some are told apart. Safe for use by many threads.
+ * Counts refused requests until they are recorded in the audit log. Callers can create unlimited
+ * distinct groups, so groups beyond a limit are merged into one. Thread-safe.
  */
 final class RefusedRequests {
 
-  private final Map<Sort, Long> counts = new HashMap<>();
+  private final Map<Group, Long> counts = new HashMap<>();
 
-  private record Sort(TenantId tenant, String principal, String permission, String namespace) {}
+  private record Group(TenantId tenant, String principal, String permission, String namespace) {}
 
   synchronized void count(Caller caller, Permission permission, @Nullable NamespaceName namespace) {
-    // Whoever shows nothing can name namespaces without end.
+    // An anonymous caller could name any number of namespaces.
     String name = namespace == null || caller.isAnonymous() ? "" : namespace.value();
-    count(new Sort(caller.tenant(), caller.principal().text(), permission.word(), name), 1);
+    count(new Group(caller.tenant(), caller.principal().text(), permission.word(), name), 1);
   }
 
-  private void count(Sort sort, long times) {
+  private void count(Group group, long times) {
     boolean room = counts.size() < EventCommand.TellRefusals.SORTS_MAX - 1;
-    Sort told =
-        room || counts.containsKey(sort) ? sort : new Sort(TenantId.DEFAULT, "", "several", "");
-    counts.merge(told, times, Long::sum);
+    Group counted =
+        room || counts.containsKey(group) ? group : new Group(TenantId.DEFAULT, "", "several", "");
+    counts.merge(counted, times, Long::sum);
   }
 
-  /** Takes back what could not be told. */
+  /** Restores counts that could not be recorded. */
   synchronized void putBack(List<EventCommand.Refusal> refusals) {
     for (EventCommand.Refusal refusal : refusals) {
       count(
-          new Sort(
+          new Group(
               refusal.tenant(), refusal.principal(), refusal.permission(), refusal.namespace()),
           refusal.count());
     }
   }
 
-  /** What was refused since the last call. */
+  /** Returns and resets the counts. */
   synchronized List<EventCommand.Refusal> take() {
     List<EventCommand.Refusal> taken = new ArrayList<>();
     counts.forEach(
-        (sort, count) ->
+        (group, count) ->
             taken.add(
                 new EventCommand.Refusal(
-                    sort.tenant(), sort.principal(), sort.permission(), sort.namespace(), count)));
+                    group.tenant(),
+                    group.principal(),
+                    group.permission(),
+                    group.namespace(),
+                    count)));
     counts.clear();
     return taken;
   }

@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A signed JWT that somebody shows. Nothing in it counts before {@link #isSignedBy} has said yes.
- * The library behind it is loaded with the first token.
+ * A signed JWT presented by a caller. None of its content can be trusted until {@link #isSignedBy}
+ * returns true. The JOSE library is loaded with the first token.
  */
 final class SignedToken {
 
@@ -27,9 +27,9 @@ final class SignedToken {
   }
 
   /**
-   * Reads a token.
+   * Parses a token.
    *
-   * @return null if the text is none, or one that nobody signed
+   * @return null if the text is not a signed JWT
    */
   static @Nullable SignedToken parse(String text) {
     try {
@@ -40,51 +40,51 @@ final class SignedToken {
     }
   }
 
-  /** As the token says; the reader decides which ones it takes. */
+  /** Returns the algorithm that the token claims; the verifier decides which ones it accepts. */
   String algorithm() {
     return jwt.getHeader().getAlgorithm().getName();
   }
 
-  /** The key that it names; empty if it names none. */
+  /** Returns the {@code kid} header, or the empty string. */
   String keyId() {
     String id = jwt.getHeader().getKeyID();
     return id == null ? "" : id;
   }
 
-  /** Who made it; empty if it doesn't say. */
+  /** Returns the {@code iss} claim, or the empty string. */
   String issuer() {
     return orEmpty(claims.getIssuer());
   }
 
-  /** Whom it is about; empty if it doesn't say. */
+  /** Returns the {@code sub} claim, or the empty string. */
   String subject() {
     return orEmpty(claims.getSubject());
   }
 
-  /** For whom it is. */
+  /** Returns the {@code aud} claim. */
   List<String> audience() {
     return claims.getAudience();
   }
 
-  /** A claim that is text; empty if there is none. */
+  /** Returns a string claim, or the empty string. */
   String claim(String name) {
     return claims.getClaim(name) instanceof String text ? text : "";
   }
 
-  /** When it ends, in Unix milliseconds; 0 if it doesn't say, so that it has ended. */
+  /** Returns the expiry in Unix milliseconds. A token without one returns 0, and so is expired. */
   long endMillis() {
     return millis(claims.getExpirationTime());
   }
 
-  /** From when on it counts, in Unix milliseconds; 0 if it doesn't say. */
+  /** Returns the {@code nbf} claim in Unix milliseconds, or 0 if it is absent. */
   long beginMillis() {
     return millis(claims.getNotBeforeTime());
   }
 
   /**
-   * Whether the owner of a key signed it.
+   * Returns whether the signature matches a key.
    *
-   * @param publicKey a JWK; one that is secret verifies nothing
+   * @param publicKey a JWK; a symmetric key never matches
    */
   boolean isSignedBy(String publicKey) {
     try {
@@ -95,7 +95,7 @@ final class SignedToken {
           new DefaultJWSVerifierFactory().createJWSVerifier(jwt.getHeader(), key.toPublicKey());
       return jwt.verify(verifier);
     } catch (ParseException | JOSEException _) {
-      return false; // The key is of another sort than the algorithm.
+      return false; // The key type does not match the algorithm.
     }
   }
 

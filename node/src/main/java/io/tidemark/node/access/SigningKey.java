@@ -18,19 +18,19 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Date;
 
-/** A key by which this process signs tokens. It is in memory only, and ends with the process. */
+/** The key with which this process signs tokens. It exists only in the memory of the process. */
 final class SigningKey {
 
-  /** What signs every token of a cluster: ECDSA with P-256 and SHA-256. */
+  /** The algorithm of all the cluster's tokens: ECDSA with P-256 and SHA-256. */
   static final String ALGORITHM = "ES256";
 
   /** The claim that ties a token to one of the secrets that its key has had. */
   static final String SECRET_CLAIM = "key_secret";
 
-  /** The claim that tells whose things the key reaches. */
+  /** The claim that names the key's tenant. */
   static final String TENANT_CLAIM = "tenant";
 
-  /** What the issuer of every cluster begins with. */
+  /** The prefix of every cluster's issuer name. */
   static final String ISSUER = "urn:tidemark:cluster:";
 
   private static final JOSEObjectType CHECKPOINT = new JOSEObjectType("tidemark-checkpoint+jwt");
@@ -51,11 +51,11 @@ final class SigningKey {
               .secureRandom(random)
               .generate());
     } catch (JOSEException e) {
-      throw new IllegalStateException("every Java has P-256", e);
+      throw new IllegalStateException("the JDK lacks P-256", e);
     }
   }
 
-  /** Whom the tokens of a cluster name as their issuer. */
+  /** Returns the {@code iss} claim of a cluster's tokens. */
   static String issuerOf(String clusterId) {
     return ISSUER + clusterId;
   }
@@ -64,16 +64,16 @@ final class SigningKey {
     return new KeyId(key.getKeyID());
   }
 
-  /** As a JWK. */
+  /** Returns the public key as a JWK. */
   String publicKey() {
     return key.toPublicJWK().toJSONString();
   }
 
   /**
-   * Makes a token.
+   * Creates a token.
    *
-   * @param holder whose token it shall be
-   * @param secret which of the key's secrets was shown, as {@link TokenReader#nameOf} tells it
+   * @param holder the API key that the token acts as
+   * @param secret identifies the presented secret of that key; see {@link TokenReader#nameOf}
    */
   String sign(String clusterId, KeyRecord holder, String secret, long nowMillis, long endMillis) {
     return signed(
@@ -89,7 +89,10 @@ final class SigningKey {
             .build());
   }
 
-  /** Vouches for an event, and so for all before it. Without an audience it is no token. */
+  /**
+   * Signs a checkpoint for an event and all before it. It has no audience, so it can't be used as a
+   * token.
+   */
   String signCheckpoint(String clusterId, String event, String hash, Instant time) {
     return signed(
         CHECKPOINT,
@@ -109,7 +112,7 @@ final class SigningKey {
     try {
       signed.sign(new ECDSASigner(key));
     } catch (JOSEException e) {
-      throw new IllegalStateException("a key can't sign", e);
+      throw new IllegalStateException("signing failed", e);
     }
     return signed.serialize();
   }

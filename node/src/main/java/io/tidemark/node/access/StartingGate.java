@@ -13,15 +13,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link Gate} that opens later. Before a node has read its state it can't know who may do what.
- * Until then it says how it is to everybody, and lets only callers on its own machine look into it;
- * all else is not ready anyway.
+ * Delegates to a {@link Gate} once the node has one. Before a node has read its state, it can't
+ * check permissions. Until then it reports its status to every caller, and allows operator requests
+ * only from its own machine. No other service is ready anyway.
  */
 public final class StartingGate implements Admission {
 
   private final Supplier<@Nullable Gate> gate;
 
-  /** Goes by the gate as soon as there is one. */
+  /** Creates a wrapper; the supplier returns null until the authorizer exists. */
   public StartingGate(Supplier<@Nullable Gate> gate) {
     this.gate = gate;
   }
@@ -54,7 +54,7 @@ public final class StartingGate implements Admission {
     return permission == Permission.OPERATE && !caller.open() ? starting() : null;
   }
 
-  /** Nothing that a node does before it has a gate needs it. */
+  /** Nothing that a starting node serves requires confirmed state. */
   @Override
   public boolean isInForce(Permission permission) {
     Gate open = gate.get();
@@ -80,6 +80,7 @@ public final class StartingGate implements Admission {
   private static Problem starting() {
     return Problem.unavailable(
         Problem.Code.NOT_READY,
-        "the node is starting and can't say yet who may do this; callers on its own machine may");
+        "the node is starting and can't check permissions yet; only callers on its own machine may"
+            + " do this");
   }
 }

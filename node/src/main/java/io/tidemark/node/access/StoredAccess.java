@@ -14,16 +14,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What decides about access, in this node's copy of the replicated state.
+ * Reads the access control data in this node's copy of the replicated state.
  *
- * @param beginsClosed whether access is enforced while the state says nothing of it, as the
- *     founders of the cluster agreed
+ * @param beginsClosed whether access is enforced until the state has an access record, as the
+ *     founding members agreed
  */
 public record StoredAccess(StateReader state, boolean beginsClosed) implements AccessState {
 
   private static final AccessRecord CLOSED = new AccessRecord(AccessMode.ENFORCE, 0, List.of());
 
-  /** Of a cluster that begins open. */
+  /** Creates the view for a cluster that starts with access control off. */
   public StoredAccess(StateReader state) {
     this(state, false);
   }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What decides about tokens, in this node's copy of the replicated state. */
+/** Reads the token data in this node's copy of the replicated state. */
 public record StoredTokens(StateReader state) implements TokenState {
 
   @Override

@@ -22,8 +22,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes tokens. The first one draws this process's signing key, and waits until the cluster knows
- * its public half; after about a day the next key follows.
+ * Creates tokens. The first request generates this process's signing key, and waits until the
+ * cluster has stored its public key. The signing key is replaced after about a day.
  */
 final class TokenDesk implements Tokens {
 
@@ -36,10 +36,10 @@ final class TokenDesk implements Tokens {
   private final Gate gate;
   private final SecureRandom random;
   private final InstantSource wall;
-  private final ReentrantLock drawing = new ReentrantLock();
+  private final ReentrantLock signerLock = new ReentrantLock();
   private @Nullable Signer signer;
 
-  /** A key that the cluster knows. */
+  /** A signing key that is registered with the cluster. */
   private record Signer(SigningKey key, long endMillis) {}
 
   TokenDesk(
@@ -58,9 +58,9 @@ final class TokenDesk implements Tokens {
   }
 
   @Override
-  public Answer<Token> create(Credential shown, Duration life) {
-    KeyText key = KeyText.parse(shown.text() == null ? "" : shown.text()).orElse(null);
-    return switch (gate.identify(shown)) {
+  public Answer<Token> create(Credential credential, Duration life) {
+    KeyText key = KeyText.parse(credential.text() == null ? "" : credential.text()).orElse(null);
+    return switch (gate.identify(credential)) {
       case Answer.Denied<Caller>(Problem problem) -> Answer.denied(problem);
       case Answer.Granted<Caller>(Caller caller) when !caller.fault().isEmpty() ->
           Answer.denied(Problem.refused(Problem.Code.CREDENTIALS_INVALID, caller.fault()));
@@ -68,12 +68,12 @@ final class TokenDesk implements Tokens {
           Answer.denied(
               Problem.refused(
                   Problem.Code.CREDENTIALS_REQUIRED,
-                  "a token is made for a key, which must be shown: Authorization: Bearer tmk_..."));
+                  "creating a token requires an API key: Authorization: Bearer tmk_..."));
       case Answer.Granted<Caller>(_) -> create(key, life);
     };
   }
 
-  /** Makes a JWS of what the cluster vouches for. It is no token: it names nobody. */
+  /** Signs an event checkpoint as a JWS. It has no subject, so it can't be used as a token. */
   Answer<String> signCheckpoint(String event, String hash, Instant time) {
     return switch (signer(access.replicatedMillis())) {
       case Answer.Denied<Signer>(Problem problem) -> Answer.denied(problem);
@@ -94,10 +94,11 @@ final class TokenDesk implements Tokens {
     if (holder == null || !holder.accepts(key.hash(), now)) {
       return Answer.denied(
           Problem.refused(
-              Problem.Code.CREDENTIALS_INVALID, "key %s has just ended".formatted(key.id())));
+              Problem.Code.CREDENTIALS_INVALID,
+              "key %s has just expired or been revoked".formatted(key.id())));
     }
     long wanted = now + Math.min(life.toMillis(), LIFE_MAX.toMillis());
-    // Tokens tell seconds; one that ended a part of a second later would outlive the key.
+    // Token times are in seconds. Round down, so that the token can't outlive the key.
     long end = Math.min(wanted, holder.endOf(key.hash())) / 1_000 * 1_000;
     return switch (signer(end)) {
       case Answer.Denied<Signer>(Problem problem) -> Answer.denied(problem);
@@ -112,9 +113,9 @@ final class TokenDesk implements Tokens {
     };
   }
 
-  /** A key that is known for as long as the token counts. */
+  /** Returns a signing key that stays registered until the given time. */
   private Answer<Signer> signer(long endMillis) {
-    drawing.lock();
+    signerLock.lock();
     try {
       Signer present = signer;
       if (present != null && endMillis <= present.endMillis()) {
@@ -124,24 +125,24 @@ final class TokenDesk implements Tokens {
       if (secret == null) {
         return Answer.denied(AccessDesk.secretless());
       }
-      SigningKey drawn = SigningKey.draw(KeyDraw.signingKeyId(secret, random), random);
-      Answer<Signer> registered = register(drawn);
+      SigningKey generated = SigningKey.draw(KeyDraw.signingKeyId(secret, random), random);
+      Answer<Signer> registered = register(generated);
       if (registered instanceof Answer.Granted<Signer>(Signer known)) {
         signer = known;
       }
       return registered;
     } finally {
-      drawing.unlock();
+      signerLock.unlock();
     }
   }
 
-  private Answer<Signer> register(SigningKey drawn) {
+  private Answer<Signer> register(SigningKey generated) {
     return commands.untilDecided(
         RequestContext.ofNode(),
-        new TokenCommand.RegisterSigningKey(drawn.id(), drawn.publicKey()),
+        new TokenCommand.RegisterSigningKey(generated.id(), generated.publicKey()),
         (outcome, position) ->
             outcome instanceof TokenOutcome.SigningKeyRegistered(SigningKeyRecord key)
-                ? new Signer(drawn, key.endMillis())
+                ? new Signer(generated, key.endMillis())
                 : null);
   }
 }

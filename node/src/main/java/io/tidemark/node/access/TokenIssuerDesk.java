@@ -23,7 +23,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and changes whose tokens count, through the replicated log. */
+/** Manages trusted token issuers through the replicated log. */
 final class TokenIssuerDesk implements TokenIssuers {
 
   private final CallerCommands commands;
@@ -33,8 +33,10 @@ final class TokenIssuerDesk implements TokenIssuers {
   private final KeyFetch fetch;
 
   /**
-   * @param read makes a linearizable read, and blocks; null, or why it could not be made
-   * @param inForce where the state counts that a place in the log made
+   * Creates the service.
+   *
+   * @param read performs a blocking linearizable read; returns null, or why it failed
+   * @param inForce reports which members have applied a log position
    */
   TokenIssuerDesk(
       CallerCommands commands,
@@ -99,9 +101,9 @@ final class TokenIssuerDesk implements TokenIssuers {
 
   @Override
   public Answer<List<Entry>> all(RequestContext context) {
-    Problem unread = read.get();
-    if (unread != null) {
-      return Answer.denied(unread);
+    Problem readFailure = read.get();
+    if (readFailure != null) {
+      return Answer.denied(readFailure);
     }
     List<TokenIssuerRecord> all = tokens.issuers();
     return Answer.of(all.stream().map(issuer -> new Entry(issuer, warnings(issuer, all))).toList());
@@ -123,11 +125,11 @@ final class TokenIssuerDesk implements TokenIssuers {
     return warnings;
   }
 
-  /** Refuses an overlap while the log does not do so yet. */
+  /** Rejects overlapping subjects at feature levels where the state machine doesn't. */
   private @Nullable Problem overlap(IssuerName name, TokenIssuer trusted) {
-    Problem unread = read.get();
-    if (unread != null) {
-      return unread;
+    Problem readFailure = read.get();
+    if (readFailure != null) {
+      return readFailure;
     }
     Rejected overlap = IssuerOverlaps.refusal(name, trusted, tokens.issuers());
     return overlap == null ? null : Problem.of(overlap);

@@ -11,28 +11,29 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Says what a token is worth.
+ * Verifies tokens.
  *
  * <ol>
- *   <li>The reader, never the token, says by which algorithm it must be signed.
- *   <li>The id of a signing key that this cluster never drew costs nothing: it is known for one by
- *       a code that only the cluster can compute.
- *   <li>A signature is checked once. Whatever can end meanwhile is looked at every time.
+ *   <li>The verifier, never the token, decides which algorithm is acceptable.
+ *   <li>A signing key id that this cluster never generated is rejected without a quorum read,
+ *       because valid ids end with an HMAC that only the cluster can compute.
+ *   <li>The signature of one of the cluster's own tokens is verified once. Expiry is checked every
+ *       time.
  * </ol>
  *
- * <p>Safe for use by many threads.
+ * <p>Thread-safe.
  */
 final class TokenReader {
 
-  /** How many tokens are remembered; all are forgotten when there are more. */
-  private static final int REMEMBERED_MAX = 10_000;
+  /** The maximum number of cached tokens. The cache is cleared when it is full. */
+  private static final int CACHED_MAX = 10_000;
 
   private static final int SECRET_NAME_LENGTH = 16;
 
   private final AccessState access;
   private final TokenState tokens;
   private final OutsideTokens outside;
-  private final Map<String, Reading.OfKey> remembered = new ConcurrentHashMap<>();
+  private final Map<String, Reading.OfKey> cached = new ConcurrentHashMap<>();
 
   TokenReader(AccessState access, TokenState tokens) {
     this.access = access;
@@ -40,22 +41,25 @@ final class TokenReader {
     this.outside = new OutsideTokens(tokens);
   }
 
-  /** Judges the tokens of others than this cluster. */
+  /** Returns the verifier for tokens of external issuers. */
   OutsideTokens outside() {
     return outside;
   }
 
-  /** What a token tells. */
+  /** The result of verifying a token. */
   sealed interface Reading {
 
     /**
-     * It counts as a key.
+     * A token of this cluster, which acts as an API key.
      *
-     * @param secret names the secret of the key that it was made with
+     * @param secret identifies the key's secret that the token was created with
      */
     record OfKey(KeyId key, String secret, long endMillis) implements Reading {
 
-      /** When the token ends, if the key has not ended before; 0 if it counts no more. */
+      /**
+       * Returns when the token or its secret expires, whichever is first; 0 if the key no longer
+       * has that secret.
+       */
       long endOf(KeyRecord stored) {
         SecretHash former = stored.former();
         if (nameOf(stored.secret()).equals(secret)) {
@@ -67,45 +71,47 @@ final class TokenReader {
       }
     }
 
-    /** It counts for what an outside issuer is trusted with. */
+    /** A token of an external issuer, which has the grants configured for that issuer. */
     record OfIssuer(TokenIssuerRecord issuer, String subject, long endMillis) implements Reading {}
 
-    /** It counts for nothing, and never will. */
+    /** An invalid token. */
     record Wrong(String fault) implements Reading {}
 
-    /** It counts for nothing, unless the majority knows of a key that this node hasn't heard of. */
+    /**
+     * A token that is invalid unless the quorum has a signing key that this node hasn't applied.
+     */
     record Unheard(String fault) implements Reading {}
   }
 
-  /** Whether a credential claims to be a token. */
+  /** Returns whether a credential looks like a JWT. */
   static boolean isToken(String text) {
     return text.startsWith("eyJ");
   }
 
-  /** Names a secret in a token without telling anything of it. */
+  /** Returns an identifier for a secret that reveals nothing about it, for use in a token. */
   static String nameOf(SecretHash secret) {
     return secret.hex().substring(0, SECRET_NAME_LENGTH);
   }
 
   Reading read(String text) {
-    Reading.OfKey known = remembered.get(text);
-    Reading reading = known == null ? readAnew(text) : known;
+    Reading.OfKey known = cached.get(text);
+    Reading reading = known == null ? verify(text) : known;
     if (!(reading instanceof Reading.OfKey ofKey)) {
       return reading;
     }
     if (known == null) {
-      if (remembered.size() >= REMEMBERED_MAX) {
-        remembered.clear();
+      if (cached.size() >= CACHED_MAX) {
+        cached.clear();
       }
-      remembered.put(text, ofKey);
+      cached.put(text, ofKey);
     }
-    return isOver(ofKey.endMillis()) ? new Reading.Wrong("the token has expired") : ofKey;
+    return isExpired(ofKey.endMillis()) ? new Reading.Wrong("the token has expired") : ofKey;
   }
 
-  private Reading readAnew(String text) {
+  private Reading verify(String text) {
     SignedToken token = SignedToken.parse(text);
     if (token == null) {
-      return new Reading.Wrong("the token is no signed JWT, or was not copied whole");
+      return new Reading.Wrong("the token is not a signed JWT, or is incomplete");
     }
     String cluster = tokens.clusterId();
     if (!token.issuer().startsWith(SigningKey.ISSUER)) {
@@ -119,7 +125,7 @@ final class TokenReader {
       return new Reading.Wrong(
           "the token is signed by another algorithm than " + SigningKey.ALGORITHM);
     }
-    if (isOver(token.endMillis())) {
+    if (isExpired(token.endMillis())) {
       return new Reading.Wrong("the token has expired");
     }
     return signed(token);
@@ -134,7 +140,7 @@ final class TokenReader {
     }
     SigningKeyRecord signer = tokens.signingKey(new KeyId(token.keyId()));
     if (signer == null) {
-      return new Reading.Unheard("the token is signed by a key that has ended");
+      return new Reading.Unheard("the token is signed by a key that has expired");
     }
     KeyId holder = new Principal(token.subject()).key().orElse(null);
     return holder == null || !token.isSignedBy(signer.publicKey())
@@ -142,7 +148,7 @@ final class TokenReader {
         : new Reading.OfKey(holder, token.claim(SigningKey.SECRET_CLAIM), token.endMillis());
   }
 
-  private boolean isOver(long endMillis) {
+  private boolean isExpired(long endMillis) {
     return endMillis <= access.replicatedMillis();
   }
 }

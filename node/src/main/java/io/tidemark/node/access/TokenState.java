@@ -7,23 +7,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Port: what decides about tokens in the replicated state as this node has applied it. Never
- * blocks. Safe for use by many threads.
+ * Port: reads the token data in this node's copy of the replicated state. Never blocks.
+ * Thread-safe.
  */
 public interface TokenState {
 
-  /** For whom the tokens of this cluster are. */
+  /** Returns the cluster id, which is the audience of the cluster's tokens. */
   String clusterId();
 
-  /** The cluster's feature level. */
+  /** Returns the cluster's feature level. */
   int featureLevel();
 
-  /** The key by which a process signs; null if there is none, or no longer. */
+  /** Returns the signing key with this id, or null if it doesn't exist. */
   @Nullable SigningKeyRecord signingKey(KeyId id);
 
-  /** All of them. */
+  /** Returns all signing keys. */
   List<SigningKeyRecord> signingKeys();
 
-  /** All outside issuers whose tokens count. */
+  /** Returns all trusted external issuers. */
   List<TokenIssuerRecord> issuers();
 }

@@ -1,6 +1,6 @@
 /**
- * Knows who asks and what he may do, from the replicated state that this node has applied. Knows
- * neither HTTP nor Raft.
+ * Authentication, authorization and quotas, based on this node's copy of the replicated state.
+ * Independent of HTTP and Raft.
  */
 @NullMarked
 package io.tidemark.node.access;

@@ -9,14 +9,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Which machine a host stands for, once somebody wants to connect to it. A name that an
- * administrator allowed may lead elsewhere by now: so one that leads to this machine, its link, or
- * to what clouds tell their machines is refused. Whoever means such an address allows it by the
- * address itself, or as {@code localhost}.
+ * Resolves a host at connection time and guards against server-side request forgery. A name that an
+ * administrator allowed may now resolve elsewhere, so loopback, link-local, cloud metadata and
+ * other special addresses are refused. To allow such an address, the destination must name it
+ * literally, or as {@code localhost}.
  */
 final class AddressGuard {
 
-  /** Port: the addresses of a name. */
+  /** Port: resolves a host name. */
   @FunctionalInterface
   interface Resolver {
     InetAddress[] resolve(String host) throws UnknownHostException;
@@ -24,7 +24,7 @@ final class AddressGuard {
 
   private static final String THIS_MACHINE = "localhost";
 
-  /** Where clouds tell machines their credentials, beside {@code 169.254.169.254}. */
+  /** Cloud metadata services, in addition to {@code 169.254.169.254}. */
   private static final Set<InetAddress> METADATA =
       List.of("100.100.100.200", "168.63.129.16", "192.0.0.192", "fd00:ec2::254", "fd20:ce::254")
           .stream()
@@ -40,9 +40,9 @@ final class AddressGuard {
   }
 
   /**
-   * The addresses to which the host may be connected to, of one look-up.
+   * Resolves the host once, and returns the addresses that may be connected to.
    *
-   * @throws UnknownHostException if there is none; it says why
+   * @throws UnknownHostException if there are none; the message says why
    */
   List<InetAddress> addresses(String host) throws UnknownHostException {
     InetAddress[] found = resolver.resolve(host);
@@ -84,11 +84,11 @@ final class AddressGuard {
             : isSpecial(bytes));
   }
 
-  /** An IPv6 address that stands for a special one of IPv4, in any of the ways that there are. */
+  /** Returns whether an IPv6 address embeds a special IPv4 address, in any of the known ways. */
   private static boolean isSpecial(byte[] ipv6) {
     int word = Byte.toUnsignedInt(ipv6[0]) << 8 | Byte.toUnsignedInt(ipv6[1]);
     boolean compatible = allZero(ipv6, 0, 12);
-    // Most ways to make an address turn this one into IPv4; one that is given a scope does not.
+    // Java usually converts a mapped address to IPv4, but not if it has a scope.
     boolean mapped = allZero(ipv6, 0, 10) && ipv6[10] == (byte) 0xff && ipv6[11] == (byte) 0xff;
     boolean translated = word == 0x64 && ipv6[2] == (byte) 0xff && ipv6[3] == (byte) 0x9b;
     boolean tunnelled = word == 0x2002;

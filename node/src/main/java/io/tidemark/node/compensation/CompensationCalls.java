@@ -35,20 +35,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls compensations whose turn it is, as long as this node leads. The log decides: a call is made
- * only once its beginning is committed, and what came of it is committed before the next one. So
- * two nodes that both take themselves for the leader don't call at the same time, and a call whose
- * answer is lost is made again.
+ * Calls the compensations that are due, while this node is the leader. A call is made only after
+ * its start is committed, and its result is committed before the next call. Two nodes that both
+ * believe they lead therefore don't call at the same time, and a call whose response is lost is
+ * retried.
  */
 public final class CompensationCalls {
 
-  /** Port: makes a call, and blocks. */
+  /** Port: makes a blocking HTTP call. */
   @FunctionalInterface
   interface Post {
     /**
      * Returns the response.
      *
-     * @throws IOException if there was none; it says why
+     * @throws IOException if there was none; the message says why
      */
     HttpPost.Response send(CallAddress to, Map<String, String> headers, String body)
         throws IOException;
@@ -58,19 +58,19 @@ public final class CompensationCalls {
 
   private static final int CALLS_MAX = 64;
 
-  /** So that the receivers of a tenant, slow or dead, don't keep those of others waiting. */
+  /** Keeps one tenant's slow or dead receivers from delaying other tenants. */
   static final int CALLS_OF_TENANT_MAX = 32;
 
-  /** So that a receiver that is slow or dead doesn't keep the others waiting. */
+  /** Keeps one slow or dead receiver from delaying the others. */
   private static final int CALLS_OF_HOST_MAX = 8;
 
-  /** How many are looked at in one search. */
+  /** The maximum number of entries examined in one scan. */
   static final int LOOKED_AT_MAX = 1_000;
 
-  /** As far ahead of the cluster's time as a proposer's clock counts. */
+  /** How far a proposer's clock may be ahead of replicated time and still be accepted. */
   private static final long AHEAD_MILLIS_MAX = 60_000;
 
-  /** After so long between the decision and the call somebody else may be at it. */
+  /** If starting a call took longer than this, another node may already be making it. */
   private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private static final int REPORTS_MAX = 10;
@@ -85,18 +85,20 @@ public final class CompensationCalls {
   private final LongSupplier clusterMillis;
   private final LongSupplier nanos;
 
-  /** The hosts that are being called, by compensation. */
+  /** The hosts of the calls in progress, by compensation. */
   private final Map<CompensationKey, String> underway = new HashMap<>();
 
-  /** Where the next search begins; null for the oldest turn. */
+  /** Where the next scan begins; null for the oldest entry. */
   private @Nullable CompensationTurn next;
 
   private boolean closed;
 
   /**
+   * Creates the caller.
+   *
    * @param leads whether this node is the leader, as far as it knows
-   * @param threads runs each call on a thread of its own
-   * @param clusterMillis the majority's time, by which calls are due
+   * @param threads runs each call on its own thread
+   * @param clusterMillis the majority's time, which decides when calls are due
    * @param nanos monotonic clock
    */
   CompensationCalls(
@@ -118,7 +120,7 @@ public final class CompensationCalls {
     this.nanos = nanos;
   }
 
-  /** Begins the calls that are due. To be called again and again; never blocks. */
+  /** Starts the calls that are due. Call it periodically; it never blocks. */
   public synchronized void look() {
     if (closed
         || !leads.getAsBoolean()
@@ -130,19 +132,20 @@ public final class CompensationCalls {
         .read(this::due)
         .forEach(
             (key, known) -> {
-              threads.execute(() -> callAndForget(key, known.attempts() + 1));
-              // Not before there is a thread that takes it out again, once this look has ended.
+              threads.execute(() -> callAndRemove(key, known.attempts() + 1));
+              // Add it only once a thread exists to remove it, which happens after this method
+              // returns.
               underway.put(key, hostOf(known));
             });
   }
 
-  /** Begins no more calls. Those that are being made go on. */
+  /** Stops starting calls. Calls in progress continue. */
   synchronized void close() {
     closed = true;
   }
 
   /**
-   * Waits until no call is being made, and what came of each is in the log.
+   * Waits until all calls have finished and their results are in the log.
    *
    * @param deadlineNanos when to stop waiting
    */
@@ -157,8 +160,8 @@ public final class CompensationCalls {
   }
 
   /**
-   * Each search goes on where the last one had to stop, so that it reaches every turn, however many
-   * others can't be called now.
+   * Finds the calls that are due. Each scan resumes where the last one stopped, so it reaches every
+   * entry however many others can't be called now.
    */
   private Map<CompensationKey, CompensationRecord> due(View view) {
     long reached = view.cluster().replicatedTimeMillis();
@@ -207,7 +210,7 @@ public final class CompensationCalls {
     return CallAddress.parse(known.call().url()).map(CallAddress::host).orElse("");
   }
 
-  private void callAndForget(CompensationKey key, int attempt) {
+  private void callAndRemove(CompensationKey key, int attempt) {
     try {
       call(key, attempt);
     } catch (RuntimeException e) {
@@ -222,16 +225,16 @@ public final class CompensationCalls {
 
   private void call(CompensationKey key, int attempt) {
     long begun = nanos.getAsLong();
-    Answer<CompensationOutcome.Stands> answer =
+    Answer<CompensationOutcome.Stands> result =
         commands.once(
             RequestContext.ofNode(key.tenant()),
             new CompensationCommand.BeginCall(key.saga(), key.step(), attempt),
             (outcome, position) ->
-                outcome instanceof CompensationOutcome.Stands stands ? stands : null);
-    if (!(answer instanceof Answer.Granted<CompensationOutcome.Stands>(var stands))) {
-      return; // Another node is at it, or nobody knows; then its time comes again.
+                outcome instanceof CompensationOutcome.Stands updated ? updated : null);
+    if (!(result instanceof Answer.Granted<CompensationOutcome.Stands>(var updated))) {
+      return; // Another node is calling, or the outcome is unknown and it becomes due again later.
     }
-    CompensationRecord known = stands.compensation();
+    CompensationRecord known = updated.compensation();
     if (known.state() == CompensationState.DEAD) {
       warnOfDead(key, known);
     } else if (nanos.getAsLong() - begun < LATE_NANOS) {
@@ -257,15 +260,15 @@ public final class CompensationCalls {
         new CompensationCommand.EndCall(
             key.saga(), key.step(), attempt, status, detail, retryAfterMillis);
     for (int reports = 0; reports < REPORTS_MAX; reports++) {
-      Answer<CompensationOutcome.Stands> answer =
+      Answer<CompensationOutcome.Stands> result =
           commands.untilDecided(
               RequestContext.ofNode(key.tenant()),
               end,
               (outcome, position) ->
-                  outcome instanceof CompensationOutcome.Stands stands ? stands : null);
-      if (answer instanceof Answer.Granted<CompensationOutcome.Stands>(var stands)) {
-        if (stands.compensation().state() == CompensationState.DEAD) {
-          warnOfDead(key, stands.compensation());
+                  outcome instanceof CompensationOutcome.Stands updated ? updated : null);
+      if (result instanceof Answer.Granted<CompensationOutcome.Stands>(var updated)) {
+        if (updated.compensation().state() == CompensationState.DEAD) {
+          warnOfDead(key, updated.compensation());
         }
         return;
       }
@@ -304,15 +307,15 @@ public final class CompensationCalls {
 
   private static void warnOfDead(CompensationKey key, CompensationRecord known) {
     LOG.warn(
-        "compensation {} of transaction {} has failed {} times, at last with {}; 'tidemark saga'"
-            + " has it tried again, or dismisses it",
+        "compensation {} of transaction {} has failed {} times, most recently with {}; use"
+            + " 'tidemark saga' to retry or dismiss it",
         key,
         known.transaction(),
         known.attempts(),
         known.detail().isEmpty() ? "status " + known.status() : known.detail());
   }
 
-  /** What is being called now. For tests. */
+  /** Returns the calls in progress. For tests. */
   synchronized List<CompensationKey> underway() {
     return new ArrayList<>(underway.keySet());
   }

@@ -32,7 +32,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads compensations, and has them decided by the replicated log. */
+/** Reads compensations, and changes them through the replicated log. */
 public final class CompensationDesk implements Compensations {
 
   private final CallerCommands commands;
@@ -41,7 +41,6 @@ public final class CompensationDesk implements Compensations {
   private final LeaderSight sight;
   private final AttemptCheck attempts;
 
-  /** A desk that reads the state of a node, and changes it by commands. */
   public CompensationDesk(
       CallerCommands commands, StateReader state, QuorumRead quorumRead, LeaderSight sight) {
     this.commands = commands;
@@ -83,16 +82,16 @@ public final class CompensationDesk implements Compensations {
         context,
         id,
         key -> {
-          Problem unread = quorumRead.confirm(sight.deadlineNanos());
-          return unread == null
+          Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+          return readFailure == null
               ? state
                   .read(
                       view ->
                           Optional.ofNullable(view.table(CompensationRecord.TABLE).get(key))
-                              .map(known -> standing(view, key, known, true)))
+                              .map(known -> status(view, key, known, true)))
                   .map(Answer::of)
                   .orElseGet(() -> unknown(id))
-              : Answer.denied(unread);
+              : Answer.denied(readFailure);
         });
   }
 
@@ -109,8 +108,8 @@ public final class CompensationDesk implements Compensations {
 
   @Override
   public Answer<List<NamespaceName>> namespaces(RequestContext context, String id) {
-    Problem unread = quorumRead.confirm(sight.deadlineNanos());
-    return unread == null
+    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    return readFailure == null
         ? Answer.of(
             state.read(
                 view ->
@@ -118,7 +117,7 @@ public final class CompensationDesk implements Compensations {
                         .map(key -> view.table(CompensationRecord.TABLE).get(key))
                         .map(known -> namespaces(view, context, known))
                         .orElse(List.of())))
-        : Answer.denied(unread);
+        : Answer.denied(readFailure);
   }
 
   private static List<NamespaceName> namespaces(
@@ -147,11 +146,11 @@ public final class CompensationDesk implements Compensations {
               "'%s' is not a page token of this API; take next_page_token of the page before"
                   .formatted(pageToken.get())));
     }
-    Problem unread = quorumRead.confirm(sight.deadlineNanos());
-    return unread == null
+    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    return readFailure == null
         ? state.read(
             view -> Answer.of(page(view, context.caller(), phase, transaction, limit, after)))
-        : Answer.denied(unread);
+        : Answer.denied(readFailure);
   }
 
   private static Page page(
@@ -165,9 +164,9 @@ public final class CompensationDesk implements Compensations {
     BiPredicate<CompensationKey, CompensationRecord> visitor =
         (key, known) -> {
           if (after.filter(last -> last.compareTo(key) >= 0).isEmpty()) {
-            Standing standing = standing(view, key, known, true);
-            if ((phase == null || standing.phase() == phase) && isSeenBy(view, caller, known)) {
-              found.add(standing);
+            Standing status = status(view, key, known, true);
+            if ((phase == null || status.phase() == phase) && isVisibleTo(view, caller, known)) {
+              found.add(status);
             }
           }
           return found.size() <= limit;
@@ -201,7 +200,7 @@ public final class CompensationDesk implements Compensations {
         more ? Optional.of(found.get(limit - 1).id()) : Optional.empty());
   }
 
-  private static boolean isSeenBy(View view, Caller caller, CompensationRecord known) {
+  private static boolean isVisibleTo(View view, Caller caller, CompensationRecord known) {
     return namespaces(view, new RequestContext(caller, ""), known).stream()
         .allMatch(namespace -> caller.may(Permission.READ, namespace));
   }
@@ -217,11 +216,11 @@ public final class CompensationDesk implements Compensations {
                         CompensationKey key,
                         CompensationRecord known,
                         boolean again)
-                ? state.read(view -> standing(view, key, known, again))
+                ? state.read(view -> status(view, key, known, again))
                 : null);
   }
 
-  private static Standing standing(
+  private static Standing status(
       View view, CompensationKey key, CompensationRecord known, boolean again) {
     return new Standing(
         key.id(),

@@ -20,10 +20,10 @@ import java.time.InstantSource;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongSupplier;
 
-/** All that a serving node has to do with compensations, wired together. */
+/** Wires together the compensation components of a serving node. */
 public final class CompensationService {
 
-  private static final long LOOK_MILLIS = 200;
+  private static final long POLL_MILLIS = 200;
 
   private final Compensations desk;
   private final Destinations destinations;
@@ -31,7 +31,7 @@ public final class CompensationService {
   private final CompensationCalls calls;
 
   /**
-   * Wires it; calls nobody before {@link #start}.
+   * Creates the components. No calls are made before {@link #start}.
    *
    * @param nanos monotonic clock
    */
@@ -63,7 +63,7 @@ public final class CompensationService {
             commands,
             () -> self.equals(log.leader()),
             post::send,
-            // Looking up a name keeps a thread busy, and must not be one that others share.
+            // A DNS lookup blocks its carrier thread, so use a dedicated platform thread.
             call -> Thread.ofPlatform().daemon().name("tidemark-compensation").start(call),
             wall,
             clusterMillis,
@@ -78,7 +78,7 @@ public final class CompensationService {
     return destinations;
   }
 
-  /** Begins to call, whenever this node leads. */
+  /** Starts making calls whenever this node is the leader. */
   public void start(ScheduledExecutorService scheduler, MeterRegistry registry) {
     Gauge.builder(
             "tidemark.compensations.pending",
@@ -90,21 +90,21 @@ public final class CompensationService {
             "tidemark.compensations.dead",
             state,
             s -> s.read(view -> view.table(CompensationRecord.DEAD).rows()))
-        .description("Compensations that have failed too often, and wait for a person")
+        .description("Compensations that have failed too often and need an operator")
         .register(registry);
-    Recurring.run(scheduler, "call compensations", LOOK_MILLIS, calls::look);
+    Recurring.run(scheduler, "call compensations", POLL_MILLIS, calls::look);
   }
 
-  /** Begins no more calls. Those that are being made go on. */
+  /** Stops starting calls. Calls in progress continue. */
   public void close() {
     calls.close();
   }
 
   /**
-   * Waits until it is in the log what came of the calls that are being made. What is not there by
-   * the deadline is called again by the next leader.
+   * Waits until the results of the calls in progress are in the log. The next leader repeats any
+   * call whose result is missing at the deadline.
    *
-   * @param deadlineNanos by the clock that was given
+   * @param deadlineNanos on the monotonic clock passed to the constructor
    */
   public void awaitQuiet(long deadlineNanos) throws InterruptedException {
     calls.awaitQuiet(deadlineNanos);

@@ -26,7 +26,7 @@ public final class DestinationDesk implements Destinations {
 
   private static final int SECRET_BYTES = 32;
 
-  /** Not behind any other name. */
+  /** The lowest possible name. */
   private static final NamespaceName LOWEST = new NamespaceName("0");
 
   private final CallerCommands commands;
@@ -35,7 +35,6 @@ public final class DestinationDesk implements Destinations {
   private final LeaderSight sight;
   private final SecureRandom random;
 
-  /** A desk that reads the state of a node, and changes it by commands. */
   public DestinationDesk(
       CallerCommands commands,
       StateReader state,
@@ -52,7 +51,7 @@ public final class DestinationDesk implements Destinations {
   @Override
   public Answer<Put> put(
       RequestContext context, NamespaceName name, String url, Optional<WebhookSecret> secret) {
-    return put(context, name, url, secret.orElseGet(this::drawn), secret.isPresent());
+    return put(context, name, url, secret.orElseGet(this::generateSecret), secret.isPresent());
   }
 
   @Override
@@ -63,7 +62,7 @@ public final class DestinationDesk implements Destinations {
           all.stream()
               .filter(destination -> destination.name().equals(name))
               .findFirst()
-              .map(known -> put(context, name, known.url(), drawn(), true))
+              .map(known -> put(context, name, known.url(), generateSecret(), true))
               .orElseGet(
                   () ->
                       Answer.denied(
@@ -91,13 +90,13 @@ public final class DestinationDesk implements Destinations {
                         boolean created)
                 ? new Put(
                     state.read(view -> destination(view, name, stored)),
-                    // An earlier attempt of this very call may have stored it.
+                    // An earlier attempt of this same request may have stored it.
                     Optional.of(secret).filter(stored.secret()::equals),
                     created)
                 : null);
   }
 
-  private WebhookSecret drawn() {
+  private WebhookSecret generateSecret() {
     byte[] bytes = new byte[SECRET_BYTES];
     random.nextBytes(bytes);
     return WebhookSecret.of(bytes);
@@ -114,10 +113,10 @@ public final class DestinationDesk implements Destinations {
 
   @Override
   public Answer<List<Destination>> all(RequestContext context) {
-    Problem unread = quorumRead.confirm(sight.deadlineNanos());
-    return unread == null
+    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    return readFailure == null
         ? Answer.of(state.read(view -> all(view, context)))
-        : Answer.denied(unread);
+        : Answer.denied(readFailure);
   }
 
   private static List<Destination> all(View view, RequestContext context) {

@@ -26,21 +26,21 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * One call, on a connection of its own. The clients that Java has look a name up by themselves,
- * after anybody could have checked where it leads; this one connects to the very address that was
- * checked. It follows no redirect, and uses only the status and {@code Retry-After} of the
+ * A minimal HTTP client that makes each POST on its own connection. Java's clients resolve the host
+ * name themselves, after any check of its address; this one connects to exactly the address that
+ * was checked. It follows no redirects, and uses only the status and {@code Retry-After} of the
  * response.
  */
 final class HttpPost {
 
-  /** How long a call may take, from the look-up of the name to the status. */
+  /** The timeout of a call, from the DNS lookup to the status line. */
   static final Duration TIME_MAX = Duration.ofSeconds(15);
 
-  private static final String LATE = "no answer within %d s".formatted(TIME_MAX.toSeconds());
+  private static final String LATE = "no response within %d s".formatted(TIME_MAX.toSeconds());
 
   private static final int CONNECT_MILLIS_MAX = 5_000;
 
-  /** So that the receiver can finish its answer. */
+  /** How long to keep reading, so that the receiver can finish its response. */
   private static final int REST_MILLIS_MAX = 500;
 
   private static final int REST_BYTES_MAX = 64 << 10;
@@ -49,10 +49,10 @@ final class HttpPost {
   private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([1-5][0-9]{2})(?: .*)?");
 
   /**
-   * What matters of a response.
+   * The relevant parts of a response.
    *
-   * @param retryAfter the header of that name; empty if there is none, or the call succeeded
-   * @param date likewise
+   * @param retryAfter the {@code Retry-After} header; empty if it is absent or the call succeeded
+   * @param date the {@code Date} header, likewise
    */
   record Response(int status, String retryAfter, String date) {
 
@@ -67,8 +67,10 @@ final class HttpPost {
   private final LongSupplier nanos;
 
   /**
-   * @param tls decides whom to trust; asked for when it is needed, because many never need it
-   * @param scheduler ends calls that take too long
+   * Creates the client.
+   *
+   * @param tls supplies the trust configuration lazily, because many nodes never need it
+   * @param scheduler aborts calls that time out
    * @param nanos monotonic clock
    */
   HttpPost(
@@ -83,23 +85,23 @@ final class HttpPost {
   }
 
   /**
-   * Makes the call, and blocks. A look-up can't be cut short, so it may take longer than {@link
-   * #TIME_MAX}; but then nobody is called any more.
+   * Makes the call, and blocks. A DNS lookup can't be interrupted and may exceed {@link #TIME_MAX};
+   * in that case no request is sent.
    *
-   * @throws IOException if there was no response; it says why
+   * @throws IOException if there was no response; the message says why
    */
   Response send(CallAddress to, Map<String, String> headers, String body) throws IOException {
     long deadline = nanos.getAsLong() + TIME_MAX.toNanos();
     try (Socket socket = connected(to, deadline)) {
       ScheduledFuture<?> end =
           scheduler.schedule(() -> close(socket), millisUntil(deadline), TimeUnit.MILLISECONDS);
-      try (Socket talking = to.secure() ? secured(socket, to) : socket) {
-        talking.getOutputStream().write(request(to, headers, body));
-        talking.getOutputStream().flush();
-        InputStream in = new BufferedInputStream(talking.getInputStream());
+      try (Socket connection = to.secure() ? secured(socket, to) : socket) {
+        connection.getOutputStream().write(request(to, headers, body));
+        connection.getOutputStream().flush();
+        InputStream in = new BufferedInputStream(connection.getInputStream());
         int status = status(in);
         Response response = status < 300 ? new Response(status) : withHeaders(status, in);
-        readRest(talking, in);
+        readRest(connection, in);
         return response;
       } catch (IOException e) {
         throw new IOException(end.isDone() ? LATE : RequestFailure.describe(e), e);
@@ -114,7 +116,8 @@ final class HttpPost {
     List<InetAddress> addresses = guard.addresses(to.host());
     for (InetAddress address : addresses.subList(0, Math.min(2, addresses.size()))) {
       int millis = (int) Math.min(CONNECT_MILLIS_MAX, millisUntil(deadline));
-      // Otherwise the process's settings could send it through a proxy, which looks names up anew.
+      // Otherwise the JVM's settings could route it through a proxy, which would resolve the name
+      // again.
       Socket socket = new Socket(Proxy.NO_PROXY);
       try {
         socket.connect(new InetSocketAddress(address, to.port()), millis);
@@ -127,7 +130,7 @@ final class HttpPost {
     throw last == null ? new IOException("no address") : last;
   }
 
-  /** At least 1. */
+  /** Returns the remaining time, at least 1, or throws if the deadline has passed. */
   private long millisUntil(long deadline) throws IOException {
     long millis = TimeUnit.NANOSECONDS.toMillis(deadline - nanos.getAsLong());
     if (millis <= 0) {
@@ -136,7 +139,7 @@ final class HttpPost {
     return millis;
   }
 
-  /** The certificate must be the host's, whatever its address is. */
+  /** Starts TLS, verifying the certificate against the host name rather than the address. */
   private Socket secured(Socket socket, CallAddress to) throws IOException {
     SSLSocket secured = (SSLSocket) tls.get().createSocket(socket, to.host(), to.port(), true);
     SSLParameters parameters = secured.getSSLParameters();
@@ -165,12 +168,12 @@ final class HttpPost {
     return request;
   }
 
-  /** Of the answer itself: others may come first, such as 103. */
+  /** Reads the final status, skipping informational responses such as 103. */
   private static int status(InputStream in) throws IOException {
     for (int lines = 0; lines < LINES_MAX; lines++) {
       Matcher status = STATUS.matcher(line(in));
       if (!status.matches()) {
-        throw new IOException("the answer is no HTTP");
+        throw new IOException("the response is not HTTP");
       }
       int code = Integer.parseInt(status.group(1));
       if (code >= 200) {
@@ -180,7 +183,7 @@ final class HttpPost {
         lines++;
       }
     }
-    throw new IOException("the answer does not end");
+    throw new IOException("the response does not end");
   }
 
   private static Response withHeaders(int status, InputStream in) {
@@ -206,7 +209,7 @@ final class HttpPost {
     StringBuilder line = new StringBuilder();
     for (int next = in.read(); next != '\n'; next = in.read()) {
       if (next < 0 || line.length() == LINE_LENGTH_MAX) {
-        throw new IOException(next < 0 ? "the connection was closed" : "the answer is too long");
+        throw new IOException(next < 0 ? "the connection was closed" : "the response is too long");
       }
       line.append((char) next);
     }
@@ -218,7 +221,7 @@ final class HttpPost {
       socket.setSoTimeout(REST_MILLIS_MAX);
       byte[] _ = in.readNBytes(REST_BYTES_MAX);
     } catch (IOException _) {
-      // The status is known, and nothing else is wanted.
+      // The status is known, and nothing else is needed.
     }
   }
 
@@ -226,7 +229,7 @@ final class HttpPost {
     try {
       socket.close();
     } catch (IOException _) {
-      // Nobody needs it any more.
+      // The socket is no longer needed.
     }
   }
 }

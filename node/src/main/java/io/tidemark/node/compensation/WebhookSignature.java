@@ -9,14 +9,14 @@ import java.util.stream.Collectors;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Signs calls as Standard Webhooks 1.0.0 describes it, by one signature for each secret. */
+/** Signs calls according to Standard Webhooks 1.0.0, with one signature per secret. */
 final class WebhookSignature {
 
   private static final String ALGORITHM = "HmacSHA256";
 
   private WebhookSignature() {}
 
-  /** The value of the header {@code webhook-signature}. */
+  /** Returns the value of the {@code webhook-signature} header. */
   static String of(List<WebhookSecret> secrets, String id, long seconds, String body) {
     byte[] signed = "%s.%d.%s".formatted(id, seconds, body).getBytes(StandardCharsets.UTF_8);
     return secrets.stream()
@@ -30,7 +30,7 @@ final class WebhookSignature {
       mac.init(new SecretKeySpec(secret.bytes(), ALGORITHM));
       return mac.doFinal(signed);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has " + ALGORITHM, e);
+      throw new IllegalStateException("the JDK lacks " + ALGORITHM, e);
     }
   }
 }

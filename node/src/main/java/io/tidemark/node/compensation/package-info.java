@@ -1,4 +1,7 @@
-/** Undoes elsewhere what transactions did that came to nothing, by calls that the log decides. */
+/**
+ * Undoes the effects of aborted transactions in other systems, with HTTP calls that are coordinated
+ * through the log.
+ */
 @NullMarked
 package io.tidemark.node.compensation;
 

@@ -34,15 +34,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads IDs, with what the registry of this node knows about them. What this node doesn't know, but
- * may have been committed lately, is looked up by one linearizable read: a namespace before it is
- * denied, and the range of an ID that was issued a moment ago.
+ * Decodes IDs, adding what this node's registry knows about them. If something is missing that may
+ * have been committed recently, such as a new namespace or the range of a fresh ID, it performs one
+ * linearizable read and tries again.
  */
 public final class DecodingDesk implements Decoding {
 
   private static final long MILLIS_PER_SECOND = 1_000;
 
-  /** In the order in which candidates are told. */
+  /** The order in which candidates are returned. */
   private static final List<Kind> KINDS =
       List.of(
           Kind.UUID7,
@@ -61,7 +61,6 @@ public final class DecodingDesk implements Decoding {
   private final QuorumRead quorumRead;
   private final TemplateDecoding templates;
 
-  /** Reads IDs by the state that a node has applied. */
   public DecodingDesk(
       StateReader state, LeaderSight sight, ReplicatedLog log, SequencePrinting printing) {
     this.state = state;
@@ -71,50 +70,50 @@ public final class DecodingDesk implements Decoding {
   }
 
   /**
-   * What a look at the state came to.
+   * The result of decoding against the applied state.
    *
-   * @param isUnknown whether there is no such namespace, as far as this node has applied the log
-   * @param mayBeBehind whether a fresher state may have a better answer
+   * @param isUnknown whether the applied state has no such namespace
+   * @param mayBeBehind whether fresher state could give a better result
    */
-  private record Look(Answer<List<Reading>> answer, boolean isUnknown, boolean mayBeBehind) {}
+  private record Lookup(Answer<List<Reading>> result, boolean isUnknown, boolean mayBeBehind) {}
 
   @Override
   public Answer<List<Reading>> decode(
       RequestContext context, String id, Optional<NamespaceName> namespace) {
-    Look look = look(context.caller(), id, namespace);
-    if (!look.mayBeBehind()) {
-      return look.answer();
+    Lookup lookup = lookup(context.caller(), id, namespace);
+    if (!lookup.mayBeBehind()) {
+      return lookup.result();
     }
     Problem unconfirmed = quorumRead.confirm(sight.deadlineNanos());
     if (unconfirmed == null) {
-      return look(context.caller(), id, namespace).answer();
+      return lookup(context.caller(), id, namespace).result();
     }
-    return look.isUnknown() ? Answer.denied(unconfirmed) : look.answer();
+    return lookup.isUnknown() ? Answer.denied(unconfirmed) : lookup.result();
   }
 
-  private Look look(Caller caller, String id, Optional<NamespaceName> namespace) {
+  private Lookup lookup(Caller caller, String id, Optional<NamespaceName> namespace) {
     return state.read(
         view -> {
           Provenance provenance = new Provenance(view);
           if (namespace.isEmpty()) {
-            Answer<List<Reading>> answer = anywhere(provenance, caller, id);
-            return new Look(answer, false, provenance.mayBeBehind() || isDenied(answer));
+            Answer<List<Reading>> result = anywhere(provenance, caller, id);
+            return new Lookup(result, false, provenance.mayBeBehind() || isDenied(result));
           }
           NamespaceRecord stored =
               view.namespaces().get(new NamespaceKey(caller.tenant(), namespace.get()));
           if (stored == null) {
-            return new Look(
+            return new Lookup(
                 Answer.denied(IssuingDesk.unknown(caller.tenant(), namespace.get())), true, true);
           }
-          return new Look(within(provenance, stored, id), false, provenance.mayBeBehind());
+          return new Lookup(within(provenance, stored, id), false, provenance.mayBeBehind());
         });
   }
 
-  private static boolean isDenied(Answer<?> answer) {
-    return answer instanceof Answer.Denied<?>;
+  private static boolean isDenied(Answer<?> result) {
+    return result instanceof Answer.Denied<?>;
   }
 
-  /** By the rule of a namespace: one reading, or none if the text could be two of its IDs. */
+  /** Decodes with a namespace's rule. Fails if the text could be more than one of its IDs. */
   private Answer<List<Reading>> within(
       Provenance provenance, NamespaceRecord namespace, String text) {
     NamespaceRule rule = namespace.rule();
@@ -148,14 +147,14 @@ public final class DecodingDesk implements Decoding {
                 ExpectedForm.of(rule, now)));
   }
 
-  /** By its form, and by the templates of all namespaces. */
+  /** Decodes by format, and with the templates of all namespaces. */
   private Answer<List<Reading>> anywhere(Provenance provenance, Caller caller, String text) {
     List<Reading> readings = new ArrayList<>();
     for (Reading reading : recognized(provenance, null, text)) {
       String id = KindSpelling.of(reading.kind(), null, text).stream().findFirst().orElse(text);
       readings.add(reading.of(text, id));
     }
-    // A number may also be what a spreadsheet left of an ID with zeros in front.
+    // A number may also be an ID whose leading zeros a spreadsheet removed.
     boolean isNumber = CopiedText.isDigits(text);
     List<Reading> printed =
         templates.candidates(provenance, caller, text, isNumber || readings.isEmpty());
@@ -170,7 +169,7 @@ public final class DecodingDesk implements Decoding {
         .forEach(readings::add);
     return readings.isEmpty()
         ? invalid(
-            "'%s' has the form of no kind of ID; name the namespace that issued it to learn which form is expected"
+            "'%s' does not have the form of any kind of ID; name the namespace that issued it to learn which form is expected"
                 .formatted(text))
         : Answer.of(readings);
   }
@@ -179,7 +178,7 @@ public final class DecodingDesk implements Decoding {
     return reading instanceof Reading.Respelled;
   }
 
-  /** What IDs of a kind a text may stand for that is none. */
+  /** Returns the IDs of a kind that a mistyped or reformatted text could stand for. */
   private static List<Reading> typed(Provenance provenance, Kind kind, String text) {
     return KindSpelling.of(kind, null, text).stream()
         .flatMap(
@@ -194,7 +193,7 @@ public final class DecodingDesk implements Decoding {
     return Answer.denied(Problem.refused(Problem.Code.ID_INVALID, detail));
   }
 
-  /** What a text is without any change, by its form. */
+  /** Returns the interpretations of the exact text, by its format. */
   private static List<Reading> recognized(
       Provenance provenance, @Nullable NamespaceRecord namespace, String id) {
     return recognition(provenance.view(), namespace).readings(id).stream()
@@ -202,7 +201,7 @@ public final class DecodingDesk implements Decoding {
         .toList();
   }
 
-  /** Snowflakes are read by the layout of the namespace, or else by those of the built-in kinds. */
+  /** Decodes snowflakes with the namespace's layout, or else with those of the built-in kinds. */
   private static Recognition recognition(View view, @Nullable NamespaceRecord namespace) {
     InstanceField field = new InstanceField(ClusterKey.of(view.cluster().lineage()));
     return namespace != null

@@ -12,10 +12,10 @@ import io.tidemark.template.Surroundings;
 import io.tidemark.template.Template;
 import org.jspecify.annotations.Nullable;
 
-/** Says to people what the IDs of a namespace look like, by an example that was never issued. */
+/** Describes the IDs of a namespace for error messages, with an example that was never issued. */
 final class ExpectedForm {
 
-  /** The UUID of version 7 that RFC 9562 shows. */
+  /** The version 7 UUID from the examples in RFC 9562. */
   private static final long MOST = 0x017F22E279B07CC3L;
 
   private static final long LEAST = 0x98C4DC0C0C07398FL;
@@ -24,7 +24,7 @@ final class ExpectedForm {
 
   private ExpectedForm() {}
 
-  /** Such as {@code "24 hexadecimal digits, such as 68bc38698a1f0d3b2c41e907"}. */
+  /** Returns a phrase such as {@code "24 hexadecimal digits, such as 68bc38698a1f0d3b2c41e907"}. */
   static String of(NamespaceRule rule, long nowMillis) {
     SequenceRule sequence = rule.sequence();
     Template template = sequence == null ? null : sequence.compiled();
@@ -63,12 +63,12 @@ final class ExpectedForm {
     };
   }
 
-  /** An opaque number is shown as it is, so that nobody learns of an ID. */
+  /** Prints an example. An opaque number is not permuted, so that no real ID is revealed. */
   private static String example(Template template, @Nullable Period period) {
     return template.print(period, Math.min(VALUE, template.valueMax()), new Sample());
   }
 
-  /** What stands beside the value in an example. */
+  /** Fixed values for the other parts of an example. */
   private record Sample() implements Surroundings {
 
     @Override

@@ -22,12 +22,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The IDs of a kind that a text may stand for which people typed or copied. Where upper and lower
- * case count, as in base 58 and 62, no character is taken for another.
+ * Finds the IDs of a kind that a typed or copied text could stand for. In case-sensitive alphabets,
+ * such as base 58 and 62, no character is substituted for another.
  */
 final class KindSpelling {
 
-  /** How databases and URNs mark what follows as a UUID or as hexadecimal digits. */
+  /** The prefixes with which databases and URNs mark a UUID or hexadecimal digits. */
   private static final Pattern HEX_PREFIX = Pattern.compile("(?i)^(?:urn:)?(?:uuid:|0x|\\\\x)");
 
   private static final Pattern SEPARATORS = Pattern.compile("[\\s-]");
@@ -36,9 +36,9 @@ final class KindSpelling {
   private KindSpelling() {}
 
   /**
-   * The IDs, as they are issued; several if it can't be told which was meant.
+   * Returns the IDs in their canonical spelling; several if the text is ambiguous.
    *
-   * @param form of the namespace that issued it; null if that is not known
+   * @param form the form of the issuing namespace; null if unknown
    */
   static Set<String> of(Kind kind, @Nullable Form form, String typed) {
     for (String text : CopiedText.forms(typed)) {
@@ -74,7 +74,7 @@ final class KindSpelling {
     return text.stream().collect(Collectors.toSet());
   }
 
-  /** In the rendering of the namespace; if that is not known, in the one that it has. */
+  /** Formats a UUID in the namespace's rendering or, if that is unknown, in that of the input. */
   private static String written(@Nullable Form form, String text, Bits128 uuid) {
     if (form instanceof Form.Rendered(UuidRendering rendering)) {
       return rendering.format(uuid.most(), uuid.least());
@@ -95,7 +95,7 @@ final class KindSpelling {
         .map(id -> ObjectIdText.format(id.most(), id.least()));
   }
 
-  /** The digits, with what is no digit but looks like one. */
+  /** Extracts the hexadecimal digits, replacing look-alike letters. */
   private static String hexadecimal(String text) {
     return withoutSeparators(HEX_PREFIX.matcher(text).replaceFirst(""))
         .replaceAll("[Oo]", "0")
@@ -103,8 +103,8 @@ final class KindSpelling {
   }
 
   /**
-   * With the namespace's prefix if it was left out. Without prefix and namespace it could be a ULID
-   * as well, so there only lower case tells.
+   * Parses a TypeID, adding the namespace's prefix if it was omitted. Without a prefix and a
+   * namespace the text could also be a ULID, so only lower case is accepted then.
    */
   private static Optional<String> typeId(@Nullable Form form, String text) {
     int separator = text.lastIndexOf('_');
@@ -125,7 +125,7 @@ final class KindSpelling {
     return SEPARATORS.matcher(text).replaceAll("");
   }
 
-  /** In one line. */
+  /** Removes line breaks. */
   private static String joined(String text) {
     return LINE_ENDS.matcher(text).replaceAll("");
   }

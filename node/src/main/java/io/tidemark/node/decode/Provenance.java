@@ -23,12 +23,14 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Where IDs came from, as far as this node has applied the log. Notes when the answer may be in
- * what it hasn't applied yet. Used by one thread, within one read of the state.
+ * Looks up where IDs came from in this node's applied state, and records whether entries that are
+ * not applied yet could change the result. Used by one thread, within one read of the state.
  */
 final class Provenance {
 
-  /** So many processes may have registered since; a number further ahead is another cluster's. */
+  /**
+   * How many unapplied registrations are plausible. A number further ahead is from another cluster.
+   */
   private static final long INCARNATIONS_AHEAD_MAX = 64;
 
   private final View view;
@@ -42,12 +44,12 @@ final class Provenance {
     return view;
   }
 
-  /** Whether something was not found that may have been committed lately. */
+  /** Returns whether a lookup missed something that may have been committed recently. */
   boolean mayBeBehind() {
     return mayBeBehind;
   }
 
-  /** The node whose incarnation it was. */
+  /** Returns the node of an incarnation. */
   Optional<NodeName> nodeOf(IncarnationNumber number) {
     IncarnationRecord known = view.incarnations().get(number);
     long ahead = number.value() - view.cluster().nextIncarnation();
@@ -56,9 +58,9 @@ final class Provenance {
   }
 
   /**
-   * All that is known of a value.
+   * Returns everything known about a value.
    *
-   * @param printed by which it was read
+   * @param printed the parsed ID that contained it
    */
   Reading.Value reading(
       NamespaceRecord namespace, PeriodLabel label, long value, Optional<Printed> printed) {
@@ -74,7 +76,7 @@ final class Provenance {
             .map(row -> new OfTransaction(row.id(), row.stateAt(AgeRecord.servedMillis(view)))));
   }
 
-  /** The range on record that the value lies in; ranges of a line are stored in order. */
+  /** Finds the recorded range that contains the value. The ranges of a line are stored in order. */
   private Optional<Origin> originOf(NamespaceRecord namespace, PeriodLabel label, long value) {
     SequenceRule rule = namespace.rule().sequence();
     if (rule == null) {
@@ -98,7 +100,7 @@ final class Provenance {
     return Optional.ofNullable(found[0]);
   }
 
-  /** Whether a value of the line was free when this node last looked. */
+  /** Returns whether a value of the line is still unreserved in the applied state. */
   private boolean mayBeReserved(LineKey key, SequenceRule rule, long value) {
     LineRecord line = view.lines().get(key);
     long mark = line == null ? rule.start() : line.highWaterMark();

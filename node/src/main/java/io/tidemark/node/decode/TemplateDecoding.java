@@ -22,10 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads IDs by the templates of sequences. */
+/** Decodes IDs with the templates of sequences. */
 final class TemplateDecoding {
 
-  /** How many namespaces are looked at for an ID of which nobody says whose it is. */
+  /** The maximum number of namespaces tried when a request names none. */
   private static final int NAMESPACES_TRIED_MAX = 1_000;
 
   private final SequencePrinting printing;
@@ -40,9 +40,9 @@ final class TemplateDecoding {
   }
 
   /**
-   * The IDs of a namespace that a text may stand for.
+   * Returns the IDs of a namespace that a text could stand for.
    *
-   * @return the text itself if it is one; several if it can't be told which was meant
+   * @return the text itself if it is such an ID; several if it is ambiguous
    */
   static Set<String> spellings(NamespaceRecord namespace, String text) {
     SequenceRule rule = namespace.rule().sequence();
@@ -67,7 +67,7 @@ final class TemplateDecoding {
     return Set.of();
   }
 
-  /** The reading by a namespace's template; none if it prints no such string. */
+  /** Decodes with a namespace's template; returns empty if the template can't print this string. */
   Optional<Reading> reading(Provenance provenance, NamespaceRecord namespace, String id) {
     SequenceRule rule = namespace.rule().sequence();
     Template template = rule == null ? null : rule.compiled();
@@ -77,14 +77,14 @@ final class TemplateDecoding {
   }
 
   /**
-   * The readings by the templates of a tenant's first namespaces.
+   * Decodes with the templates of a tenant's first {@link #NAMESPACES_TRIED_MAX} namespaces.
    *
-   * @param isTyped whether the text may also stand for an ID that it is not
+   * @param isTyped whether to also try other spellings of the text
    */
   List<Reading> candidates(Provenance provenance, Caller caller, String text, boolean isTyped) {
     TenantId tenant = caller.tenant();
     List<NamespaceRecord> templated = new ArrayList<>();
-    int[] looked = new int[1];
+    int[] scanned = new int[1];
     provenance
         .view()
         .namespaces()
@@ -96,7 +96,7 @@ final class TemplateDecoding {
                   && caller.may(Permission.READ, key.name())) {
                 templated.add(stored);
               }
-              return key.tenant().equals(tenant) && ++looked[0] < NAMESPACES_TRIED_MAX;
+              return key.tenant().equals(tenant) && ++scanned[0] < NAMESPACES_TRIED_MAX;
             });
     List<Reading> readings = new ArrayList<>();
     for (NamespaceRecord namespace : templated) {

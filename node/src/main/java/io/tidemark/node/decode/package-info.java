@@ -1,4 +1,4 @@
-/** Reads IDs back: by a namespace's rule, or by their form. */
+/** Decodes IDs with a namespace's rule, or by recognizing their format. */
 @NullMarked
 package io.tidemark.node.decode;
 

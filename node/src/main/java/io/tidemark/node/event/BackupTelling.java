@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the cluster tell who takes copies of its state: once a minute for each, so that copies that
- * are made to be compared don't differ by it. Safe for use by many threads.
+ * Records backups in the audit log. It records at most one per principal and minute, so that
+ * backups taken for comparison don't differ by these events. Thread-safe.
  */
 public final class BackupTelling implements Consumer<RequestContext> {
 
@@ -25,10 +25,10 @@ public final class BackupTelling implements Consumer<RequestContext> {
 
   private final CallerCommands commands;
   private final LongSupplier nanos;
-  private final Map<String, Long> toldNanos = new HashMap<>();
+  private final Map<String, Long> recordedNanos = new HashMap<>();
 
   /**
-   * Tells by commands.
+   * Creates the recorder.
    *
    * @param nanos monotonic clock
    */
@@ -37,22 +37,22 @@ public final class BackupTelling implements Consumer<RequestContext> {
     this.nanos = nanos;
   }
 
-  /** Nobody goes without a backup because it can't be told. */
+  /** Records a backup. A failure is only logged, so that it never prevents the backup. */
   @Override
   public void accept(RequestContext context) {
-    if (!isNews(context.principal())) {
+    if (!isDue(context.principal())) {
       return;
     }
-    Answer<Outcome> told =
+    Answer<Outcome> result =
         commands.once(context, new EventCommand.TellBackup(), (outcome, position) -> outcome);
-    if (told instanceof Answer.Denied<Outcome>(Problem problem)) {
-      LOG.warn("that a backup was taken is not among the events: {}", problem.detail());
+    if (result instanceof Answer.Denied<Outcome>(Problem problem)) {
+      LOG.warn("could not record the backup in the event log: {}", problem.detail());
     }
   }
 
-  private synchronized boolean isNews(String principal) {
+  private synchronized boolean isDue(String principal) {
     long now = nanos.getAsLong();
-    toldNanos.values().removeIf(told -> now - told >= PAUSE_NANOS);
-    return toldNanos.putIfAbsent(principal, now) == null;
+    recordedNanos.values().removeIf(recorded -> now - recorded >= PAUSE_NANOS);
+    return recordedNanos.putIfAbsent(principal, now) == null;
   }
 }

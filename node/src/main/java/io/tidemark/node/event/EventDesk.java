@@ -27,10 +27,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
-/** Tells the events that this node has applied. */
+/** Serves the events that this node has applied. */
 public final class EventDesk implements Events {
 
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final CallerCommands commands;
   private final StateReader state;
@@ -40,7 +40,7 @@ public final class EventDesk implements Events {
   private final LongSupplier nanos;
 
   /**
-   * A desk that reads the state of a node.
+   * Creates the service.
    *
    * @param nanos monotonic clock
    */
@@ -59,16 +59,16 @@ public final class EventDesk implements Events {
     this.nanos = nanos;
   }
 
-  /** Signs by a key that everybody can verify. */
+  /** Signs checkpoints with a publicly verifiable key. */
   @FunctionalInterface
   public interface CheckpointSigning {
 
-    /** Makes a JWS of what is to be vouched for. */
+    /** Returns a JWS of the checkpoint's fields. */
     Answer<String> sign(String event, String hash, Instant time);
   }
 
-  /** Where to go on, and why not where it was asked for. */
-  private record Place(long next, Optional<Missing> missing) {}
+  /** The position to read from and, if it is not the requested one, why. */
+  private record Position(long next, Optional<Missing> missing) {}
 
   @Override
   public Answer<Page> after(
@@ -77,40 +77,41 @@ public final class EventDesk implements Events {
       return Answer.denied(
           Problem.refused(
               Problem.Code.PAGE_TOKEN_INVALID,
-              "'%s' is no id of an event; take that of the last one that you have"
+              "'%s' is not an event id; use the id of the last event that you received"
                   .formatted(after.get())));
     }
-    Place place = state.read(view -> place(view, after));
-    if (place.missing().isPresent()) {
-      // This node may only be behind the one that told of the event.
-      Problem unread = quorumRead.confirm(sight.deadlineNanos());
-      if (unread != null) {
-        return Answer.denied(unread);
+    Position position = state.read(view -> position(view, after));
+    if (position.missing().isPresent()) {
+      // This node may just be behind the one that served the event.
+      Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+      if (readFailure != null) {
+        return Answer.denied(readFailure);
       }
-      place = state.read(view -> place(view, after));
+      position = state.read(view -> position(view, after));
     }
     long end = nanos.getAsLong() + Math.min(wait.toNanos(), WAIT_MAX.toNanos());
-    long next = place.next();
+    long next = position.next();
     List<Event> events = new ArrayList<>();
     while (true) {
       long from = next;
       next = state.read(view -> collect(view, context.caller(), from, limit, events));
       if (!events.isEmpty()
-          || place.missing().isPresent()
+          || position.missing().isPresent()
           || nanos.getAsLong() - end >= 0
           || Thread.currentThread().isInterrupted()) {
         long last = next - 1;
-        return Answer.of(new Page(place.missing(), events, state.read(view -> idOf(view, last))));
+        return Answer.of(
+            new Page(position.missing(), events, state.read(view -> idOf(view, last))));
       }
-      LockSupport.parkNanos(LOOK_NANOS);
+      LockSupport.parkNanos(POLL_NANOS);
     }
   }
 
   @Override
   public Answer<Checkpoint> checkpoint(RequestContext context, Optional<String> event) {
-    Problem unread = quorumRead.confirm(sight.deadlineNanos());
-    if (unread != null) {
-      return Answer.denied(unread);
+    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    if (readFailure != null) {
+      return Answer.denied(readFailure);
     }
     long number =
         event.isPresent()
@@ -126,7 +127,7 @@ public final class EventDesk implements Events {
                 Problem.Code.EVENT_NOT_FOUND,
                 event.isEmpty()
                     ? "nothing was changed in this cluster yet"
-                    : "there is no event '%s', or not any more".formatted(event.get())))
+                    : "event '%s' does not exist, or is no longer retained".formatted(event.get())))
         : signed(found.get());
   }
 
@@ -143,9 +144,9 @@ public final class EventDesk implements Events {
 
   @Override
   public Answer<String> person(RequestContext context, String name) {
-    Problem unread = quorumRead.confirm(sight.deadlineNanos());
-    if (unread != null) {
-      return Answer.denied(unread);
+    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    if (readFailure != null) {
+      return Answer.denied(readFailure);
     }
     return state
         .read(
@@ -158,7 +159,8 @@ public final class EventDesk implements Events {
             () ->
                 Answer.denied(
                     Problem.refused(
-                        Problem.Code.PERSON_NOT_FOUND, "nobody is known as '%s'".formatted(name))));
+                        Problem.Code.PERSON_NOT_FOUND,
+                        "no principal is known as '%s'".formatted(name))));
   }
 
   @Override
@@ -169,11 +171,11 @@ public final class EventDesk implements Events {
         (outcome, position) -> outcome instanceof Outcome.Told ? true : null);
   }
 
-  /** Adds what the caller may read, and tells where to go on. */
+  /** Collects the events that the caller may read, and returns the next position. */
   private static long collect(View view, Caller caller, long from, int limit, List<Event> events) {
     boolean all = EventScope.isCluster(caller);
     TenantRecord tenant = TenantRecord.of(view, caller.tenant());
-    // Another tenant may have had the name before.
+    // An earlier tenant may have had the same name.
     long since = tenant == null ? 0 : tenant.createdMillis();
     long[] next = {from};
     view.table(EventRecord.TABLE)
@@ -189,30 +191,30 @@ public final class EventDesk implements Events {
     return next[0];
   }
 
-  private static Place place(View view, Optional<String> after) {
+  private static Position position(View view, Optional<String> after) {
     EventHead head = EventHead.of(view);
     if (after.isEmpty()) {
-      return new Place(head.first(), Optional.empty());
+      return new Position(head.first(), Optional.empty());
     }
     String id = after.get();
     if (id.equals(LATEST)) {
-      return new Place(head.next(), Optional.empty());
+      return new Position(head.next(), Optional.empty());
     }
     long number = numberOf(id);
     EventRecord known = view.table(EventRecord.TABLE).get(number);
     if (known != null && idOf(known).equals(id)) {
-      return new Place(number + 1, Optional.empty());
+      return new Position(number + 1, Optional.empty());
     }
     if (number < head.first()) {
       Missing lost = new Missing("lost", id, Optional.empty());
-      return new Place(
+      return new Position(
           head.first(), number + 1 == head.first() ? Optional.empty() : Optional.of(lost));
     }
     return fork(view, head, id);
   }
 
-  /** The other cluster's events are here up to the backup. */
-  private static Place fork(View view, EventHead head, String id) {
+  /** Finds the fork point. This cluster shares the other cluster's events up to the backup. */
+  private static Position fork(View view, EventHead head, String id) {
     String cluster = id.substring(0, id.lastIndexOf('-') + 1);
     long[] common = {head.first() - 1};
     view.table(EventRecord.TABLE)
@@ -224,24 +226,24 @@ public final class EventDesk implements Events {
               return number < numberOf(id);
             });
     EventRecord last = view.table(EventRecord.TABLE).get(common[0]);
-    return new Place(
+    return new Position(
         common[0] + 1,
         Optional.of(new Missing("forked", id, Optional.ofNullable(last).map(EventDesk::idOf))));
   }
 
-  /** What to go on from. */
+  /** Returns the id of an event number, even if the event is not stored. */
   private static String idOf(View view, long number) {
     EventRecord event = view.table(EventRecord.TABLE).get(number);
     return event == null ? EventChain.id(view.cluster().clusterId(), number) : idOf(event);
   }
 
-  /** Every line begins with its id. */
+  /** Extracts the id, with which every line begins. */
   private static String idOf(EventRecord event) {
     int begin = event.line().indexOf(':') + 2;
     return event.line().substring(begin, event.line().indexOf('"', begin));
   }
 
-  /** The number in an id; -1 if it is none. */
+  /** Returns the number in an event id, or -1 if the id is malformed. */
   private static long numberOf(String id) {
     String number = id.substring(id.lastIndexOf('-') + 1);
     return id.matches("[0-9a-f-]{36}-[0-9]{1,18}") ? Long.parseLong(number) : -1;

@@ -1,4 +1,4 @@
-/** Reads the chain of events. */
+/** Reads the hash-chained audit log. */
 @NullMarked
 package io.tidemark.node.event;
 

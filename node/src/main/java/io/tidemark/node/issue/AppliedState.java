@@ -2,12 +2,15 @@ package io.tidemark.node.issue;
 
 import io.tidemark.core.LineKey;
 
-/** Port: what issuers look up in the replicated state as this node has applied it. Never blocks. */
+/** Port: the parts of this node's applied state that issuers read. Never blocks. */
 public interface AppliedState {
 
-  /** Replicated time: Unix time in milliseconds, 0 if there is none yet. */
+  /** Returns replicated time in Unix milliseconds, or 0 if there is none yet. */
   long replicatedMillis();
 
-  /** How far a line has been given away; 0 if it has not begun. Other nodes may be further. */
+  /**
+   * Returns the high-water mark of a line, or 0 if the line has not started. Other nodes may have
+   * applied a higher one.
+   */
   long highWaterMark(LineKey line);
 }

@@ -7,19 +7,19 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long this node may go by what it has applied: by the rules of namespaces, and so by what it
- * holds under them.
+ * A read lease on this node's applied state. While it is live, the node may rely on its namespace
+ * rules, and so on the holdings reserved under them.
  *
  * <ol>
- *   <li>A linearizable read confirms it. Whatever a change ended that was committed before the read
- *       was asked for has been dropped by then.
- *   <li>It lasts for {@code holdMillisMax}, counted from before the read was asked for, by a clock
- *       that counts the sleep of the machine. Without a majority it ends, and nothing else does it.
- *   <li>It is renewed long before it ends, whether anybody asks for IDs or not. So what is held
- *       stays usable, and no value is lost because a sequence was quiet.
+ *   <li>A linearizable read confirms the state. By then, the node has dropped every holding that
+ *       was invalidated by a change committed before the read started.
+ *   <li>A confirmation lasts {@code holdMillisMax} from before the read started, on a clock that
+ *       keeps running while the machine is suspended. It expires only if there is no quorum.
+ *   <li>It is renewed long before it expires, even without requests. Holdings therefore stay
+ *       usable, and an idle sequence loses no values.
  * </ol>
  *
- * <p>Safe for use by many threads.
+ * <p>Thread-safe.
  */
 public final class Confirmation {
 
@@ -32,10 +32,10 @@ public final class Confirmation {
   private volatile long untilNanos;
 
   /**
-   * Nothing is confirmed yet.
+   * Creates an unconfirmed instance.
    *
-   * @param reads makes a linearizable read until a deadline of the monotonic clock, and blocks;
-   *     null, or why it could not be made
+   * @param reads performs a blocking linearizable read with a deadline on the monotonic clock;
+   *     returns null, or why it failed
    * @param nanos monotonic clock
    */
   public Confirmation(
@@ -46,29 +46,30 @@ public final class Confirmation {
     this.untilNanos = nanos.getAsLong();
   }
 
-  /** Whether what this node has applied is in force. */
+  /** Returns whether the applied state is confirmed. */
   public boolean isLive(long nowNanos) {
     return nowNanos - untilNanos < 0;
   }
 
-  /** For how long it is still confirmed; 0 if it is not. */
+  /** Returns how long the confirmation still lasts, or 0 if it has expired. */
   public double remainingSeconds() {
     return Math.max(0, untilNanos - nanos.getAsLong()) / 1e9;
   }
 
   /**
-   * Waits until it is confirmed, which it usually is. Blocks.
+   * Blocks until the state is confirmed, which it usually is already.
    *
-   * @return null once it is, or why that can't be said
+   * @return null on success, or why it could not be confirmed
    */
   public @Nullable Problem await(long deadlineNanos) {
     return isLive(nanos.getAsLong()) ? null : renew(deadlineNanos);
   }
 
   /**
-   * Renews it once a quarter of the time has passed. To be called again and again. Never blocks.
+   * Renews the confirmation once a quarter of its duration has passed. Call it periodically; it
+   * never blocks.
    *
-   * @param deadlineNanos when to give up; another call may try again
+   * @param deadlineNanos when to give up; a later call may retry
    */
   public void keep(long deadlineNanos) {
     boolean due = nanos.getAsLong() - untilNanos >= -holdNanos / 4 * 3;
@@ -88,10 +89,10 @@ public final class Confirmation {
   }
 
   private @Nullable Problem renew(long deadlineNanos) {
-    long askedNanos = nanos.getAsLong();
+    long startedNanos = nanos.getAsLong();
     Problem problem = reads.apply(deadlineNanos);
     if (problem == null) {
-      confirmed(askedNanos + holdNanos);
+      confirmed(startedNanos + holdNanos);
     }
     return problem;
   }

@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues under a namespace's rule what the process could issue anyway, as long as the rule is known
- * to be in force. For kinds that hold nothing of the namespace's own.
+ * Issues IDs for a namespace only while its rule is confirmed. It wraps the issuers of kinds that
+ * hold nothing specific to the namespace.
  */
 final class ConfirmedIssuer implements Issuer {
 
@@ -38,7 +38,7 @@ final class ConfirmedIssuer implements Issuer {
   public Answer<List<String>> issue(int count, long deadlineNanos) {
     Problem unconfirmed = context.confirmation().await(deadlineNanos);
     if (unconfirmed == null && dropped) {
-      unconfirmed = Supply.dropped(); // By what the read brought, or meanwhile.
+      unconfirmed = Supply.dropped(); // Dropped by a change that the read applied, or concurrently.
     }
     return unconfirmed == null ? issuer.issue(count, deadlineNanos) : Answer.denied(unconfirmed);
   }

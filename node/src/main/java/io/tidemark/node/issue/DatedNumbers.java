@@ -26,17 +26,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues numbers for documents of a given date.
+ * Issues numbers for documents with a given date.
  *
  * <ol>
- *   <li>A date in the present period is served as if none was given. What turns out to be of the
- *       next one, because the period has just ended, is burned.
- *   <li>A number of another period is reserved for its request alone, after that came, and so by
- *       the rule as it is then. Nothing of a former period is ever held.
- *   <li>Whether a former period is still open is decided by the replicated state.
+ *   <li>A date in the current period is served like a request without a date. If the period has
+ *       just ended and the numbers belong to the next one, they are burned.
+ *   <li>Numbers of any other period are reserved for that one request, after it arrived, and so
+ *       under the current rule. Nothing of a past period is ever held.
+ *   <li>The state machine decides whether a past period is still open.
  * </ol>
  *
- * <p>Safe for use by many threads.
+ * <p>Thread-safe.
  */
 public final class DatedNumbers {
 
@@ -56,10 +56,10 @@ public final class DatedNumbers {
   }
 
   /**
-   * Issues numbers of the period that the date lies in. Blocks.
+   * Issues numbers of the period that contains the date. Blocks.
    *
    * @param usual issues as if no date was given
-   * @return null if this node knows no such namespace, or not its latest rule
+   * @return null if this node doesn't know the namespace or its latest rule
    */
   public @Nullable Answer<List<String>> issue(
       NamespaceKey key, DocumentDate date, int count, Supplier<Answer<List<String>>> usual) {
@@ -80,7 +80,7 @@ public final class DatedNumbers {
     }
     Optional<PeriodCalendar> calendar = PeriodCalendar.of(rule);
     if (calendar.isEmpty()) {
-      return usual.get(); // It is refused, and says why.
+      return usual.get(); // That path fails with the reason.
     }
     Period period = rule.recurrence().periodOf(date.day(), date.hour().orElse(0));
     if (period.equals(calendar.get().at(presentMillis(rule)).period())) {
@@ -93,21 +93,21 @@ public final class DatedNumbers {
     return reserve(namespace, rule, calendar.get().spanOf(period), count);
   }
 
-  /** Why a date says nothing about a namespace that never resets. */
+  /** Returns the problem for a date on a namespace that never resets. */
   static Problem withoutPeriods(NamespaceName name) {
     return Problem.refused(
         Problem.Code.WRONG_KIND,
-        "namespace %s has no periods, so a date says nothing; leave it out".formatted(name));
+        "namespace %s has no periods, so a date has no meaning; leave it out".formatted(name));
   }
 
-  /** As the issuers of the rule's mode take it. */
+  /** Returns the current time as the issuers of the rule's mode see it. */
   private long presentMillis(SequenceRule rule) {
     return rule.mode() == SequenceMode.MONOTONIC
         ? context.periodClock().replicatedMillis()
         : context.periodClock().millis();
   }
 
-  /** All IDs of one answer are of one period. */
+  /** Checks one ID; all IDs of a response belong to the same period. */
   private static boolean isOf(Period period, SequenceRule rule, String id) {
     return Optional.ofNullable(rule.compiled())
         .flatMap(template -> template.read(id))
@@ -124,7 +124,7 @@ public final class DatedNumbers {
       return Answer.denied(
           Problem.refused(
               Problem.Code.PERIOD_NOT_OPEN,
-              "period %s of namespace %s ended at %s, and its rule keeps none open after its end; it can, by \"late\", such as \"5d\""
+              "period %s of namespace %s ended at %s, and its rule keeps no period open after its end; to allow that, set \"late\", for example to \"5d\""
                   .formatted(
                       span.label(),
                       namespace.name(),

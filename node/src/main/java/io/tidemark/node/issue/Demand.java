@@ -3,46 +3,45 @@ package io.tidemark.node.issue;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * How many IDs a rule is asked for, so that a holding covers a leader failover: how many a second,
- * from what was issued between reservations, of which a rise is believed at once and a fall after a
- * while; and how many were issued lately, which may come again as they came. What comes one by one
- * is a rate; a batch may be more than the rate of an hour.
+ * Estimates the demand for a sequence, so that a holding lasts through a leader failover. It tracks
+ * two figures. The rate is measured between reservations; it rises immediately and decays slowly.
+ * The recent total assumes that the latest requests may repeat. Both are needed, because a single
+ * batch can exceed an hour's worth of the rate.
  */
 final class Demand {
 
   /**
-   * A sequence that got as many requests in the time that is to be covered is busy. For any other
-   * nothing is reserved that nobody has asked for yet, so that its values follow one another on
-   * whichever node they are asked for.
+   * A sequence is busy if it received this many requests within the coverage time. Other sequences
+   * reserve nothing in advance, so their values stay consecutive across nodes.
    */
   static final int BUSY_REQUESTS = 5;
 
   private static final double NANOS_PER_SECOND = 1e9;
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** A batch in a shorter span is counted as this long: it is not a rate yet. */
+  /** The minimum time span over which batches are averaged into a rate. */
   private static final long BATCH_SPAN_NANOS_MIN = 1_000_000_000;
 
   /**
-   * Requests tell a rate sooner, so that a sequence or a node that has only just begun holds enough
-   * when it loses the leader.
+   * The minimum span for requests. It is shorter, so that a sequence or node that has just started
+   * holds enough if it loses the leader.
    */
   private static final long REQUEST_SPAN_NANOS_MIN = 250_000_000;
 
   /**
-   * For so long after the first request a rate counts for more than it is: callers, and a node that
-   * has just started, become faster by as much and more.
+   * For this long after the first request, the rate is multiplied by {@link #WARM_UP_FACTOR}.
+   * Clients and freshly started nodes speed up by at least that much.
    */
-  private static final long YOUNG_NANOS = 10_000_000_000L;
+  private static final long WARM_UP_NANOS = 10_000_000_000L;
 
-  private static final int YOUNG_FACTOR = 2;
+  private static final int WARM_UP_FACTOR = 2;
 
-  /** In this time, half of an older estimate is forgotten. */
+  /** The half-life of an older rate estimate. */
   private static final double HALF_LIFE_NANOS = 5e9;
 
   private final LongAdder issued = new LongAdder();
 
-  /** How many of them were not the first of their request. */
+  /** The number of issued IDs that were not the first of their request. */
   private final LongAdder inBatches = new LongAdder();
 
   private final long coveredMillis;
@@ -58,9 +57,9 @@ final class Demand {
   private volatile boolean busy;
 
   /**
-   * Nothing yet.
+   * Creates an empty estimate.
    *
-   * @param coveredMillis for how long what is held is to last
+   * @param coveredMillis the coverage time: how long a holding should last
    */
   Demand(long nowNanos, long coveredMillis) {
     this.coveredMillis = coveredMillis;
@@ -70,43 +69,43 @@ final class Demand {
     this.recentRequests = new RecentCounts(coveredMillis * NANOS_PER_MILLI, lastNanos);
   }
 
-  /** A request was answered with so many IDs. */
+  /** Records a request that received this many IDs. */
   void issued(int count) {
     if (count > 1) {
-      inBatches.add(count - 1); // First, or a look between would take them for requests.
+      inBatches.add(count - 1); // First, or a concurrent sample would count them as requests.
     }
     issued.add(count);
   }
 
-  /** Whether IDs are asked for often enough to be reserved before. */
+  /** Returns whether requests are frequent enough to reserve in advance. */
   synchronized boolean isBusy(long nowNanos) {
-    look(nowNanos);
+    sample(nowNanos);
     busy = recentRequests.sum(nowNanos) >= BUSY_REQUESTS;
     return busy;
   }
 
-  /** Whether they were when that was last looked at. */
+  /** Returns the last result of {@link #isBusy}. */
   boolean wasBusy() {
     return busy;
   }
 
-  /** IDs that were issued within the time that is to be covered. */
+  /** Returns how many IDs were issued within the coverage time. */
   synchronized long lately(long nowNanos) {
-    look(nowNanos);
+    sample(nowNanos);
     return recent.sum(nowNanos);
   }
 
-  /** How many IDs cover it. */
+  /** Returns how many IDs are needed for the coverage time. */
   synchronized long covering(long nowNanos) {
-    look(nowNanos);
-    int factor = nowNanos - begunNanos < YOUNG_NANOS ? YOUNG_FACTOR : 1;
+    sample(nowNanos);
+    int factor = nowNanos - begunNanos < WARM_UP_NANOS ? WARM_UP_FACTOR : 1;
     long atThisRate = (long) (perSecond(nowNanos) * factor * coveredMillis / 1_000);
     return Math.max(atThisRate, recent.sum(nowNanos));
   }
 
-  /** A reservation is made: the rate is measured anew from here on. */
+  /** Records a reservation, which starts a new rate measurement. */
   synchronized void reserved(long nowNanos) {
-    look(nowNanos);
+    sample(nowNanos);
     perSecond = perSecond(nowNanos);
     lastNanos = nowNanos;
     lastIssued = counted;
@@ -126,8 +125,8 @@ final class Demand {
     return count * NANOS_PER_SECOND / Math.max(passedNanos, spanNanosMin);
   }
 
-  /** What was issued since the last look counts from this one on. */
-  private void look(long nowNanos) {
+  /** Attributes everything issued since the last sample to the current time. */
+  private void sample(long nowNanos) {
     long total = issued.sum();
     if (total != counted) {
       recent.add(total - counted, nowNanos);

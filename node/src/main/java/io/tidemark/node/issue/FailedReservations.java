@@ -5,25 +5,25 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Reservations that failed on their way, to be made again once a leader is in sight, without
- * waiting for the next request: else a node that was cut off from the majority would stay empty
- * where it is asked seldom, and have nothing when the next leader dies.
+ * Reservations that failed in transit, which are retried as soon as a leader is known, without
+ * waiting for the next request. Otherwise a rarely used sequence would stay empty after a
+ * partition, and have nothing to issue when the next leader fails.
  *
- * <p>Safe for use by many threads.
+ * <p>Thread-safe.
  */
 public final class FailedReservations {
 
-  /** So many at a time, as a node may issue for very many namespaces. */
+  /** The maximum number of retries per call, because a node may have very many namespaces. */
   static final int RETRIES_MAX = 1_000;
 
   private final Set<Replenishment> failed = ConcurrentHashMap.newKeySet();
 
-  /** A reservation has failed. One that is made meanwhile makes the retry do nothing. */
+  /** Records a failed reservation. If another succeeds meanwhile, the retry does nothing. */
   void add(Replenishment replenishment) {
     failed.add(replenishment);
   }
 
-  /** It is not to be made again. */
+  /** Cancels the retry. */
   void remove(Replenishment replenishment) {
     failed.remove(replenishment);
   }
@@ -32,12 +32,12 @@ public final class FailedReservations {
     return failed.size();
   }
 
-  /** Makes some of them again. Never blocks. */
+  /** Retries a batch of reservations. Never blocks. */
   void retry() {
-    Iterator<Replenishment> those = failed.iterator();
-    for (int i = 0; i < RETRIES_MAX && those.hasNext(); i++) {
-      Replenishment one = those.next();
-      those.remove(); // Before it can fail again.
+    Iterator<Replenishment> pending = failed.iterator();
+    for (int i = 0; i < RETRIES_MAX && pending.hasNext(); i++) {
+      Replenishment one = pending.next();
+      pending.remove(); // Remove it before it can fail and be added again.
       if (one.mayTrigger()) {
         one.trigger();
       } else {

@@ -10,41 +10,41 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hashes by which a repeated request for IDs is recognised. They are stored, and compared by
- * later versions, so no word that goes into them may ever change. Safe for use by many threads.
+ * Computes the hashes that identify an idempotent request for IDs. They are stored and compared by
+ * later versions, so the hashed strings must never change. Thread-safe.
  */
 final class Fingerprints {
 
-  /** Most requests ask for what the one before did. */
+  /** Caches the last hash, because most requests have the same parameters as the previous one. */
   private volatile @Nullable Hashed last;
 
-  private record Asked(Source source, int count, @Nullable DocumentDate date) {}
+  private record Parameters(Source source, int count, @Nullable DocumentDate date) {}
 
-  private record Hashed(Asked asked, RequestHash hash) {}
+  private record Hashed(Parameters parameters, RequestHash hash) {}
 
-  /** Of what a caller has named a request. */
+  /** Hashes an idempotency key. */
   static RequestHash ofKey(String principal, String key) {
     return RequestHash.of(List.of(principal, "generate", key));
   }
 
-  /** Of what a request asks for. */
+  /** Hashes the parameters of a request. */
   RequestHash ofAsked(IssueRequest request) {
-    Asked asked = new Asked(request.source(), request.count(), request.date());
+    Parameters parameters = new Parameters(request.source(), request.count(), request.date());
     Hashed known = last;
-    if (known == null || !known.asked().equals(asked)) {
-      known = new Hashed(asked, hash(asked));
+    if (known == null || !known.parameters().equals(parameters)) {
+      known = new Hashed(parameters, hash(parameters));
       last = known;
     }
     return known.hash();
   }
 
-  private static RequestHash hash(Asked asked) {
+  private static RequestHash hash(Parameters parameters) {
     String source =
-        switch (asked.source()) {
+        switch (parameters.source()) {
           case Source.OfNamespace(NamespaceName name) -> "OfNamespace[name=" + name.value() + "]";
           case Source.OfKind(Kind kind) -> "OfKind[kind=" + kind.name() + "]";
         };
     return RequestHash.of(
-        List.of(source, Integer.toString(asked.count()), String.valueOf(asked.date())));
+        List.of(source, Integer.toString(parameters.count()), String.valueOf(parameters.date())));
   }
 }

@@ -8,22 +8,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Hands out the IDs of one rule. Safe for use by many threads. */
+/** Issues the IDs of one rule. Thread-safe. */
 public interface Issuer {
 
-  /** The kind of the IDs. */
+  /** Returns the kind of the IDs. */
   Kind kind();
 
   /**
-   * Issues from memory.
+   * Issues IDs from memory.
    *
-   * @param text begun; where the IDs go. Of no use unless they are granted
-   * @return the text, or why there are none; null if not enough is held
+   * @param text the buffer for the IDs, after {@link IdText#begin}; its content is undefined unless
+   *     the request succeeds
+   * @return the buffer or a failure; null if not enough is held
    */
   @Nullable Answer<IdText> tryIssue(int count, IdText text);
 
   /**
-   * Issues from memory.
+   * Issues IDs from memory.
    *
    * @return null if not enough is held
    */
@@ -37,50 +38,53 @@ public interface Issuer {
   }
 
   /**
-   * Issues, waiting for a reservation if need be. Blocks.
+   * Issues IDs, blocking for a reservation if necessary.
    *
-   * @param deadlineNanos of the monotonic clock
+   * @param deadlineNanos on the monotonic clock
    */
   Answer<List<String>> issue(int count, long deadlineNanos);
 
   /**
-   * Has a place in the next reservation, without a thread that waits for it. Never blocks.
+   * Adds a request to the next reservation without blocking a thread.
    *
-   * @return completes, on a thread of the log, with what writes the IDs, or with null if {@link
-   *     #issue} must be asked after all. Whoever completes it before gives up. Null if {@link
-   *     #issue} must be asked at once
+   * @return a future that completes on a thread of the log, with a writer of the IDs, or with null
+   *     if the caller must fall back to {@link #issue}. Completing it early cancels the request.
+   *     Null if the caller must use {@link #issue} right away
    */
   default @Nullable CompletableFuture<@Nullable Consumer<IdText>> join(int count) {
     return null;
   }
 
   /**
-   * Ends issuing from what is held: after it returns, nothing held before is issued. What was held
-   * is reported as sealed, best effort. Does nothing for a kind that holds nothing of its own.
+   * Drops the holdings: after this returns, none of their values is issued. They are sealed on a
+   * best-effort basis. Does nothing for kinds without holdings of their own.
    */
   default void drop() {}
 
-  /** How many IDs could be issued from memory now; {@link Long#MAX_VALUE} for unbounded kinds. */
+  /**
+   * Returns how many IDs could be issued from memory now; {@link Long#MAX_VALUE} for unbounded
+   * kinds.
+   */
   default long remaining() {
     return Long.MAX_VALUE;
   }
 
-  /** The first moment for which there are no IDs: Unix time in milliseconds. */
+  /** Returns the first time that the IDs can't represent, in Unix milliseconds. */
   default long endMillis() {
     return Long.MAX_VALUE;
   }
 
-  /** Whether nothing is lost if this issuer is dropped. */
+  /** Returns whether dropping this issuer would lose no values. */
   default boolean isIdle() {
     return true;
   }
 
-  /** Whether a reservation was refused because of the rule that this issuer goes by. */
+  /** Returns whether a reservation was rejected because this issuer's rule is outdated. */
   default boolean isStale() {
     return false;
   }
 
-  /** Whether this issuer was dropped; its namespace may have another one. */
+  /** Returns whether this issuer was dropped; its namespace may have a new one. */
   default boolean isDropped() {
     return false;
   }

@@ -23,17 +23,17 @@ import org.jspecify.annotations.Nullable;
  * The issuers of a registered process, one per namespace in use and one per built-in kind.
  *
  * <ol>
- *   <li>An issuer is made from the rule as this node has applied it, inside the map's lock for its
- *       key; {@link #ruleChanged} is called after the change was applied. So no issuer of an older
- *       rule stays behind.
- *   <li>A namespace that nobody asked for between two sweeps is forgotten if nothing is held for
- *       it, or if very many others hold something without being asked for.
+ *   <li>An issuer is created from the applied rule while the map's lock for its key is held, and
+ *       {@link #ruleChanged} is called after a change was applied. No issuer of an older rule can
+ *       therefore survive.
+ *   <li>A namespace without requests between two sweeps is evicted if it holds nothing, or if too
+ *       many other unused namespaces have holdings.
  *   <li>A dropped issuer is no longer in the map.
  * </ol>
  */
 public final class Issuers {
 
-  /** For so many namespaces that nobody asks for is kept what is held; each takes a kilobyte. */
+  /** The maximum number of unused namespaces whose holdings are kept; each takes a kilobyte. */
   private static final int QUIET_MAX = 20_000;
 
   private final IssuingContext context;
@@ -47,16 +47,16 @@ public final class Issuers {
   private final ConcurrentHashMap<NamespaceKey, InUse> ofNamespace = new ConcurrentHashMap<>();
   private volatile boolean dropped;
 
-  /** How often all rules may have changed at once. */
+  /** Counts the events that may have changed all rules at once. */
   private final AtomicLong replacements = new AtomicLong();
 
   private volatile boolean warm;
 
-  /** An issuer, and whether it was asked for since the last sweep. */
+  /** An issuer, and whether it was used since the last sweep. */
   private static final class InUse {
     final Issuer issuer;
     final long generation;
-    volatile boolean asked = true;
+    volatile boolean used = true;
 
     InUse(Issuer issuer, long generation) {
       this.issuer = issuer;
@@ -65,10 +65,10 @@ public final class Issuers {
   }
 
   /**
-   * Issuers without holdings.
+   * Creates issuers without holdings.
    *
-   * @param rules reads a live namespace as this node has applied it, or null
-   * @param originMillis a moment before every window of the process
+   * @param rules returns a namespace from the applied state; null if it is absent or deleted
+   * @param originMillis a time before every window of the process
    */
   public Issuers(
       IssuingContext context,
@@ -89,56 +89,54 @@ public final class Issuers {
     this.builtInWorkers = List.copyOf(workerLines.values());
   }
 
-  /** The process's own time line. */
+  /** Returns the process's own time line. */
   public TimeLine timeLine() {
     return timeLine;
   }
 
-  /**
-   * The issuer of a kind without a namespace, or null if it {@linkplain Kind#isBuiltIn needs one}.
-   */
+  /** Returns the issuer of a {@linkplain Kind#isBuiltIn built-in} kind, or null for other kinds. */
   public @Nullable Issuer ofKind(Kind kind) {
     return builtIn.get(kind);
   }
 
-  /** What issues for documents of a given date. */
+  /** Returns the issuer for requests with a document date. */
   public DatedNumbers dated() {
     return dated;
   }
 
-  /** Issues for requests that may be made again. */
+  /** Returns the issuer for idempotent requests. */
   public OnceNumbers once() {
     return once;
   }
 
-  /** The issuer of a namespace, or null if this node knows no such namespace. */
+  /** Returns the issuer of a namespace, or null if this node doesn't know the namespace. */
   public @Nullable Issuer ofNamespace(NamespaceKey key) {
     InUse known = ofNamespace.get(key);
     while (known == null) {
       long before = replacements.get();
       known = ofNamespace.computeIfAbsent(key, this::make);
       if (dropped) {
-        dropHeld(key); // The drop may have looked before this one was in the map.
+        dropHeld(key); // A concurrent drop() may have missed this entry.
         return null;
       }
       if (known == null) {
         return null;
       }
       if (replacements.get() != before) {
-        dropHeld(key); // So may the replacement, and this one's rule may be of before.
+        dropHeld(key); // A concurrent allChanged() may have missed it, so its rule may be stale.
         known = null;
       }
     }
-    if (!known.asked) {
-      known.asked = true; // Written once a sweep, not by every request: no contention.
+    if (!known.used) {
+      known.used = true; // Written once per sweep, not per request, to avoid contention.
     }
     return known.issuer;
   }
 
   /**
-   * A namespace was put or deleted: what is held by an older rule is dropped.
+   * Drops the holdings of older rules after a namespace was stored or deleted.
    *
-   * @param generation the namespace's, from now on
+   * @param generation the namespace's new generation
    */
   public void ruleChanged(NamespaceKey key, long generation) {
     InUse known = ofNamespace.get(key);
@@ -147,7 +145,7 @@ public final class Issuers {
     }
   }
 
-  /** Drops what is held for a namespace. */
+  /** Drops the holdings of a namespace. */
   public void dropHeld(NamespaceKey key) {
     InUse old = ofNamespace.remove(key);
     if (old != null) {
@@ -155,10 +153,8 @@ public final class Issuers {
     }
   }
 
-  /**
-   * An issuer has learnt that its rule is not the stored one; the applied state is fresh by now.
-   */
-  @SuppressWarnings("ReferenceEquality") // This very issuer, not one like it.
+  /** Drops an issuer that found its rule outdated. The applied state must be current by now. */
+  @SuppressWarnings("ReferenceEquality") // Compares identity on purpose.
   public void replaceStale(NamespaceKey key, Issuer issuer) {
     InUse known = ofNamespace.get(key);
     if (known != null && known.issuer == issuer && ofNamespace.remove(key, known)) {
@@ -166,23 +162,22 @@ public final class Issuers {
     }
   }
 
-  /** The whole state was replaced: any rule may have changed. */
+  /** Drops all namespace issuers, because the state was replaced and any rule may have changed. */
   public void allChanged() {
     replacements.incrementAndGet();
     List.copyOf(ofNamespace.keySet()).forEach(this::dropHeld);
   }
 
   /**
-   * Reserves what nobody has to ask for: the first time window, then the worker numbers of the
-   * built-in kinds, the windows that follow those used of late, and what could not be reserved
-   * while no leader was in sight. To be called again and again, by one thread at a time. Never
-   * blocks.
+   * Makes the reservations that don't wait for a request: the first time window, the worker numbers
+   * of the built-in kinds, renewals of recently used windows, and retries of reservations that
+   * failed without a leader. Call it periodically, from one thread at a time. Never blocks.
    */
   public void replenish() {
     context.confirmation().keep(context.sight().deadlineNanos());
     timeLine.warmUp();
     if (timeLine.hasStarted() && !warm) {
-      warm = true; // Once: what is refused, such as after a restore, is left to who asks.
+      warm = true; // Only once. If it is rejected, as after a restore, a request retries it.
       builtInWorkers.forEach(WorkerLine::warmUp);
     }
     if (!context.sight().isLost()) {
@@ -192,22 +187,22 @@ public final class Issuers {
     }
   }
 
-  /** Forgets namespaces that nobody has asked for since the last sweep, unless it loses values. */
+  /** Evicts namespaces that were unused since the last sweep, unless that would lose values. */
   public void sweep() {
     sweep(QUIET_MAX);
   }
 
   /**
-   * Does so.
+   * Sweeps with an explicit limit.
    *
-   * @param quietMax for how many namespaces to keep what is held though nobody asks
+   * @param quietMax the maximum number of unused namespaces whose holdings are kept
    */
   void sweep(int quietMax) {
     int quiet = 0;
     for (Map.Entry<NamespaceKey, InUse> entry : ofNamespace.entrySet()) {
       InUse known = entry.getValue();
-      if (known.asked) {
-        known.asked = false;
+      if (known.used) {
+        known.used = false;
       } else if (!known.issuer.isIdle() && quiet < quietMax) {
         quiet++;
       } else if (ofNamespace.remove(entry.getKey(), known)) {
@@ -217,15 +212,15 @@ public final class Issuers {
   }
 
   /**
-   * Gives back what is held for namespaces, while nobody is issued anything. The process's windows
-   * lapse by themselves when they are not used: nobody else can have them, and their counters must
-   * go on if they are used again.
+   * Drops the holdings of all namespaces while the node is not issuing. The process's windows are
+   * left to expire: no other process can use them, and their counters must continue if they are
+   * used again.
    */
   public void burn() {
     allChanged();
   }
 
-  /** Ends all issuing for good and gives back what can be given back. */
+  /** Stops issuing permanently and releases what can be released. */
   public void drop() {
     dropped = true;
     allChanged();
@@ -237,7 +232,7 @@ public final class Issuers {
     return dropped;
   }
 
-  /** How many sequence values are held. */
+  /** Returns how many sequence values are held. */
   public long sequenceValuesHeld() {
     long held = 0;
     for (InUse known : ofNamespace.values()) {
@@ -247,8 +242,8 @@ public final class Issuers {
   }
 
   /**
-   * The first moment for which a layout in use has no IDs: Unix time in milliseconds. There always
-   * is one, because the built-in kinds are in use.
+   * Returns the earliest time, in Unix milliseconds, that a layout in use can't represent. There
+   * always is one, because the built-in kinds are always in use.
    */
   public long endMillis() {
     long end = Long.MAX_VALUE;
@@ -261,12 +256,12 @@ public final class Issuers {
     return end;
   }
 
-  /** The namespaces in use. */
+  /** Returns the namespaces in use. */
   public List<NamespaceKey> keysInUse() {
     return List.copyOf(ofNamespace.keySet());
   }
 
-  /** How many namespaces are in use. */
+  /** Returns how many namespaces are in use. */
   public int inUse() {
     return ofNamespace.size();
   }
@@ -301,15 +296,15 @@ public final class Issuers {
   }
 
   /**
-   * The line of a class. It stays for the life of the process, because its counters know what was
-   * stamped in a window that may be granted again; there are as many classes as lengths of a tick
-   * and widths of a worker number, 66.
+   * Returns the line of a worker class. It lives as long as the process, because its counters
+   * record what was stamped in a window that may be granted again. There are 66 classes, one for
+   * each combination of tick length and worker number width.
    */
   private WorkerLine workerLine(WorkerClass workerClass) {
     WorkerLine line =
         workerLines.computeIfAbsent(workerClass, absent -> new WorkerLine(context, absent));
     if (dropped) {
-      line.drop(); // The drop may have looked before this one was in the map.
+      line.drop(); // A concurrent drop() may have missed this entry.
     }
     return line;
   }
@@ -330,7 +325,7 @@ public final class Issuers {
           new RefusingIssuer(
               Problem.refused(
                   Problem.Code.IDEMPOTENCY_KEY_REQUIRED,
-                  "namespace %s is gapless, so that a lost answer must be told again: send an Idempotency-Key or a ref, or use a transaction"
+                  "namespace %s is gapless, so a lost response must be replayable: send an Idempotency-Key or a ref, or use a transaction"
                       .formatted(namespace.name())));
     };
   }

@@ -11,19 +11,19 @@ import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
 /**
- * What every issuer of one registered process shares.
+ * The dependencies that all issuers of one registered process share.
  *
- * @param incarnation this process
+ * @param incarnation the incarnation of this process
  * @param instanceField the cluster's permutation of incarnation numbers
- * @param applied the replicated state as this node has applied it
- * @param shares what a tenant may have remembered
- * @param confirmation how long this node may go by that
+ * @param applied this node's applied state
+ * @param shares each tenant's share of the replicated state's rows
+ * @param confirmation how long this node may rely on its applied state
  * @param nanos monotonic clock
- * @param printing what is printed beside a sequence's values
+ * @param printing formats the values of sequences
  * @param periodClock decides which period's IDs may be printed
  * @param quick random bits that need not be unguessable
- * @param secure random bits on which uniqueness may rest
- * @param failed what is to be reserved again
+ * @param secure random bits that uniqueness may depend on
+ * @param failed the reservations to retry
  */
 public record IssuingContext(
     IncarnationNumber incarnation,
@@ -46,7 +46,7 @@ public record IssuingContext(
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** When something that is asked for now must no longer be issued from. */
+  /** Returns when a holding that is requested now expires. */
   long expiryNanos() {
     return nanos.getAsLong() + limits.holdMillisMax() * NANOS_PER_MILLI;
   }

@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the issuer of a request. A namespace that this node doesn't know is looked up by a
- * linearizable read before it is denied: it may just have been put through another node.
+ * Routes each request to its issuer. Before it reports an unknown namespace, it performs a
+ * linearizable read, because the namespace may have just been created through another node.
  */
 public final class IssuingDesk implements IdIssuing {
 
@@ -34,17 +34,17 @@ public final class IssuingDesk implements IdIssuing {
   private final QuorumRead quorumRead;
   private final Semaphore waiters;
 
-  /** In the order of their deadlines: all may wait for as long. */
+  /** Ordered by deadline, because all requests have the same timeout. */
   private final ConcurrentLinkedQueue<Joined> joined = new ConcurrentLinkedQueue<>();
 
   private volatile @Nullable Issuers issuers;
   private volatile @Nullable Problem closed =
       Problem.unavailable(Problem.Code.NOT_READY, "the node is starting");
 
-  /** What a request without a thread waits for. */
+  /** An asynchronous request that waits for a reservation. */
   private record Joined(CompletableFuture<@Nullable Consumer<IdText>> ids, long deadlineNanos) {}
 
-  /** A closed desk: the process is not registered yet. */
+  /** Creates the service in the closed state, because the process is not registered yet. */
   public IssuingDesk(NodeLimits limits, LeaderSight sight, ReplicatedLog log) {
     this.limits = limits;
     this.sight = sight;
@@ -52,21 +52,21 @@ public final class IssuingDesk implements IdIssuing {
     this.waiters = new Semaphore(limits.waitersMax());
   }
 
-  /** Opens for requests: the process is registered. */
+  /** Starts accepting requests, once the process is registered. */
   public void open(Issuers registered) {
     issuers = registered;
     closed = null;
   }
 
-  /** Denies requests from now on, and says why. */
+  /** Rejects all further requests with the given problem. */
   public void close(Problem why) {
     closed = why;
   }
 
   /**
-   * Waits until no request waits any more. While the desk is closed it stays so.
+   * Waits until no request is waiting. While the service is closed, no new request starts to wait.
    *
-   * @return whether that came about in time
+   * @return false on timeout
    */
   public boolean awaitQuiet(long millis) throws InterruptedException {
     boolean quiet = waiters.tryAcquire(limits.waitersMax(), millis, TimeUnit.MILLISECONDS);
@@ -76,7 +76,7 @@ public final class IssuingDesk implements IdIssuing {
     return quiet;
   }
 
-  /** How many requests wait. */
+  /** Returns how many requests are waiting. */
   int waiting() {
     return limits.waitersMax() - waiters.availablePermits();
   }
@@ -88,7 +88,7 @@ public final class IssuingDesk implements IdIssuing {
     if (why != null || open == null) {
       return Answer.denied(why != null ? why : notReady());
     }
-    Issuer issuer = isUsual(request) ? issuerOf(open, request) : null;
+    Issuer issuer = isPlain(request) ? issuerOf(open, request) : null;
     return issuer == null ? null : issuer.tryIssue(request.count(), text);
   }
 
@@ -109,13 +109,13 @@ public final class IssuingDesk implements IdIssuing {
   }
 
   /**
-   * Has the request join the next reservation of its issuer. What does not go as usual, with a
-   * leader and by the rule in force, goes on as {@link #issue} does, on a thread of its own.
+   * Adds the request to its issuer's next reservation. If that fails, for example without a leader
+   * or after a rule change, the request falls back to {@link #issue} on its own thread.
    */
   @Override
   public @Nullable CompletableFuture<Answer<Consumer<IdText>>> issueLater(IssueRequest request) {
     Issuers open = issuers;
-    if (closed != null || open == null || !isUsual(request)) {
+    if (closed != null || open == null || !isPlain(request)) {
       return null;
     }
     Issuer issuer = issuerOf(open, request);
@@ -142,25 +142,25 @@ public final class IssuingDesk implements IdIssuing {
                     : CompletableFuture.supplyAsync(
                         () -> IdIssuing.written(issue(open, request, deadline)),
                         Thread::startVirtualThread))
-        .whenComplete((answer, thrown) -> waiters.release());
+        .whenComplete((result, thrown) -> waiters.release());
   }
 
   /**
-   * Ends the waits of those without a thread whose time is over. To be called at short intervals,
-   * by one thread at a time: a timer for each of them would wake a thread for each.
+   * Times out asynchronous requests. Call it at short intervals, from one thread at a time. A timer
+   * per request would wake a thread for each.
    */
   public void endWaits() {
     for (Joined first = joined.peek();
         first != null && (first.ids().isDone() || sight.millisUntil(first.deadlineNanos()) <= 0);
         first = joined.peek()) {
-      first.ids().complete(null); // And it is told why, as one with a thread is.
+      first.ids().complete(null); // It falls back to the blocking path, which reports why.
       joined.remove();
     }
   }
 
   /**
-   * Asks the issuer, and another one as long as the one asked turns out to be gone or to go by an
-   * older rule. Every turn but the last has waited for a reservation or a read.
+   * Calls the issuer, and retries with its replacement as long as the issuer turns out to be
+   * dropped or stale. Every iteration except the last has waited for a reservation or a read.
    */
   private Answer<List<String>> issue(Issuers open, IssueRequest request, long deadline) {
     boolean confirmed = false;
@@ -174,16 +174,16 @@ public final class IssuingDesk implements IdIssuing {
         return notFound(request);
       }
       if (issuer != null) {
-        Answer<List<String>> answer = issuer.issue(request.count(), deadline);
-        boolean again =
-            answer instanceof Answer.Denied
+        Answer<List<String>> result = issuer.issue(request.count(), deadline);
+        boolean retry =
+            result instanceof Answer.Denied
                 && (issuer.isStale() || issuer.isDropped())
                 && sight.millisUntil(deadline) > 0;
-        if (!again) {
-          return answer;
+        if (!retry) {
+          return result;
         }
         if (issuer.isDropped()) {
-          continue; // It is out of the map: what comes next goes by the rule as applied by now.
+          continue; // It has left the map, so the next issuer uses the currently applied rule.
         }
       }
       Problem unconfirmed = quorumRead.confirm(deadline);
@@ -197,34 +197,35 @@ public final class IssuingDesk implements IdIssuing {
     }
   }
 
-  /** A refusal is believed only once this node knows the latest rule. */
+  /** Issues for a document date. A failure is retried once this node has the latest rule. */
   private Answer<List<String>> issueDated(
       Issuers open, IssueRequest request, NamespaceKey key, DocumentDate date) {
     long deadline = sight.deadlineNanos();
     DatedNumbers dated = open.dated();
-    Answer<List<String>> answer =
+    Answer<List<String>> result =
         dated.issue(key, date, request.count(), () -> issue(open, request, sight.deadlineNanos()));
-    if (answer instanceof Answer.Granted || (answer != null && sight.millisUntil(deadline) <= 0)) {
-      return answer;
+    if (result instanceof Answer.Granted || (result != null && sight.millisUntil(deadline) <= 0)) {
+      return result;
     }
     Problem unconfirmed = quorumRead.confirm(deadline);
     if (unconfirmed != null) {
       return Answer.denied(unconfirmed);
     }
-    answer =
+    result =
         dated.issue(key, date, request.count(), () -> issue(open, request, sight.deadlineNanos()));
-    if (answer != null) {
-      return answer;
+    if (result != null) {
+      return result;
     }
     return issuerOf(open, request) == null
         ? notFound(request)
         : Answer.denied(
             Problem.unavailable(
-                Problem.Code.NO_QUORUM, "the namespace's rule was changed twice; ask again"));
+                Problem.Code.NO_QUORUM,
+                "the namespace's rule was changed twice; retry the request"));
   }
 
-  /** Whether any IDs will do that come next. */
-  private static boolean isUsual(IssueRequest request) {
+  /** Returns whether the request has neither a date nor an idempotency key or ref. */
+  private static boolean isPlain(IssueRequest request) {
     return request.date() == null && request.repetition() == null;
   }
 
@@ -260,32 +261,32 @@ public final class IssuingDesk implements IdIssuing {
     return ids == null
         ? null
         : ids.thenCompose(
-                answer ->
-                    answer != null
-                        ? CompletableFuture.completedFuture(answer)
+                result ->
+                    result != null
+                        ? CompletableFuture.completedFuture(result)
                         : CompletableFuture.supplyAsync(
                             () -> issueOnce(open, request, deadline, true),
                             Thread::startVirtualThread))
-            .whenComplete((answer, thrown) -> waiters.release());
+            .whenComplete((result, thrown) -> waiters.release());
   }
 
   /**
-   * Issues for a request that may be made again.
+   * Issues for an idempotent request.
    *
-   * @param proposed whether it was proposed before
+   * @param proposed whether the request was already proposed
    */
   private Answer<OnceIds> issueOnce(
       Issuers open, IssueRequest request, long deadline, boolean proposed) {
     IssueRequest plain = request.repeatedBy(null);
     OnceNumbers once = open.once();
-    Answer<OnceIds> answer =
+    Answer<OnceIds> result =
         once.issue(
             request,
             new OnceNumbers.Attempt(deadline, proposed, false),
-            () -> issueWaited(open, plain));
-    boolean unprintable = OnceNumbers.UNPRINTABLE.equals(answer);
-    if (answer != null && !unprintable) {
-      return answer;
+            () -> issueWithPermit(open, plain));
+    boolean unprintable = OnceNumbers.UNPRINTABLE.equals(result);
+    if (result != null && !unprintable) {
+      return result;
     }
     Problem unconfirmed = quorumRead.confirm(deadline);
     if (unconfirmed != null) {
@@ -294,23 +295,24 @@ public final class IssuingDesk implements IdIssuing {
               ? Problem.unknown(unconfirmed.code(), unconfirmed.detail(), true)
               : unconfirmed);
     }
-    answer =
+    result =
         once.issue(
             request,
             new OnceNumbers.Attempt(deadline, proposed, true),
-            () -> issueWaited(open, plain));
-    return answer != null
-        ? answer
+            () -> issueWithPermit(open, plain));
+    return result != null
+        ? result
         : request.source() instanceof Source.OfNamespace(NamespaceName name)
                 && issuerOf(open, request) == null
             ? Answer.denied(unknown(request.tenant(), name))
             : Answer.denied(
                 Problem.unavailable(
-                    Problem.Code.NO_QUORUM, "the namespace's rule was changed twice; ask again"));
+                    Problem.Code.NO_QUORUM,
+                    "the namespace's rule was changed twice; retry the request"));
   }
 
-  /** By whoever has a place among those that wait. */
-  private Answer<List<String>> issueWaited(Issuers open, IssueRequest request) {
+  /** Issues for a caller that already holds a permit of {@code waiters}. */
+  private Answer<List<String>> issueWithPermit(Issuers open, IssueRequest request) {
     return issue(open, request, sight.deadlineNanos());
   }
 
@@ -330,7 +332,7 @@ public final class IssuingDesk implements IdIssuing {
     };
   }
 
-  /** The refusal of a request about a namespace that does not exist. */
+  /** Returns the problem for a namespace that does not exist. */
   public static Problem unknown(TenantId tenant, NamespaceName name) {
     return Problem.refused(
         Problem.Code.NAMESPACE_NOT_FOUND,
@@ -341,7 +343,7 @@ public final class IssuingDesk implements IdIssuing {
   private Problem overloaded() {
     return Problem.unavailable(
         Problem.Code.OVERLOADED,
-        "%d requests wait on this node already".formatted(limits.waitersMax()));
+        "%d requests are already waiting on this node".formatted(limits.waitersMax()));
   }
 
   private static Problem notReady() {

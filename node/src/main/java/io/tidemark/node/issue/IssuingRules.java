@@ -24,7 +24,7 @@ public final class IssuingRules {
 
   private IssuingRules() {}
 
-  /** The live namespace, stored or implicit; empty if there is none. */
+  /** Returns the namespace, stored or implicit; empty if it is absent or deleted. */
   public static Optional<NamespaceRecord> find(View view, NamespaceKey key) {
     NamespaceRecord stored = view.namespaces().get(key);
     if (stored != null && !stored.deleted()) {
@@ -38,7 +38,7 @@ public final class IssuingRules {
     return implicit ? Optional.of(implicitDefault(key)) : Optional.empty();
   }
 
-  /** Whether the namespace has no row, so that no command can name it. */
+  /** Returns whether the namespace has no row, so that no command can name it. */
   static boolean isImplicit(NamespaceRecord namespace) {
     return namespace.generation() == IMPLICIT_GENERATION;
   }

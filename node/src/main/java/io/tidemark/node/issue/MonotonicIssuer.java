@@ -22,15 +22,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues a sequence in mode {@code monotonic}: requests that arrive together share one reservation
- * of their values, proposed after they arrived.
+ * Issues a sequence in mode {@code monotonic}. Requests that arrive together share one reservation,
+ * which is proposed after they arrived.
  *
  * <ol>
- *   <li>A value is dealt only from a reservation that was proposed after its request arrived, so an
- *       ID asked for after another was received is larger, on any node: log order is enough.
- *   <li>At most one reservation is on its way.
- *   <li>Usually no thread waits for a request ({@link #join}). It is told what it got when the next
- *       reservation is on its way; what takes more than that is left to {@link #issue}.
+ *   <li>A request gets values only from a reservation proposed after its arrival. By log order, an
+ *       ID requested after another was received is therefore larger, on any node.
+ *   <li>At most one reservation is in flight.
+ *   <li>Requests usually wait without a thread ({@link #join}). They are completed once the next
+ *       reservation is in flight. Anything unusual falls back to {@link #issue}.
  * </ol>
  */
 final class MonotonicIssuer implements Issuer {
@@ -45,13 +45,13 @@ final class MonotonicIssuer implements Issuer {
   private volatile boolean dropped;
   private volatile boolean stale;
 
-  /** The last line that is known to have come to its end: it never goes back. */
+  /** The last line known to be exhausted. An exhausted line stays exhausted. */
   private volatile @Nullable PeriodLabel usedUp;
 
   /**
-   * An issuer to which nobody has come yet.
+   * Creates an issuer without waiting requests.
    *
-   * @param calendar of the rule
+   * @param calendar the calendar of the rule
    */
   MonotonicIssuer(
       NamespaceRecord namespace,
@@ -64,7 +64,8 @@ final class MonotonicIssuer implements Issuer {
     this.context = context;
     this.printer = context.printing().of(namespace.tenant(), namespace.name(), rule);
     this.requests = new MonotonicRequests(namespace.name(), this.rule);
-    this.replenishment = new Replenishment(Kind.SEQUENCE, context, this::reserve, this::tellJoined);
+    this.replenishment =
+        new Replenishment(Kind.SEQUENCE, context, this::reserve, this::completeJoined);
   }
 
   @Override
@@ -72,7 +73,7 @@ final class MonotonicIssuer implements Issuer {
     return Kind.SEQUENCE;
   }
 
-  /** Nothing is ever held. */
+  /** Returns null, because this mode never holds values. */
   @Override
   public @Nullable Answer<IdText> tryIssue(int count, IdText text) {
     return null;
@@ -83,15 +84,15 @@ final class MonotonicIssuer implements Issuer {
     if (isUsedUp()) {
       return Answer.denied(Supply.exhausted(namespace.name(), rule, 0, count));
     }
-    Asked asked = new Asked(count);
-    requests.add(asked);
-    Answer<List<String>> answer = replenishment.await(() -> answerOf(asked), deadlineNanos);
-    if (answer instanceof Answer.Denied) {
-      requests.giveUp(asked);
-      Answer<List<String>> late = answerOf(asked);
-      return late != null ? late : answer;
+    Asked request = new Asked(count);
+    requests.add(request);
+    Answer<List<String>> result = replenishment.await(() -> resultOf(request), deadlineNanos);
+    if (result instanceof Answer.Denied) {
+      requests.giveUp(request);
+      Answer<List<String>> late = resultOf(request);
+      return late != null ? late : result;
     }
-    return answer;
+    return result;
   }
 
   @Override
@@ -99,26 +100,29 @@ final class MonotonicIssuer implements Issuer {
     if (dropped || isUsedUp()) {
       return null;
     }
-    Joined asked = new Joined(count, context.nanos().getAsLong());
-    requests.add(asked);
+    Joined request = new Joined(count, context.nanos().getAsLong());
+    requests.add(request);
     if (!replenishment.isOnItsWay()) {
-      // Not on the caller's thread, which serves connections: the log may keep who submits waiting.
+      // Not on the caller's thread, which serves connections: submitting to the log can block.
       var _ =
-          CompletableFuture.runAsync(() -> reserveFor(asked), Thread::startVirtualThread)
+          CompletableFuture.runAsync(() -> reserveFor(request), Thread::startVirtualThread)
               .exceptionally(
                   thrown -> {
-                    asked.ids.completeExceptionally(thrown);
+                    request.ids.completeExceptionally(thrown);
                     return null;
                   });
     }
-    return asked.ids;
+    return request.ids;
   }
 
-  /** If nothing gets on its way, nobody would come back to this one. */
-  private void reserveFor(Joined asked) {
+  /**
+   * Starts a reservation. If none starts, completes the request with null so that it isn't
+   * stranded.
+   */
+  private void reserveFor(Joined request) {
     replenishment.trigger();
-    if (!replenishment.isUnderWay() && requests.withdraw(asked)) {
-      asked.ids.complete(null);
+    if (!replenishment.isUnderWay() && requests.withdraw(request)) {
+      request.ids.complete(null);
     }
   }
 
@@ -143,13 +147,13 @@ final class MonotonicIssuer implements Issuer {
     return dropped;
   }
 
-  /** How many requests wait for the next reservation. */
+  /** Returns how many requests wait for the next reservation. */
   int waiting() {
     return requests.waiting();
   }
 
-  private @Nullable Answer<List<String>> answerOf(Asked asked) {
-    return switch (requests.resultOf(asked)) {
+  private @Nullable Answer<List<String>> resultOf(Asked request) {
+    return switch (requests.resultOf(request)) {
       case null -> dropped ? Answer.denied(Supply.dropped()) : null;
       case Answer.Denied<Dealt>(Problem problem) -> Answer.denied(problem);
       case Answer.Granted<Dealt>(Dealt dealt) -> {
@@ -166,22 +170,23 @@ final class MonotonicIssuer implements Issuer {
   }
 
   /**
-   * The period of replicated time. It begins a little late, because replicated time lags, but in
-   * the order of the log: no node prints of a period after another printed of the next one.
+   * Returns the period at replicated time. Periods start slightly late, because replicated time
+   * lags, but in log order: no node prints an ID of a period after another node printed one of the
+   * next.
    */
   private PeriodSpan present() {
     return calendar.at(context.periodClock().replicatedMillis());
   }
 
   /**
-   * Tells those that no thread waits for what they got; and those that nothing is on its way for,
-   * that they need one.
+   * Completes the asynchronous requests that have a result. If no reservation is in flight, the
+   * others fall back to the blocking path.
    */
-  private void tellJoined() {
-    requests.takeSettled(() -> dropped || !replenishment.isUnderWay()).forEach(this::tell);
+  private void completeJoined() {
+    requests.takeSettled(() -> dropped || !replenishment.isUnderWay()).forEach(this::complete);
   }
 
-  private void tell(Joined joined) {
+  private void complete(Joined joined) {
     if (!(requests.resultOf(joined) instanceof Answer.Granted<Dealt>(Dealt dealt))) {
       joined.ids.complete(null);
     } else if (joined.ids.complete(text -> dealt.print(printer, text))) {
@@ -221,11 +226,11 @@ final class MonotonicIssuer implements Issuer {
     if (Supply.isUntimely(proposal, context.periodClock())
         && !present().label().equals(span.label())) {
       requests.putBack(group);
-      return new Supply.Held(); // The period ended on the way: the next one's line is at hand.
+      return new Supply.Held(); // The period ended in flight; retry on the next period's line.
     }
     if (proposal instanceof Proposal.Decided(_, Outcome.Rejected rejected, _)
         && rejected.reason() == RejectionReason.SEQUENCE_EXHAUSTED) {
-      // It is about this group alone: who asks for fewer may still get them.
+      // This affects only this group; a smaller request may still succeed.
       if (group.fewest() == 1) {
         usedUp = span.label();
       }

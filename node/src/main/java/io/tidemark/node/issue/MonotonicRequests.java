@@ -18,12 +18,11 @@ import org.jspecify.annotations.Nullable;
  * The requests that wait for values of a {@link MonotonicIssuer}.
  *
  * <ol>
- *   <li>A request is either among those that arrived, or in the group of the reservation on its
- *       way, or has ended.
- *   <li>Values are dealt in the order of arrival; what nobody takes is burned, never kept.
+ *   <li>A request is queued, in the group of the reservation in flight, or finished.
+ *   <li>Values are assigned in order of arrival. Leftover values are burned, never kept.
  * </ol>
  *
- * <p>Safe for use by many threads.
+ * <p>Thread-safe.
  */
 final class MonotonicRequests {
 
@@ -37,7 +36,7 @@ final class MonotonicRequests {
     this.rule = rule;
   }
 
-  /** One request. What can change of it is guarded by all requests' lock. */
+  /** One request. Its mutable fields are guarded by the lock of {@link MonotonicRequests}. */
   static class Asked {
     final int count;
     private @Nullable Dealt dealt;
@@ -53,7 +52,7 @@ final class MonotonicRequests {
     }
   }
 
-  /** One request that no thread waits for. */
+  /** An asynchronous request, which no thread waits for. */
   static final class Joined extends Asked {
     final long begunNanos;
     final CompletableFuture<@Nullable Consumer<IdText>> ids = new CompletableFuture<>();
@@ -69,7 +68,7 @@ final class MonotonicRequests {
     }
   }
 
-  /** The values of one request. */
+  /** The values assigned to one request. */
   record Dealt(PeriodSpan span, IdRange range, long offset, int count) {
 
     void print(SequencePrinter printer, IdText text) {
@@ -80,106 +79,106 @@ final class MonotonicRequests {
   /**
    * Requests that share a reservation.
    *
-   * @param count how many values they want together
-   * @param fewest how many the one wants that wants the fewest
+   * @param count the total number of values requested
+   * @param fewest the size of the smallest request
    */
   record Group(List<Asked> requests, long count, long fewest) {}
 
-  synchronized void add(Asked asked) {
-    arrived.add(asked);
+  synchronized void add(Asked request) {
+    arrived.add(request);
   }
 
-  /** How many wait for the next reservation. */
+  /** Returns how many requests wait for the next reservation. */
   synchronized int waiting() {
     return arrived.size();
   }
 
-  /** What a request got; null if that is not known yet. */
-  synchronized @Nullable Answer<Dealt> resultOf(Asked asked) {
-    if (asked.problem != null) {
-      return Answer.denied(asked.problem);
+  /** Returns the result of a request, or null if it has none yet. */
+  synchronized @Nullable Answer<Dealt> resultOf(Asked request) {
+    if (request.problem != null) {
+      return Answer.denied(request.problem);
     }
-    return asked.dealt == null ? null : Answer.of(asked.dealt);
+    return request.dealt == null ? null : Answer.of(request.dealt);
   }
 
-  /** Nobody waits for it any longer. */
-  synchronized void giveUp(Asked asked) {
-    asked.givenUp = true;
-    arrived.remove(asked);
+  /** Cancels a request. */
+  synchronized void giveUp(Asked request) {
+    request.givenUp = true;
+    arrived.remove(request);
   }
 
-  /** Whether it had not got into a reservation. */
-  synchronized boolean withdraw(Asked asked) {
-    return arrived.remove(asked);
+  /** Removes a queued request; returns false if it is already part of a reservation. */
+  synchronized boolean withdraw(Asked request) {
+    return arrived.remove(request);
   }
 
-  /** The first that arrived, as many as fit into one reservation; null if nobody waits. */
+  /** Dequeues the oldest requests that fit into one reservation; returns null if there are none. */
   synchronized @Nullable Group takeGroup() {
     arrived.removeIf(Asked::isGivenUp);
     List<Asked> group = new ArrayList<>();
     long count = 0;
     long fewest = Long.MAX_VALUE;
     while (!arrived.isEmpty()) {
-      Asked asked = arrived.getFirst();
-      if (!group.isEmpty() && count + asked.count > rule.rangeSizeMax()) {
+      Asked request = arrived.getFirst();
+      if (!group.isEmpty() && count + request.count > rule.rangeSizeMax()) {
         break;
       }
       group.add(arrived.removeFirst());
-      count += asked.count;
-      fewest = Math.min(fewest, asked.count);
+      count += request.count;
+      fewest = Math.min(fewest, request.count);
     }
     return group.isEmpty() ? null : new Group(group, count, fewest);
   }
 
-  /** Deals what was reserved for a group. */
+  /** Distributes a reserved range among the requests of its group. */
   synchronized void deal(Group group, PeriodSpan span, IdRange range) {
     settle(group);
     long offset = 0;
-    for (Asked asked : group.requests()) {
+    for (Asked request : group.requests()) {
       long left = range.count() - offset;
-      if (asked.isGivenUp()) {
+      if (request.isGivenUp()) {
         continue;
       }
-      if (left < asked.count) {
-        asked.problem = Supply.exhausted(namespace, rule, left, asked.count);
+      if (left < request.count) {
+        request.problem = Supply.exhausted(namespace, rule, left, request.count);
       } else {
-        asked.dealt = new Dealt(span, range, offset, asked.count);
-        offset += asked.count;
+        request.dealt = new Dealt(span, range, offset, request.count);
+        offset += request.count;
       }
     }
   }
 
   synchronized void deny(Group group, Problem problem) {
     settle(group);
-    group.requests().forEach(asked -> asked.problem = problem);
+    group.requests().forEach(request -> request.problem = problem);
   }
 
-  /** Lets a group that got nothing be first in the next one. */
+  /** Returns a group that got nothing to the front of the queue. */
   synchronized void putBack(Group group) {
-    for (Asked asked : group.requests().reversed()) {
-      if (!asked.isGivenUp()) {
-        arrived.addFirst(asked);
+    for (Asked request : group.requests().reversed()) {
+      if (!request.isGivenUp()) {
+        arrived.addFirst(request);
       }
     }
   }
 
   /**
-   * Those that no thread waits for, and that are to be told what they got.
+   * Removes and returns the asynchronous requests that are ready to be completed.
    *
-   * @param nothingComes whether that is all of them, because no reservation is on its way
+   * @param nothingInFlight whether no reservation is in flight; if so, the queued ones are included
    */
-  synchronized List<Joined> takeSettled(BooleanSupplier nothingComes) {
+  synchronized List<Joined> takeSettled(BooleanSupplier nothingInFlight) {
     List<Joined> taken = new ArrayList<>(settled);
     settled.clear();
-    if (nothingComes.getAsBoolean()) {
-      arrived.removeIf(asked -> asked instanceof Joined joined && taken.add(joined));
+    if (nothingInFlight.getAsBoolean()) {
+      arrived.removeIf(request -> request instanceof Joined joined && taken.add(joined));
     }
     return taken;
   }
 
   private void settle(Group group) {
-    for (Asked asked : group.requests()) {
-      if (asked instanceof Joined joined) {
+    for (Asked request : group.requests()) {
+      if (request instanceof Joined joined) {
         settled.add(joined);
       }
     }

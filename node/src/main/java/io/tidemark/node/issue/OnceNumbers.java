@@ -36,34 +36,36 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues the IDs of requests that may be made again.
+ * Issues the IDs of idempotent requests.
  *
  * <ol>
- *   <li>Nothing is told that the replicated state does not remember: values of a sequence are
- *       reserved by the command that remembers them, and other IDs are told only if that command
+ *   <li>IDs are returned only if the replicated state has recorded them. Sequence values are
+ *       reserved by the command that records them; other IDs are returned only if their command
  *       won.
- *   <li>So a command whose answer was lost may be proposed again, by any node, as often as need be.
- *   <li>IDs are printed from what is remembered, by every node alike.
+ *   <li>A command whose result was lost can therefore be proposed again, by any node, any number of
+ *       times.
+ *   <li>IDs are formatted from the stored record, identically on every node.
  * </ol>
  *
- * <p>Safe for use by many threads.
+ * <p>Thread-safe.
  */
 public final class OnceNumbers {
 
   private static final long RETRY_NANOS = 20_000_000;
 
-  /** To print more takes too long for the threads that decisions arrive on. */
+  /** Formatting more IDs takes too long for the threads that deliver the log's results. */
   private static final int LATER_COUNT_MAX = 10;
 
-  /** Until some requests of somebody who has too many are likely to be forgotten. */
-  private static final int FORGOTTEN_SECONDS = 3_600;
+  /** The suggested wait at the record limit, after which some records have probably expired. */
+  private static final int RETRY_AFTER_SECONDS = 3_600;
 
-  /** The request has its number, and this node must catch up before it can print it. */
+  /** The result when a request has its number, but this node must catch up to format it. */
   static final Answer<OnceIds> UNPRINTABLE =
       Answer.denied(
           Problem.unknown(
               Problem.Code.NO_QUORUM,
-              "the number was given before by a rule that this node does not know yet; ask again",
+              "the number was issued under a rule that this node does not know yet; retry the"
+                  + " request",
               true));
 
   private final Fingerprints fingerprints = new Fingerprints();
@@ -76,19 +78,19 @@ public final class OnceNumbers {
   }
 
   /**
-   * How it stands with a request.
+   * The progress of a request.
    *
-   * @param proposed whether that was done before, and may have taken effect or do so yet
-   * @param caughtUp whether this node has applied all that was decided before the request came
+   * @param proposed whether it was already proposed, so that it may have taken effect or still may
+   * @param caughtUp whether this node has applied everything committed before the request arrived
    */
   record Attempt(long deadlineNanos, boolean proposed, boolean caughtUp) {}
 
   /**
-   * Issues, or tells what was issued before. Blocks.
+   * Issues IDs, or replays those issued before. Blocks.
    *
-   * @param usual issues as if the request could not be made again
-   * @return null if this node must catch up first: it knows no such namespace, or not its latest
-   *     rule, or the request may be one that it has not heard of; or {@link #UNPRINTABLE}
+   * @param usual issues as if the request were not idempotent
+   * @return the result or {@link #UNPRINTABLE}; null if this node must catch up first, because it
+   *     lacks the namespace, its latest rule, or possibly an earlier record of the request
    */
   @Nullable Answer<OnceIds> issue(
       IssueRequest request, Attempt attempt, Supplier<Answer<List<String>>> usual) {
@@ -110,7 +112,7 @@ public final class OnceNumbers {
               "only the numbers of a sequence belong to a document; use an Idempotency-Key"));
     }
     boolean stored = namespace != null && !IssuingRules.isImplicit(namespace);
-    return ofMade(request, stored ? namespace : null, attempt, usual);
+    return ofGenerated(request, stored ? namespace : null, attempt, usual);
   }
 
   private @Nullable Answer<OnceIds> ofSequence(
@@ -129,27 +131,29 @@ public final class OnceNumbers {
       span = calendar.get().spanOf(rule.recurrence().periodOf(date.day(), date.hour().orElse(0)));
     }
     Command command = command(request, namespace, rule, span);
-    return switch (decided(command, request, span, attempt)) {
+    return switch (decide(command, request, span, attempt)) {
       case null -> null;
       case Answer.Denied<OnceOutcome>(Problem problem) -> Answer.denied(problem);
       case Answer.Granted<OnceOutcome>(OnceOutcome outcome) ->
-          isPrintable(outcome, namespace) ? Answer.of(told(outcome, namespace, rule)) : UNPRINTABLE;
+          isPrintable(outcome, namespace)
+              ? Answer.of(idsOf(outcome, namespace, rule))
+              : UNPRINTABLE;
     };
   }
 
   /**
-   * Whether the rule is the one that the numbers were given by. What was done before is told
-   * whatever the rule; but one that has given numbers never changes how they look.
+   * Returns whether this node has the rule that the numbers were issued under. A replay succeeds
+   * regardless of the rule, but once a rule has issued numbers, its format never changes.
    */
   private static boolean isPrintable(OnceOutcome outcome, NamespaceRecord namespace) {
-    boolean again =
+    boolean isReplay =
         switch (outcome) {
           case OnceOutcome.Answered(AnswerRecord answer, boolean replayed, _) ->
               replayed && !(answer.outcome() instanceof OnceOutcome.IdsKept);
           case OnceOutcome.RefBound bound -> bound.again();
           case OnceOutcome.IdsKept _ -> false;
         };
-    return !again || namespace.isFrozen();
+    return !isReplay || namespace.isFrozen();
   }
 
   private Command command(
@@ -169,11 +173,10 @@ public final class OnceNumbers {
   }
 
   /**
-   * Issues numbers of the present period as {@link #issue} does, without a thread that waits. Never
-   * blocks.
+   * Issues numbers of the current period like {@link #issue}, but without blocking.
    *
-   * @return completes with null if {@link #issue} must be asked, and told that the request was
-   *     proposed; null if it must be asked at once
+   * @return a future that completes with null if the caller must fall back to {@link #issue},
+   *     marking the request as proposed; null if the caller must use it right away
    */
   @Nullable CompletableFuture<@Nullable Answer<OnceIds>> issueLater(IssueRequest request) {
     if (request.date() != null
@@ -200,7 +203,7 @@ public final class OnceNumbers {
                 switch (proposal) {
                   case Proposal.Decided(_, OnceOutcome outcome, _)
                       when isPrintable(outcome, namespace) ->
-                      Answer.of(told(outcome, namespace, rule));
+                      Answer.of(idsOf(outcome, namespace, rule));
                   case Proposal.Decided(_, Outcome.Rejected rejected, _)
                       when rejected.reason() == RejectionReason.KEY_REUSED
                           || isFull(command, rejected) ->
@@ -209,7 +212,7 @@ public final class OnceNumbers {
                 });
   }
 
-  private @Nullable Answer<OnceIds> ofMade(
+  private @Nullable Answer<OnceIds> ofGenerated(
       IssueRequest request,
       @Nullable NamespaceRecord namespace,
       Attempt attempt,
@@ -218,7 +221,7 @@ public final class OnceNumbers {
       return Answer.denied(
           Problem.refused(
               Problem.Code.NOT_REPEATABLE,
-              "with an Idempotency-Key, up to %d IDs of this kind can be had at once; sequences have no such limit"
+              "with an Idempotency-Key, up to %d IDs of this kind can be requested at once; sequences have no such limit"
                   .formatted(OnceCommand.KeepIds.IDS_MAX)));
     }
     return switch (usual.get()) {
@@ -229,13 +232,13 @@ public final class OnceNumbers {
                 namespace == null ? null : namespace.name(),
                 namespace == null ? 0 : namespace.generation(),
                 ids);
-        yield switch (decided(once(request, keeping), request, PeriodSpan.ENDLESS, attempt)) {
+        yield switch (decide(once(request, keeping), request, PeriodSpan.ENDLESS, attempt)) {
           case null -> null;
           case Answer.Denied<OnceOutcome>(Problem problem) -> Answer.denied(problem);
           case Answer.Granted<OnceOutcome>(
-                  OnceOutcome.Answered(AnswerRecord answer, boolean again, long kept))
+                  OnceOutcome.Answered(AnswerRecord answer, boolean isReplay, long kept))
               when answer.outcome() instanceof OnceOutcome.IdsKept(List<String> first) ->
-              Answer.of(new OnceIds(first, again, until(kept)));
+              Answer.of(new OnceIds(first, isReplay, until(kept)));
           case Answer.Granted<OnceOutcome>(OnceOutcome outcome) ->
               throw new IllegalStateException("IDs were kept as " + outcome);
         };
@@ -254,11 +257,12 @@ public final class OnceNumbers {
   }
 
   /**
-   * What the replicated state decided; null if this node must catch up first, as in {@link #issue}.
+   * Proposes the command until it has an outcome. Returns null if this node must catch up first, as
+   * in {@link #issue}.
    *
-   * @param span that the numbers are of
+   * @param span the period of the numbers
    */
-  private @Nullable Answer<OnceOutcome> decided(
+  private @Nullable Answer<OnceOutcome> decide(
       Command command, IssueRequest request, PeriodSpan span, Attempt attempt) {
     boolean unknown = attempt.proposed();
     if (!unknown && !hasRoom(command, request.tenant())) {
@@ -269,7 +273,7 @@ public final class OnceNumbers {
       if (request.date() == null
           && Supply.isUntimely(proposal, context.periodClock())
           && !attempt.caughtUp()) {
-        return null; // The entry itself showed that the period has ended: try the next one.
+        return null; // The entry itself showed that the period has ended; try the next one.
       }
       if (proposal instanceof Proposal.Decided(_, Outcome outcome, _)) {
         return switch (outcome) {
@@ -283,7 +287,8 @@ public final class OnceNumbers {
                           ? refusal(command, rejected)
                           : DatedNumbers.refusal(proposal, span));
           default ->
-              throw new IllegalStateException("%s was answered by %s".formatted(command, outcome));
+              throw new IllegalStateException(
+                  "%s had the unexpected outcome %s".formatted(command, outcome));
         };
       }
       unknown |= proposal instanceof Proposal.Unknown;
@@ -299,12 +304,12 @@ public final class OnceNumbers {
                 ? Problem.unknown(Problem.Code.NO_QUORUM, detail, true)
                 : Problem.unavailable(Problem.Code.NO_QUORUM, detail));
       }
-      // Done twice it is done once, so nothing can go wrong by asking again.
+      // The command is idempotent, so it is safe to retry.
       LockSupport.parkNanos(RETRY_NANOS);
     }
   }
 
-  /** Whether the request has no room that it will have once others are forgotten. */
+  /** Returns whether the rejection is due to the limit on idempotency records, which expire. */
   private static boolean isFull(Command command, Outcome.Rejected rejected) {
     return command instanceof OnceCommand.Once
         && rejected.reason() == RejectionReason.LIMIT_REACHED;
@@ -312,7 +317,7 @@ public final class OnceNumbers {
 
   private static Problem refusal(Command command, Outcome.Rejected rejected) {
     return isFull(command, rejected)
-        ? Problem.limited(rejected.detail(), FORGOTTEN_SECONDS)
+        ? Problem.limited(rejected.detail(), RETRY_AFTER_SECONDS)
         : Problem.of(rejected);
   }
 
@@ -325,7 +330,7 @@ public final class OnceNumbers {
         || context.shares().hasRoom(TenantShares.REFS, RefKey.of(namespace, ref));
   }
 
-  /** What is encrypted takes too long for the threads that decisions arrive on. */
+  /** Returns whether IDs are encrypted, which is too slow for the threads that deliver results. */
   private static boolean isSlowlyPrinted(SequenceRule rule) {
     Template template = rule.compiled();
     return template != null && template.isOpaque();
@@ -334,29 +339,29 @@ public final class OnceNumbers {
   private static Problem noRoom(TenantId tenant) {
     return Problem.refused(
         Problem.Code.LIMIT_REACHED,
-        "tenant %s has numbers for as many documents as are left for all tenants; use an Idempotency-Key"
+        "tenant %s has used up its share of the cluster's capacity for document refs; use an Idempotency-Key"
             .formatted(tenant));
   }
 
-  private OnceIds told(OnceOutcome outcome, NamespaceRecord namespace, SequenceRule rule) {
+  private OnceIds idsOf(OnceOutcome outcome, NamespaceRecord namespace, SequenceRule rule) {
     return switch (outcome) {
-      case OnceOutcome.Answered(AnswerRecord answer, boolean again, long kept)
+      case OnceOutcome.Answered(AnswerRecord answer, boolean isReplay, long kept)
           when answer.outcome() instanceof Outcome.RangeReserved reserved ->
           new OnceIds(
               printed(namespace, rule, reserved.label(), reserved.range(), answer.epoch()),
-              again,
+              isReplay,
               until(kept));
       // Issued by a tenant's implicit default, which this sequence has replaced since.
-      case OnceOutcome.Answered(AnswerRecord answer, boolean again, long kept)
+      case OnceOutcome.Answered(AnswerRecord answer, boolean isReplay, long kept)
           when answer.outcome() instanceof OnceOutcome.IdsKept(List<String> ids) ->
-          new OnceIds(ids, again, until(kept));
-      case OnceOutcome.RefBound(long number, RefRecord ref, boolean again) ->
-          new OnceIds(ofRef(context.printing(), namespace, rule, ref), again, Optional.empty());
-      default -> throw new IllegalStateException("a sequence was answered by " + outcome);
+          new OnceIds(ids, isReplay, until(kept));
+      case OnceOutcome.RefBound(long number, RefRecord ref, boolean isReplay) ->
+          new OnceIds(ofRef(context.printing(), namespace, rule, ref), isReplay, Optional.empty());
+      default -> throw new IllegalStateException("unexpected outcome for a sequence: " + outcome);
     };
   }
 
-  /** The ID that a document has, in a list of its own. */
+  /** Returns a document's ID as a singleton list. */
   public static List<String> ofRef(
       SequencePrinting printing, NamespaceRecord namespace, SequenceRule rule, RefRecord ref) {
     return printing.ids(

@@ -7,17 +7,17 @@ import io.tidemark.period.Period;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** What a process holds of one period's line, and how far it knows the line to be used up. */
+/** This process's holdings in one period's line, and what it knows about the line's capacity. */
 final class OpenLine {
 
   private final PeriodLabel label;
   private final RangePool pool;
   private volatile PeriodSpan span;
 
-  /** No value below it can be reserved any more; the line's high-water mark or less. */
+  /** A lower bound of the line's high-water mark. */
   private volatile long knownMark;
 
-  /** The line has no more values left than this. */
+  /** An upper bound of the number of values left in the line. */
   private volatile long leftMax = Long.MAX_VALUE;
 
   private volatile boolean refused;
@@ -45,36 +45,36 @@ final class OpenLine {
     return pool;
   }
 
-  /** Takes note that nothing below can be reserved any more. */
+  /** Records that no value below the mark can be reserved any more. */
   void usedUpTo(long mark) {
     knownMark = Math.max(knownMark, mark);
   }
 
-  /** Takes note that the line can't be opened before its period begins. */
+  /** Records that the line can't be opened before its period begins. */
   void refused() {
     refused = true;
   }
 
-  /** Whether preparing it was refused. */
+  /** Returns whether an advance reservation was rejected. */
   boolean isRefused() {
     return refused;
   }
 
-  /** Takes note that fewer are left than a reservation needed; they never become more. */
+  /** Records that fewer than {@code count} values are left. That number never grows. */
   void hasFewerThan(long count) {
     leftMax = Math.min(leftMax, count - 1);
   }
 
   /**
-   * How many values can still be reserved, at most.
+   * Returns an upper bound of the values that can still be reserved.
    *
-   * @param mark of the line, as far as the caller knows
+   * @param mark the line's high-water mark, as far as the caller knows
    */
   long left(SequenceRule rule, long mark) {
     return Math.min(leftMax, rule.remainingFrom(Math.max(knownMark, mark)));
   }
 
-  /** The period lies where the replicated state says, whatever this node's calendar says. */
+  /** Adopts the period's bounds from the replicated state, overriding this node's calendar. */
   void granted(TimeWindow window) {
     if (span.period() != null) {
       span = new PeriodSpan(span.period(), window);

@@ -5,26 +5,26 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which line of a sequence is issued from: the one of the present period, and the one of the next
- * period shortly before it begins.
+ * Tracks the lines of a sequence that are in use: that of the current period and, shortly before it
+ * begins, that of the next.
  *
  * <ol>
- *   <li>After a period's end, what is held of it is dropped: its label is printed no more.
- *   <li>The next period's line is filled before it begins, so that nobody waits at midnight; it is
- *       not issued from before.
+ *   <li>When a period ends, its holdings are dropped, so its label is no longer printed.
+ *   <li>The next period's line is filled in advance, so that no request waits at midnight. It is
+ *       not issued from until its period begins.
  * </ol>
  *
- * <p>Safe for use by many threads.
+ * <p>Thread-safe.
  */
 final class OpenLines {
 
-  /** How long before a period begins its first range is asked for. */
+  /** How long before a period begins its first range is reserved. */
   static final long PREPARE_MILLIS = 20_000;
 
   private final PeriodCalendar calendar;
   private final LongSupplier millis;
   private final Function<PeriodSpan, OpenLine> opening;
-  private final Object turn = new Object();
+  private final Object lock = new Object();
   private volatile @Nullable OpenLine current;
   private volatile @Nullable OpenLine next;
   private boolean dropped;
@@ -35,7 +35,7 @@ final class OpenLines {
     this.opening = opening;
   }
 
-  /** The line to issue from now. */
+  /** Returns the line to issue from now. */
   OpenLine current() {
     OpenLine line = current;
     if (line != null && line.period() == null) {
@@ -45,7 +45,7 @@ final class OpenLines {
     return line != null && now < line.span().window().endMillis() ? line : turnTo(now);
   }
 
-  /** The next period's line, if it begins soon. */
+  /** Returns the next period's line if that period begins soon, or else null. */
   @Nullable OpenLine soon() {
     OpenLine line = current();
     if (line.period() == null
@@ -56,7 +56,7 @@ final class OpenLines {
     return ready != null ? ready : prepare(line);
   }
 
-  /** How many values could be issued, now or when their period begins. */
+  /** Returns how many values are held for the current and the next period. */
   long remaining() {
     OpenLine line = current;
     OpenLine ready = next;
@@ -64,11 +64,11 @@ final class OpenLines {
         + (ready == null ? 0 : ready.pool().remaining());
   }
 
-  /** Ends every range, and all that is added later. */
+  /** Drops all ranges, including any that are added later. */
   void drop() {
     OpenLine line;
     OpenLine ready;
-    synchronized (turn) {
+    synchronized (lock) {
       dropped = true;
       line = current;
       ready = next;
@@ -80,7 +80,7 @@ final class OpenLines {
   private OpenLine turnTo(long now) {
     OpenLine over;
     OpenLine turned;
-    synchronized (turn) {
+    synchronized (lock) {
       over = current;
       if (over != null && now < over.span().window().endMillis()) {
         return over; // Another thread was faster.
@@ -101,7 +101,7 @@ final class OpenLines {
   }
 
   private @Nullable OpenLine prepare(OpenLine line) {
-    synchronized (turn) {
+    synchronized (lock) {
       if (next == null && current == line) {
         next = open(calendar.after(line.span()));
       }

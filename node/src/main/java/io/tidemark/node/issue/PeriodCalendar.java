@@ -17,12 +17,12 @@ import java.time.zone.ZoneRules;
 import java.util.Optional;
 
 /**
- * Where the periods of a rule lie in time, by this machine's time zone tables.
+ * Maps the periods of a rule to time spans, using this machine's time zone data.
  *
  * <ol>
- *   <li>Every moment lies in one span, and spans follow each other without a gap.
- *   <li>A period that was left is not entered again, though local time may repeat: its span ends
- *       where the next one begins first.
+ *   <li>Every instant lies in exactly one span, and spans are contiguous.
+ *   <li>A period is never re-entered, even if local time repeats: its span ends at the first start
+ *       of the next one.
  * </ol>
  */
 public final class PeriodCalendar {
@@ -35,7 +35,7 @@ public final class PeriodCalendar {
     this.zone = zone;
   }
 
-  /** The calendar of a rule; empty if this machine doesn't know its zone. */
+  /** Returns the calendar of a rule, or empty if this machine doesn't know its zone. */
   public static Optional<PeriodCalendar> of(SequenceRule rule) {
     try {
       return Optional.of(new PeriodCalendar(rule.recurrence(), ZoneId.of(rule.zone()).getRules()));
@@ -44,15 +44,15 @@ public final class PeriodCalendar {
     }
   }
 
-  /** Why a namespace can't be issued from if this machine doesn't know its zone. */
+  /** Returns the problem for a namespace whose zone this machine doesn't know. */
   public static Problem unknownZone(NamespaceName namespace, SequenceRule rule) {
     return Problem.unavailable(
         Problem.Code.RANGE_EXHAUSTED,
-        "this node's time zone tables don't know %s, the zone of namespace %s; update its JDK, or ask another node"
+        "this node's time zone tables don't know %s, the zone of namespace %s; update its JDK, or use another node"
             .formatted(rule.zone(), namespace));
   }
 
-  /** The span that a moment lies in. */
+  /** Returns the span that contains an instant. */
   public PeriodSpan at(long millis) {
     if (recurrence.reset() == Reset.NONE) {
       return PeriodSpan.ENDLESS;
@@ -65,7 +65,7 @@ public final class PeriodCalendar {
     return span;
   }
 
-  /** The span that follows; of an hour or a day that local time leaves out there is none. */
+  /** Returns the next span, skipping hours or days that don't exist in local time. */
   public PeriodSpan after(PeriodSpan span) {
     PeriodSpan next = span;
     do {
@@ -82,12 +82,12 @@ public final class PeriodCalendar {
     return zone.getOffset(Instant.ofEpochMilli(millis));
   }
 
-  /** Where a period of the rule's reset lies; empty if local time leaves it out. */
+  /** Returns the span of a period, which is empty if the period doesn't exist in local time. */
   public PeriodSpan spanOf(Period period) {
     return new PeriodSpan(period, new TimeWindow(begin(period), begin(period.next())));
   }
 
-  /** The first moment whose local time is not before the period. */
+  /** Returns the first instant whose local time is not before the period. */
   private long begin(Period period) {
     LocalDateTime local = period.firstDay().atTime(period.hour(), 0);
     ZoneOffsetTransition transition = zone.getTransition(local);

@@ -6,73 +6,74 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * The time by which a process decides which period's IDs it may print.
+ * The clock that decides which period's IDs a process may print.
  *
  * <ol>
- *   <li>It is the node's wall clock as long as that agrees with replicated time, the time of the
- *       majority; a clock that is behind or ahead of it is overruled. So a stepped clock prints no
- *       wrong date.
- *   <li>Replicated time is only learnt now and then, and late by up to the interval at which idle
- *       nodes report their clocks. Once in each interval all do, and it is known best. So what
- *       counts is how far it was ahead of the monotonic clock at most, in the last interval or two.
- *   <li>It never goes back, so a period that was left is not entered again.
+ *   <li>It follows the node's wall clock as long as that agrees with replicated time, the time of
+ *       the majority. A wall clock that is behind or ahead is overruled, so a stepped clock prints
+ *       no wrong date.
+ *   <li>Replicated time advances only occasionally, and lags by up to the interval at which idle
+ *       nodes report their clocks. It is most accurate once per interval, when all nodes have
+ *       reported. The estimate therefore uses its maximum lead over the monotonic clock within the
+ *       last one or two intervals.
+ *   <li>It never goes back, so a period is never re-entered.
  * </ol>
  *
- * <p>Uniqueness does not rest on it: two IDs of a line differ whatever any clock says. Safe for use
- * by many threads.
+ * <p>Uniqueness does not depend on this clock: two IDs of a line differ whatever any clock says.
+ * Thread-safe.
  */
 public final class PeriodClock {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** Replicated time is looked up no more often than that. */
-  private static final long LOOK_NANOS = 200_000_000;
+  /** The minimum interval between lookups of replicated time. */
+  private static final long POLL_NANOS = 200_000_000;
 
   private final LongSupplier replicatedMillis;
   private final LongSupplier nanos;
   private final InstantSource wall;
   private final long intervalMillis;
   private final AtomicLong latest = new AtomicLong();
-  private volatile Sight sight;
+  private volatile Observed observed;
 
-  /** How far ahead of the majority's time, as far as it is known, a clock is believed. */
+  /** How far the wall clock may be ahead of the estimated majority time and still be trusted. */
   private static final long TRUST_MILLIS = 4_000;
 
   /**
-   * What was seen of replicated time.
+   * The observations of replicated time.
    *
-   * @param millis 0 if nothing was
-   * @param leadMillis how far it was ahead of the monotonic clock at most since {@code begunNanos}
-   * @param earlierLeadMillis the same of the interval before
-   * @param firstNanos when it was seen first
-   * @param lookedNanos when it was looked up
+   * @param millis the latest value; 0 if there is none
+   * @param leadMillis its maximum lead over the monotonic clock since {@code begunNanos}
+   * @param earlierLeadMillis the same for the previous interval
+   * @param firstNanos when it was first observed
+   * @param polledNanos when it was last looked up
    */
-  private record Sight(
+  private record Observed(
       long millis,
       long leadMillis,
       long earlierLeadMillis,
       long begunNanos,
       long firstNanos,
-      long lookedNanos) {
+      long polledNanos) {
 
-    /** What is known after it was looked up again. */
-    Sight next(long seenMillis, long now, long intervalMillis) {
+    /** Returns the state after another observation. */
+    Observed next(long seenMillis, long now, long intervalMillis) {
       if (seenMillis <= millis) {
-        return new Sight(millis, leadMillis, earlierLeadMillis, begunNanos, firstNanos, now);
+        return new Observed(millis, leadMillis, earlierLeadMillis, begunNanos, firstNanos, now);
       }
       long lead = seenMillis - now / NANOS_PER_MILLI;
       if (millis == 0) {
-        return new Sight(seenMillis, lead, lead, now, now, now);
+        return new Observed(seenMillis, lead, lead, now, now, now);
       }
       return (now - begunNanos) / NANOS_PER_MILLI < intervalMillis
-          ? new Sight(
+          ? new Observed(
               seenMillis,
               Math.max(leadMillis, lead),
               earlierLeadMillis,
               begunNanos,
               firstNanos,
               now)
-          : new Sight(seenMillis, lead, leadMillis, now, firstNanos, now);
+          : new Observed(seenMillis, lead, leadMillis, now, firstNanos, now);
     }
 
     long majorityMillis(long now) {
@@ -81,7 +82,7 @@ public final class PeriodClock {
   }
 
   /**
-   * A clock of a process.
+   * Creates the clock of a process.
    *
    * @param replicatedMillis replicated time as this node has applied it; 0 if unknown
    */
@@ -92,29 +93,29 @@ public final class PeriodClock {
     this.wall = wall;
     this.intervalMillis = limits.clockReportMillis();
     long now = nanos.getAsLong();
-    this.sight = new Sight(0, 0, 0, now, now, now - LOOK_NANOS);
+    this.observed = new Observed(0, 0, 0, now, now, now - POLL_NANOS);
   }
 
   /**
-   * Replicated time as far as it is known here, which the one of the log is never behind: what is
-   * decided by it is in the order of the log. The time of this clock while none is known.
+   * Returns replicated time as known here. The log's time is never behind it, so decisions based on
+   * it follow log order. Falls back to {@link #millis} while replicated time is unknown.
    */
   public long replicatedMillis() {
     long seen = seen(nanos.getAsLong()).millis();
     return seen > 0 ? seen : millis();
   }
 
-  /** The time that a majority's clocks have reached, at most a second or so ago; 0 if unknown. */
+  /** Returns the time that a majority's clocks reached at most about a second ago; 0 if unknown. */
   public long majorityMillis() {
     long now = nanos.getAsLong();
-    Sight seen = seen(now);
+    Observed seen = seen(now);
     return seen.millis() == 0 ? 0 : seen.majorityMillis(now);
   }
 
-  /** Unix time. */
+  /** Returns the current time in Unix milliseconds. */
   public long millis() {
     long now = nanos.getAsLong();
-    Sight seen = seen(now);
+    Observed seen = seen(now);
     long millis = wall.millis();
     if (seen.millis() > 0) {
       long majority = seen.majorityMillis(now);
@@ -127,28 +128,28 @@ public final class PeriodClock {
     return Math.max(last, millis);
   }
 
-  private Sight seen(long nowNanos) {
-    if (nowNanos - sight.lookedNanos() >= LOOK_NANOS) {
+  private Observed seen(long nowNanos) {
+    if (nowNanos - observed.polledNanos() >= POLL_NANOS) {
       saw(replicatedMillis.getAsLong());
     }
-    return sight;
+    return observed;
   }
 
-  /** To be called at short intervals, so that no move of replicated time is seen late. */
+  /** Samples replicated time. Call it at short intervals, so that no advance is observed late. */
   public void look() {
     saw(replicatedMillis.getAsLong());
   }
 
-  /** Takes note of replicated time, as a reply told it. */
+  /** Records the replicated time that a response reported. */
   void saw(long millis) {
     long now = nanos.getAsLong();
     synchronized (latest) {
-      sight = sight.next(millis, now, intervalMillis);
+      observed = observed.next(millis, now, intervalMillis);
     }
   }
 
-  /** More until a whole interval was seen. */
-  private long trustMillis(Sight seen, long now) {
+  /** Returns the tolerance, which is larger until a whole interval has been observed. */
+  private long trustMillis(Observed seen, long now) {
     long seenForMillis = (now - seen.firstNanos()) / NANOS_PER_MILLI;
     return seenForMillis < intervalMillis + TRUST_MILLIS
         ? intervalMillis + TRUST_MILLIS

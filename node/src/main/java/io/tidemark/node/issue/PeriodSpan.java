@@ -6,21 +6,21 @@ import io.tidemark.period.Period;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A period, and where it lies in time.
+ * A period and its time span.
  *
- * @param period null for the one, endless span of a line that never resets
+ * @param period null for the single, endless span of a line that never resets
  */
 public record PeriodSpan(@Nullable Period period, TimeWindow window) {
 
   /** All time, for a line that never resets. */
   static final PeriodSpan ENDLESS = new PeriodSpan(null, new TimeWindow(0, Long.MAX_VALUE));
 
-  /** The key of its line. */
+  /** Returns the label that identifies the period's line. */
   public PeriodLabel label() {
     return period == null ? PeriodLabel.NONE : new PeriodLabel(period.label());
   }
 
-  /** The window as a proposal carries it. */
+  /** Returns the window in the form that commands carry. */
   public TimeWindow proposed() {
     return period == null ? TimeWindow.EMPTY : window;
   }

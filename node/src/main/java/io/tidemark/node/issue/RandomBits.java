@@ -1,9 +1,9 @@
 package io.tidemark.node.issue;
 
-/** Port: random numbers. Safe for use by many threads. */
+/** Port: random numbers. Thread-safe. */
 @FunctionalInterface
 public interface RandomBits {
 
-  /** 64 random bits. */
+  /** Returns 64 random bits. */
   long next();
 }

@@ -9,7 +9,10 @@ import io.tidemark.node.service.IdText;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Issues {@code uuid4} and {@code nanoid}: unique by probability only, and held by nothing. */
+/**
+ * Issues {@code uuid4} and {@code nanoid}, which are only probabilistically unique and need no
+ * reservation.
+ */
 final class RandomIssuer implements Issuer {
 
   private final Kind kind;

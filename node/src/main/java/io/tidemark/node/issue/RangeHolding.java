@@ -8,14 +8,14 @@ import java.util.concurrent.atomic.AtomicLong;
  * A reserved range that this process issues from.
  *
  * <ol>
- *   <li>Made only from a committed reservation of this process.
- *   <li>Every value is taken once at most.
+ *   <li>It is created only from a committed reservation of this process.
+ *   <li>Every value is taken at most once.
  *   <li>After {@link #poison} has returned, nothing is taken.
  * </ol>
  */
 final class RangeHolding {
 
-  /** So low that no number of single takes, each of which adds one, gets it to 0. */
+  /** So low that single takes, which each add one, can never raise it to 0. */
   private static final long POISONED = Long.MIN_VALUE / 2;
 
   private final IdRange range;
@@ -23,7 +23,7 @@ final class RangeHolding {
   private final PeriodLabel label;
   private final long size;
 
-  /** How many were taken; above the size once single values were asked for in vain. */
+  /** How many values were taken. Failed single takes can push it above the size. */
   private final AtomicLong taken = new AtomicLong();
 
   RangeHolding(IdRange range, long namespaceNumber, PeriodLabel label) {
@@ -55,7 +55,7 @@ final class RangeHolding {
   }
 
   /**
-   * Takes so many values in a row, or none.
+   * Takes {@code count} consecutive values, or none.
    *
    * @return the offset of the first one, or -1 if fewer are left
    */
@@ -63,7 +63,7 @@ final class RangeHolding {
     return count == 1 ? takeOne() : takeMany(count);
   }
 
-  /** One atomic add: nothing is burned by one that comes too late. */
+  /** Uses one atomic add. An add past the end burns nothing. */
   private long takeOne() {
     long offset = taken.getAndAdd(1);
     return offset < size ? Math.max(-1, offset) : -1;
@@ -82,9 +82,9 @@ final class RangeHolding {
   }
 
   /**
-   * Ends the holding.
+   * Invalidates the holding.
    *
-   * @return how many values were taken from it; -1 if it was ended before
+   * @return how many values were taken from it; -1 if it was already invalid
    */
   long poison() {
     long offset = taken.getAndSet(POISONED);

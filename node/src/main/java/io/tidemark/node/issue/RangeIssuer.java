@@ -17,15 +17,15 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues a sequence in mode {@code range}: from a range in use, with the next one ready behind it.
+ * Issues a sequence in mode {@code range}, from one active range with the next one prefetched.
  *
  * <ol>
- *   <li>A range is held only after its committed reply arrived, and issued from only while this
- *       node's {@linkplain Confirmation knowledge of the rule} is confirmed. It is kept, however
- *       long that takes, until it is used up or the rule ends.
- *   <li>Values rise: a range is asked for only once the one before it arrived, so it lies above.
- *   <li>A range whose reply was lost is never issued from.
- *   <li>A range of a period is issued from within the period alone, and printed with its label.
+ *   <li>A range is held only after its commit was reported, and issued from only while this node's
+ *       {@linkplain Confirmation copy of the rule} is confirmed. It is kept indefinitely, until it
+ *       is used up or the rule changes.
+ *   <li>Values increase, because a range is requested only after the previous one arrived.
+ *   <li>A range whose response was lost is never issued from.
+ *   <li>A range of a period is issued from only within that period, and printed with its label.
  * </ol>
  */
 final class RangeIssuer implements Issuer {
@@ -43,9 +43,9 @@ final class RangeIssuer implements Issuer {
   private volatile boolean stale;
 
   /**
-   * An issuer without ranges.
+   * Creates an issuer without ranges.
    *
-   * @param calendar of the rule
+   * @param calendar the calendar of the rule
    */
   RangeIssuer(
       NamespaceRecord namespace,
@@ -87,12 +87,12 @@ final class RangeIssuer implements Issuer {
     }
   }
 
-  /** How many requests wait. */
+  /** Returns how many requests are waiting. */
   int waiting() {
     return waiting.requests();
   }
 
-  /** Values that were taken of a line. */
+  /** Values that were taken from a line. */
   private record Taken(OpenLine line, List<RangePool.Block> blocks, int count, long nanos) {}
 
   private @Nullable Taken take(int count) {
@@ -107,7 +107,7 @@ final class RangeIssuer implements Issuer {
 
   private Answer<IdText> print(Taken taken, IdText text) {
     demand.issued(taken.count());
-    if (looks(taken)
+    if (shouldCheckHoldings(taken)
         && (isShort(taken.line(), taken.nanos()) || isShort(lines.soon(), taken.nanos()))) {
       replenishment.trigger();
     }
@@ -143,7 +143,7 @@ final class RangeIssuer implements Issuer {
     return dropped;
   }
 
-  /** Issues, or says why that can't come about by waiting; null while it can. */
+  /** Issues, or fails if waiting can't help. Returns null if the request should keep waiting. */
   private @Nullable Answer<List<String>> attempt(
       WaitingRequests.Request request, long deadlineNanos) {
     Problem unconfirmed = context.confirmation().await(deadlineNanos);
@@ -162,28 +162,28 @@ final class RangeIssuer implements Issuer {
     OpenLine line = lines.current();
     long unreserved = left(line);
     if (replenishment.isUnderWay()) {
-      return null; // It may be applied here, and so be missing in both, before its answer came.
+      return null; // If it is applied but not yet returned, both counts miss its values.
     }
     long left = unreserved + line.pool().remaining();
     return left < request.count() ? Answer.denied(exhausted(left, request.count())) : null;
   }
 
-  /** Whether to look closer after these. */
-  private boolean looks(Taken taken) {
+  /** Returns whether to check the remaining holdings after this request. */
+  private boolean shouldCheckHoldings(Taken taken) {
     return taken.count() > 1
         || !demand.wasBusy()
         || taken.blocks().getFirst().offset() % RangeSizing.LOOK_EACH == 0
         || !taken.line().pool().isPlenty(RangeSizing.MUCH_LEFT);
   }
 
-  /** Whether too little is held of a line that has more. */
+  /** Returns whether too little is held of a line that is not exhausted. */
   private boolean isShort(@Nullable OpenLine line, long nowNanos) {
     return line != null
         && line.left(rule, 0) > 0
         && sizing.isShort(line.pool().remaining(), nowNanos);
   }
 
-  /** How many values of the line nobody has reserved, as far as this node knows. */
+  /** Returns how many values of the line are unreserved, as far as this node knows. */
   private long left(OpenLine line) {
     LineKey key = new LineKey(namespace.tenant(), namespace.number(), line.label());
     return line.left(rule, context.applied().highWaterMark(key));
@@ -217,8 +217,8 @@ final class RangeIssuer implements Issuer {
   /**
    * Proposes a reservation.
    *
-   * @param countMin if fewer are left, none are taken: they would be of no use here, and may be on
-   *     another node
+   * @param countMin if fewer values are left, none are reserved: they would be useless here, but
+   *     another node may need them
    */
   private CompletableFuture<Supply> reserve(
       OpenLine line, long countMin, long wanted, long nowNanos) {
@@ -248,13 +248,14 @@ final class RangeIssuer implements Issuer {
     stale |= Supply.isStale(proposal);
     if (Supply.isRefusedFor(RejectionReason.SEQUENCE_EXHAUSTED, proposal)) {
       line.hasFewerThan(countMin);
-      return new Supply.Held(); // Those who wait are told by what this line has, not the next one.
+      return new Supply
+          .Held(); // Waiting requests check the current line themselves; it may be another.
     }
     if (Supply.isUntimely(proposal, context.periodClock()) && lines.current() != line) {
-      return new Supply.Held(); // The period ended on the way: the next one's line is at hand.
+      return new Supply.Held(); // The period ended in flight; retry on the next period's line.
     }
     if (proposal instanceof Proposal.Decided && lines.current() != line) {
-      line.refused(); // It is asked for again once it begins; the present one goes on.
+      line.refused(); // Retry when its period begins. The current line is unaffected.
       return new Supply.Held();
     }
     return Supply.without(proposal);
@@ -264,7 +265,7 @@ final class RangeIssuer implements Issuer {
     return Supply.exhausted(namespace.name(), rule, left, count);
   }
 
-  /** Says where issuing stopped; the rest is burned. Best effort. */
+  /** Records where issuing stopped; the rest of the range is burned. Best effort. */
   private void seal(RangeHolding holding, long taken) {
     Command seal =
         new Command.SealRange(

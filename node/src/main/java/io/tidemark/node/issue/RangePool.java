@@ -8,40 +8,40 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ranges that a sequence is issued from: one in use, the others in line behind it.
+ * The ranges that a sequence is issued from: one active range and a queue behind it.
  *
  * <ol>
- *   <li>A request gets all its values or none, so that nothing is burned for one that fails.
- *   <li>Values rise: ranges are used in the order in which they were added.
- *   <li>Only the range in use is taken from without the lock; those in line are not.
- *   <li>A range that is dropped is poisoned, then reported with the end of what was taken. After
- *       {@link #drop} has returned, nothing is taken.
+ *   <li>A request gets all its values or none, so a failed request burns nothing.
+ *   <li>Values increase, because ranges are used in the order in which they were added.
+ *   <li>Only the active range is accessed without the lock.
+ *   <li>A dropped range is poisoned, then reported with the number of values taken. After {@link
+ *       #drop} has returned, nothing is taken.
  * </ol>
  */
 final class RangePool {
 
-  /** Values in a row. */
+  /** Consecutive values of a range. */
   record Block(IdRange range, long offset, int count) {}
 
   private final ObjLongConsumer<RangeHolding> ended;
-  private final Object turn = new Object();
-  private final ArrayDeque<RangeHolding> line = new ArrayDeque<>();
+  private final Object lock = new Object();
+  private final ArrayDeque<RangeHolding> queue = new ArrayDeque<>();
   private volatile @Nullable RangeHolding current;
 
   private volatile boolean dropped;
 
   /**
-   * A pool without ranges.
+   * Creates an empty pool.
    *
-   * @param ended is told of every range that was dropped with values left, and of how many were
-   *     taken; called outside of the lock
+   * @param ended called, outside the lock, with every range that is dropped with values left, and
+   *     the number of values taken from it
    */
   RangePool(ObjLongConsumer<RangeHolding> ended) {
     this.ended = ended;
   }
 
   /**
-   * Takes values, in rising order.
+   * Takes values in ascending order.
    *
    * @return null if fewer are held
    */
@@ -53,20 +53,20 @@ final class RangePool {
         return List.of(new Block(holding.range(), offset, count));
       }
     }
-    synchronized (turn) {
-      moveUp();
+    synchronized (lock) {
+      advance();
       return takeAcross(count);
     }
   }
 
-  /** Adds a range at the end of the line; one that comes after the drop is ended at once. */
+  /** Enqueues a range. If the pool was dropped, the range is dropped immediately. */
   void add(RangeHolding holding) {
-    synchronized (turn) {
+    synchronized (lock) {
       if (!dropped) {
         if (current == null) {
           current = holding;
         } else {
-          line.add(holding);
+          queue.add(holding);
         }
         return;
       }
@@ -74,75 +74,75 @@ final class RangePool {
     end(holding);
   }
 
-  /** Ends every range, and all that is added later. */
+  /** Drops all ranges, including any that are added later. */
   void drop() {
     List<RangeHolding> over;
-    synchronized (turn) {
+    synchronized (lock) {
       dropped = true;
-      over = new ArrayList<>(line);
+      over = new ArrayList<>(queue);
       RangeHolding holding = current;
       if (holding != null) {
         over.addFirst(holding);
       }
       current = null;
-      line.clear();
+      queue.clear();
     }
     over.forEach(this::end);
   }
 
-  /** How many values could be taken now. */
+  /** Returns how many values could be taken now. */
   long remaining() {
-    synchronized (turn) {
+    synchronized (lock) {
       RangeHolding holding = current;
       long remaining = holding == null ? 0 : holding.remaining();
-      for (RangeHolding behind : line) {
+      for (RangeHolding behind : queue) {
         remaining += behind.remaining();
       }
       return remaining;
     }
   }
 
-  /** Whether of the range in use alone more than so many values can be taken. */
+  /** Returns whether the active range by itself has more than this many values left. */
   boolean isPlenty(long values) {
     RangeHolding holding = current;
     return holding != null && holding.remaining() > values;
   }
 
-  /** Moves up in line past ranges that are used up. */
-  private void moveUp() {
+  /** Advances past ranges that are used up. */
+  private void advance() {
     RangeHolding holding = current;
     while (holding != null && holding.remaining() == 0) {
-      holding = line.poll();
+      holding = queue.poll();
     }
     current = holding;
   }
 
-  /** Takes the rest of the range in use and what else is needed from those in line, or nothing. */
+  /** Takes the rest of the active range plus what is needed from the queue, or nothing. */
   private @Nullable List<Block> takeAcross(int count) {
-    long inLine = 0;
-    for (RangeHolding behind : line) {
-      inLine += behind.remaining();
+    long queued = 0;
+    for (RangeHolding behind : queue) {
+      queued += behind.remaining();
     }
     RangeHolding holding = current;
     List<Block> blocks = new ArrayList<>();
     int missing = count;
     while (holding != null && missing > 0) {
       long left = holding.remaining();
-      if (left + inLine < missing) {
-        return null; // Only possible before the first block: what is in line is this thread's.
+      if (left + queued < missing) {
+        return null; // Only possible before the first block, because the lock guards the queue.
       }
       int here = (int) Math.min(left, missing);
       if (here > 0) {
         long offset = holding.take(here);
         if (offset < 0) {
-          continue; // Another thread took from the range in use meanwhile: look again.
+          continue; // Another thread took from the active range meanwhile; check again.
         }
         blocks.add(new Block(holding.range(), offset, here));
         missing -= here;
       }
       if (missing > 0) {
-        holding = line.poll();
-        inLine -= holding == null ? 0 : holding.remaining();
+        holding = queue.poll();
+        queued -= holding == null ? 0 : holding.remaining();
       }
     }
     current = holding;

@@ -3,44 +3,43 @@ package io.tidemark.node.issue;
 import io.tidemark.core.SequenceRule;
 
 /**
- * How many values of a line a node reserves, and when.
+ * Decides when a node reserves values of a line, and how many.
  *
  * <ol>
- *   <li>For those who wait it reserves what they asked for; if not enough is left for all, for one,
- *       and for none if even that can't be served.
- *   <li>Ahead of requests it reserves for a {@linkplain Demand#isBusy busy} sequence alone, and as
- *       much as covers the demand: more at once when that rises, less when it falls.
- *   <li>What it holds ahead is a fair share of what the line has left, and nothing of the last
- *       {@link #LAST_VALUES}: those are there for whichever node is asked.
+ *   <li>It reserves what the waiting requests need. If the line can't serve them all, it reserves
+ *       for the smallest one, or nothing if even that is too large.
+ *   <li>It reserves in advance only for a {@linkplain Demand#isBusy busy} sequence, and only enough
+ *       to cover the demand.
+ *   <li>An advance reservation is limited to a fair share of the remaining values, and excludes the
+ *       last {@link #LAST_VALUES}, which stay available to every node.
  * </ol>
  */
 final class RangeSizing {
 
   /**
-   * While more than this is left of the range in use, requests for one value look only now and then
-   * whether enough is held: after {@link #LOOK_EACH} of them.
+   * While the active range has more values left than this, requests for a single value check the
+   * holdings only every {@link #LOOK_EACH} values.
    */
   static final int MUCH_LEFT = 1_024;
 
   static final int LOOK_EACH = 16;
 
-  /** So many values at a line's end are given away only to requests that have come. */
+  /** This many values at the end of a line are never reserved in advance. */
   static final int LAST_VALUES = 1_000;
 
-  /** No node takes more than such a part of what is left of a line, ahead of requests. */
+  /** A node holds in advance at most the remaining values divided by this. */
   private static final int SHARES = 16;
 
-  /**
-   * A range is never made larger than so many times what demand asks for, only because the rule
-   * wants large ranges.
-   */
+  /** The rule's minimum range size applies only if it is at most this many times the demand. */
   private static final int STRETCH_MAX = 10;
 
   private final SequenceRule rule;
   private final Demand demand;
 
   /**
-   * @param rule with its bounds
+   * Creates the policy.
+   *
+   * @param rule the rule with its bounds resolved
    */
   RangeSizing(SequenceRule rule, Demand demand) {
     this.rule = rule;
@@ -48,8 +47,8 @@ final class RangeSizing {
   }
 
   /**
-   * Whether what was issued lately could not be issued once more from what is held, or is about to
-   * become too little for the present rate.
+   * Returns whether the holdings could not serve the recent requests again, or will soon be too
+   * small for the current rate.
    */
   boolean isShort(long held, long nowNanos) {
     if (!demand.isBusy(nowNanos)) {
@@ -57,20 +56,21 @@ final class RangeSizing {
     }
     long covering = demand.covering(nowNanos);
     long lately = demand.lately(nowNanos);
-    // Where looks are rare, so many more may be issued until the next, and so many fewer be held.
+    // With infrequent checks, demand can rise and holdings can shrink by LOOK_EACH before the next
+    // one.
     long unseen = lately < MUCH_LEFT ? 0 : 2 * LOOK_EACH;
     long enough = Math.max(lately + unseen, covering - covering / 4);
     return held < Math.min(enough, rule.rangeSizeMax());
   }
 
   /**
-   * How many to reserve now; 0 if enough is held.
+   * Returns how many values to reserve now; 0 if enough are held.
    *
-   * @param left how many values nobody has reserved, as far as is known
+   * @param left how many values are unreserved, as far as this node knows
    */
   long wanted(WaitingRequests.Balance balance, long left, long nowNanos) {
     if (balance.missing() > left) {
-      // Not all can be served: what they leave is of use to other nodes.
+      // Not all requests can be served; leave the rest for other nodes.
       long fewest = balance.fewestMissing();
       return fewest > left ? 0 : Math.min(fewest, rule.rangeSizeMax());
     }

@@ -3,13 +3,13 @@ package io.tidemark.node.issue;
 import java.util.Arrays;
 
 /**
- * How many were counted lately.
+ * A sliding-window counter.
  *
- * <p>Safe for use by many threads.
+ * <p>Thread-safe.
  */
 final class RecentCounts {
 
-  /** One more than covers the time that is looked back. */
+  /** One more slot than is needed to cover the window. */
   private static final int SLOTS = 5;
 
   private final long slotNanos;
@@ -18,9 +18,9 @@ final class RecentCounts {
   private final long[] counts = new long[SLOTS];
 
   /**
-   * Nothing yet.
+   * Creates an empty counter.
    *
-   * @param nanos how far back is looked at least, and at most a quarter further
+   * @param nanos the minimum length of the window; it can be up to a quarter longer
    */
   RecentCounts(long nanos, long nowNanos) {
     this.begunNanos = nowNanos;
@@ -49,7 +49,7 @@ final class RecentCounts {
     return sum;
   }
 
-  /** Of the time since the start, because a monotonic clock may overflow at any moment. */
+  /** Uses the time since the start, because a monotonic clock may overflow at any moment. */
   private long slotOf(long nowNanos) {
     return Math.floorDiv(nowNanos - begunNanos, slotNanos);
   }

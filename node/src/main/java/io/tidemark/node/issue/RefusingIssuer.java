@@ -6,7 +6,7 @@ import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Problem;
 import java.util.List;
 
-/** Issues no number of a sequence, and says why. */
+/** Fails every request for a sequence with a fixed problem. */
 final class RefusingIssuer implements Issuer {
 
   private final Problem problem;

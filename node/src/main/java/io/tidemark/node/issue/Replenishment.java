@@ -12,28 +12,29 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one holding supplied, and the requests that find it empty waiting.
+ * Refills one holding, and makes requests wait while it is empty.
  *
  * <ol>
- *   <li>At most one reservation is on its way. If little was found to be held meanwhile, whether to
- *       make another is looked at when it returns.
- *   <li>A reservation that failed on its way is made again no sooner than after {@link
- *       #RETRY_NANOS}; one that the replicated state refused ends the wait of all who wait, and of
- *       all who come within {@link #REFUSED_NANOS}.
- *   <li>One that failed on its way is made again when a leader is in sight, even if nobody asks.
- *   <li>Nobody waits beyond the deadline, or once no leader has been in sight for a while.
+ *   <li>At most one reservation is in flight. If the holding ran low meanwhile, the need for
+ *       another is checked when it returns.
+ *   <li>A reservation that failed in transit is retried after {@link #RETRY_NANOS} at the earliest.
+ *       One that the state machine rejected fails all waiting requests, and all that arrive within
+ *       {@link #REFUSED_NANOS}.
+ *   <li>A reservation that failed in transit is retried once a leader is known, even without a
+ *       request.
+ *   <li>No request waits beyond its deadline, or after the leader has been unknown for a while.
  * </ol>
  */
 final class Replenishment {
 
-  /** How long to leave the cluster alone after a failed reservation. */
+  /** The backoff after a failed reservation. */
   private static final long RETRY_NANOS = 20_000_000;
 
-  /** How long a refusal of the replicated state is believed. */
+  /** How long a rejection by the state machine is cached. */
   private static final long REFUSED_NANOS = 200_000_000;
 
-  /** How long a waiting request sleeps, unless woken, before it looks for a leader again. */
-  private static final long LOOK_NANOS_MAX = 100_000_000;
+  /** The longest that a waiting request sleeps before it checks for a leader again. */
+  private static final long SLEEP_NANOS_MAX = 100_000_000;
 
   private final Kind kind;
   private final IssuingContext context;
@@ -41,18 +42,18 @@ final class Replenishment {
   private final Runnable afterwards;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition returned = lock.newCondition();
-  private volatile boolean onItsWay;
-  private volatile boolean again;
+  private volatile boolean inFlight;
+  private volatile boolean recheck;
   private volatile boolean ended;
   private volatile long notBeforeNanos;
   private @Nullable Problem refusal;
   private @Nullable Problem failure;
 
   /**
-   * A way to one kind of holding.
+   * Creates the replenishment of a holding.
    *
-   * @param reservation reserves and, before its future completes, publishes what was granted; null
-   *     if enough is held
+   * @param reservation starts a reservation, which publishes what was granted before its future
+   *     completes; returns null if enough is held
    */
   Replenishment(
       Kind kind,
@@ -62,10 +63,10 @@ final class Replenishment {
   }
 
   /**
-   * A way to one kind of holding that some wait for without a thread.
+   * Creates the replenishment of a holding that also has asynchronous waiters.
    *
-   * @param afterwards looks for them what they would look for when woken; run when a reservation
-   *     has returned and the next one, if any, is on its way, and when there will be no other
+   * @param afterwards checks on those waiters. It runs after a reservation has returned and the
+   *     next one, if any, has started, and when there will be no further reservation
    */
   Replenishment(
       Kind kind,
@@ -80,21 +81,21 @@ final class Replenishment {
   }
 
   /**
-   * Starts a reservation unless one is on its way or has just failed. Doesn't wait for it; on the
-   * leader it takes the Raft server's lock.
+   * Starts a reservation unless one is in flight or has just failed. Doesn't wait for the result,
+   * but on the leader it takes the Raft server's lock.
    */
   void trigger() {
     long begun = context.nanos().getAsLong();
     if (isOnItsWay() || begun - notBeforeNanos < 0) {
-      return; // Without the lock: this is on the way of every request while little is held.
+      return; // Checked without the lock, because every request gets here while the holding is low.
     }
     lock.lock();
     try {
       if (isOnItsWay() || begun - notBeforeNanos < 0) {
         return;
       }
-      again = false;
-      onItsWay = true;
+      recheck = false;
+      inFlight = true;
     } finally {
       lock.unlock();
     }
@@ -102,7 +103,7 @@ final class Replenishment {
     try {
       reserved = reservation.get();
     } catch (RuntimeException e) {
-      onItsWay = false; // Or nothing would ever be reserved again.
+      inFlight = false; // Otherwise nothing would ever be reserved again.
       throw e;
     }
     if (reserved == null) {
@@ -123,26 +124,28 @@ final class Replenishment {
   }
 
   /**
-   * Whether a reservation is on its way; if so, whether to make another is looked at afterwards.
+   * Returns whether a reservation is in flight. If so, the need for another is checked when it
+   * returns.
    */
   boolean isOnItsWay() {
-    if (onItsWay && !again) {
-      again = true;
+    if (inFlight && !recheck) {
+      recheck = true;
     }
-    return onItsWay; // Read after that was written, or its return might have missed it.
+    return inFlight; // Read after the write above, or the returning reservation could miss the
+                     // flag.
   }
 
-  /** Whether a reservation was made and has not returned. */
+  /** Returns whether a reservation is in flight, without side effects. */
   boolean isUnderWay() {
-    return onItsWay;
+    return inFlight;
   }
 
-  /** Whether {@link #trigger} would start a reservation, or one is on its way. */
+  /** Returns whether {@link #trigger} would start a reservation, or one is in flight. */
   boolean mayTrigger() {
-    return onItsWay || context.nanos().getAsLong() - notBeforeNanos >= 0;
+    return inFlight || context.nanos().getAsLong() - notBeforeNanos >= 0;
   }
 
-  /** What is reserved for was dropped: nothing is made again, and those who wait look again. */
+  /** Cancels retries and wakes all waiting requests, because the holding was dropped. */
   void end() {
     ended = true;
     context.failed().remove(this);
@@ -156,32 +159,32 @@ final class Replenishment {
   }
 
   /**
-   * Tries until the attempt yields, waiting for reservations between.
+   * Repeats the attempt until it has a result, waiting for reservations in between.
    *
-   * @param attempt yields null while not enough is held
+   * @param attempt returns null while not enough is held
    */
   <T> Answer<T> await(Supplier<@Nullable Answer<T>> attempt, long deadlineNanos) {
     long begun = context.nanos().getAsLong();
     boolean waited = false;
     while (true) {
-      Answer<T> answer = attempt.get();
-      if (answer != null) {
+      Answer<T> result = attempt.get();
+      if (result != null) {
         if (waited) {
           context.metrics().waited(kind, context.nanos().getAsLong() - begun);
         }
-        return answer;
+        return result;
       }
       Problem problem = reasonToGiveUp(deadlineNanos);
       if (problem != null) {
         return Answer.denied(problem);
       }
       trigger();
-      rest(deadlineNanos);
+      pause(deadlineNanos);
       waited = true;
     }
   }
 
-  /** Takes note of how a reservation ended; null if none was needed. */
+  /** Records the result of a reservation; null means that none was needed. */
   private void conclude(@Nullable Supply supply, long begun) {
     long now = context.nanos().getAsLong();
     if (supply != null) {
@@ -189,7 +192,7 @@ final class Replenishment {
     }
     lock.lock();
     try {
-      onItsWay = false;
+      inFlight = false;
       switch (supply) {
         case null -> {}
         case Supply.Held _ -> {
@@ -201,7 +204,7 @@ final class Replenishment {
           failure = problem;
           refusal = null;
           notBeforeNanos = now + RETRY_NANOS;
-          remember();
+          scheduleRetry();
         }
         case Supply.Denied(Problem problem) -> {
           if (problem.code() == Problem.Code.CLOCK_OUT_OF_BOUNDS) {
@@ -216,7 +219,7 @@ final class Replenishment {
       lock.unlock();
     }
     try {
-      if (supply instanceof Supply.Held && again) {
+      if (supply instanceof Supply.Held && recheck) {
         trigger();
       }
     } finally {
@@ -224,7 +227,7 @@ final class Replenishment {
     }
   }
 
-  private void remember() {
+  private void scheduleRetry() {
     if (!ended) {
       context.failed().add(this);
     }
@@ -236,8 +239,8 @@ final class Replenishment {
   private @Nullable Problem reasonToGiveUp(long deadlineNanos) {
     lock.lock();
     try {
-      boolean believed = context.nanos().getAsLong() - notBeforeNanos < 0;
-      if (refusal != null && believed) {
+      boolean cached = context.nanos().getAsLong() - notBeforeNanos < 0;
+      if (refusal != null && cached) {
         return refusal;
       }
       if (context.sight().isLost()) {
@@ -261,15 +264,15 @@ final class Replenishment {
   }
 
   /**
-   * Sleeps until the reservation returns or the next may be made, for a moment at most: the leader
-   * may be lost meanwhile.
+   * Sleeps until the reservation returns or the backoff ends. The sleep is short, because the
+   * leader may be lost meanwhile.
    */
-  @SuppressWarnings("WaitNotInLoop") // The caller loops, and looks at more than this condition.
-  private void rest(long deadlineNanos) {
+  @SuppressWarnings("WaitNotInLoop") // The caller loops, and checks more than this condition.
+  private void pause(long deadlineNanos) {
     lock.lock();
     try {
       long now = context.nanos().getAsLong();
-      long sleep = onItsWay ? LOOK_NANOS_MAX : Math.min(LOOK_NANOS_MAX, notBeforeNanos - now);
+      long sleep = inFlight ? SLEEP_NANOS_MAX : Math.min(SLEEP_NANOS_MAX, notBeforeNanos - now);
       if (sleep > 0) {
         returned.await(Math.clamp(deadlineNanos - now, 0, sleep), TimeUnit.NANOSECONDS);
       }

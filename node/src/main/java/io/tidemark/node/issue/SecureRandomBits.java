@@ -5,8 +5,8 @@ import java.security.SecureRandom;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Random bits from the operating system, drawn a buffer at a time. A few buffers, each behind its
- * own lock, so that threads seldom meet and virtual threads need no buffer of their own.
+ * Buffered random bits from the operating system. It uses a few striped buffers, each with its own
+ * lock, so contention is rare and virtual threads need no buffer of their own.
  */
 public final class SecureRandomBits implements RandomBits {
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the values of a namespace's lines as its rule says. Safe for use by many threads. */
+/** Formats the values of a namespace's lines according to its rule. Thread-safe. */
 public final class SequencePrinter {
 
   private final @Nullable Template template;
@@ -34,12 +34,12 @@ public final class SequencePrinter {
     this.random = random;
   }
 
-  /** The ID of a value. */
+  /** Returns the ID of a value. */
   public String print(@Nullable Period period, long value) {
     return printing(period).apply(value);
   }
 
-  /** Writes the IDs of values in a row of a range. */
+  /** Writes the IDs of the given blocks of values. */
   void print(@Nullable Period period, List<RangePool.Block> blocks, IdText text) {
     if (template == null) {
       for (RangePool.Block block : blocks) {
@@ -85,7 +85,7 @@ public final class SequencePrinter {
     return value -> compiled.print(period, value, around);
   }
 
-  /** The value that a printed ID stands for. */
+  /** Returns the value that a printed ID represents. */
   public long valueOf(PrintedId printed) {
     Template compiled = template;
     Permutation permutation =
@@ -93,7 +93,7 @@ public final class SequencePrinter {
     return permutation == null ? printed.number() : permutation.invert(printed.number());
   }
 
-  /** For one thread; null if the values are printed as they are. */
+  /** Returns a permutation for use by one thread, or null if values are printed unpermuted. */
   private @Nullable Permutation permutation(Template compiled, @Nullable Period period) {
     return key == null
         ? null

@@ -19,12 +19,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node prints into IDs beside their values.
+ * The inputs, other than the values, that a node needs to format sequence IDs.
  *
- * @param node its name
- * @param epoch the cluster's life number
- * @param random for random symbols
- * @param secret of the cluster, as this node has applied it
+ * @param node the node's name
+ * @param epoch the cluster's epoch
+ * @param random the source of random symbols
+ * @param secret the cluster's secret in this node's applied state
  */
 public record SequencePrinting(
     NodeName node,
@@ -33,9 +33,9 @@ public record SequencePrinting(
     Supplier<Optional<ClusterSecret>> secret) {
 
   /**
-   * What prints the values of a namespace.
+   * Returns the printer for a namespace.
    *
-   * @throws IllegalStateException if the rule permutes, and the cluster has no secret: such a rule
+   * @throws IllegalStateException if the rule is opaque and the cluster has no secret; such a rule
    *     can't be stored
    */
   public SequencePrinter of(TenantId tenant, NamespaceName name, SequenceRule rule) {
@@ -45,9 +45,9 @@ public record SequencePrinting(
   }
 
   /**
-   * Prints values again as they were printed first.
+   * Formats values as they were first printed.
    *
-   * @param epoch of the cluster at that time
+   * @param epoch the cluster's epoch at that time
    */
   public List<String> ids(
       NamespaceRecord namespace, SequenceRule rule, PeriodLabel label, IdRange range, long epoch) {
@@ -62,7 +62,7 @@ public record SequencePrinting(
     return text.ids();
   }
 
-  /** Whether a rule permutes nothing, or the cluster has a secret. */
+  /** Returns whether the rule can be printed: it is not opaque, or the cluster has a secret. */
   public boolean knowsKeyOf(SequenceRule rule) {
     Template template = rule.compiled();
     return template == null || !template.isOpaque() || secret.get().isPresent();

@@ -8,7 +8,7 @@ import io.tidemark.node.service.IdText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Issues snowflakes of one layout from the worker number that the process holds of its class. */
+/** Issues snowflakes of one layout, using the process's worker number for the layout's class. */
 final class SnowflakeIssuer implements Issuer {
 
   private final Kind kind;

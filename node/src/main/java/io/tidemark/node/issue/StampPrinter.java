@@ -23,11 +23,11 @@ interface StampPrinter {
    * Writes the ID with this stamp.
    *
    * @param tick Unix time, in the unit of the stamps
-   * @param counter within the tick
+   * @param counter the counter within the tick
    */
   void print(long tick, int counter, IdText text);
 
-  /** The printer of a kind that is stamped on the time line. */
+  /** Returns the printer for a kind that is stamped on the time line. */
   static StampPrinter of(Kind kind, Form form, IssuingContext context) {
     InstanceField field = context.instanceField();
     int instance = field.encode(context.incarnation().value());
@@ -76,7 +76,7 @@ interface StampPrinter {
     };
   }
 
-  /** Writes a UUID given by its halves; in its usual rendering without a string in between. */
+  /** Writes a UUID from its two halves. The canonical rendering allocates no string. */
   static void addUuid(UuidRendering rendering, long most, long least, IdText text) {
     if (rendering != UuidRendering.CANONICAL) {
       text.add(rendering.format(most, least));

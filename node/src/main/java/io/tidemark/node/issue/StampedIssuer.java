@@ -19,7 +19,7 @@ final class StampedIssuer implements Issuer {
   private final IssuingContext context;
   private final long endMillis;
 
-  /** An issuer of a kind in its usual form. */
+  /** Creates an issuer for a kind in its standard form. */
   StampedIssuer(Kind kind, TimeLine line, IssuingContext context) {
     this(kind, Form.standardOf(kind), line, context);
   }

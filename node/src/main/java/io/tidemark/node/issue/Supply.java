@@ -8,19 +8,19 @@ import io.tidemark.node.log.Proposal;
 import io.tidemark.node.service.Problem;
 import java.time.Instant;
 
-/** How a reservation ended. */
+/** The result of a reservation. */
 sealed interface Supply {
 
   /** It is committed and published. */
   record Held() implements Supply {}
 
-  /** It did not arrive, or its answer did not; another may. */
+  /** The proposal or its response was lost; a retry may succeed. */
   record Failed(Problem problem) implements Supply {}
 
-  /** The replicated state refused it. */
+  /** The state machine rejected it. */
   record Denied(Problem problem) implements Supply {}
 
-  /** What a proposal that brought no holding means. */
+  /** Converts a proposal that produced no holding. */
   static Supply without(Proposal proposal) {
     return switch (proposal) {
       case Proposal.Decided(_, Outcome.Rejected rejected, _) -> new Denied(Problem.of(rejected));
@@ -33,7 +33,7 @@ sealed interface Supply {
     };
   }
 
-  /** Whether the rule that a reservation went by is not the stored one any more. */
+  /** Returns whether the reservation was rejected because its rule is no longer the stored one. */
   static boolean isStale(Proposal proposal) {
     return isRefusedFor(RejectionReason.STALE_GENERATION, proposal)
         || isRefusedFor(RejectionReason.NAMESPACE_NOT_FOUND, proposal);
@@ -45,8 +45,8 @@ sealed interface Supply {
   }
 
   /**
-   * Whether a reservation was refused because its period is not open; the clock then knows the
-   * replicated time that it was refused at.
+   * Returns whether a reservation was rejected because its period is not open. If so, passes the
+   * replicated time of the rejection to the clock.
    */
   static boolean isUntimely(Proposal proposal, PeriodClock clock) {
     if (proposal instanceof Proposal.Decided(_, Outcome.Rejected rejected, long replicatedMillis)
@@ -57,14 +57,14 @@ sealed interface Supply {
     return false;
   }
 
-  /** Why an issuer that was dropped issues nothing; its namespace may have another one. */
+  /** Returns the problem for an issuer that was dropped; its namespace may have a new one. */
   static Problem dropped() {
     return Problem.unavailable(
         Problem.Code.RANGE_EXHAUSTED,
-        "what this node held was dropped while the request waited; ask again");
+        "what this node held was dropped while the request waited; retry the request");
   }
 
-  /** Why a kind whose bits of time have run out issues nothing, ever again. */
+  /** Returns the problem for a kind whose timestamp bits have permanently run out. */
   static Problem ended(long endMillis) {
     return Problem.refused(
         Problem.Code.LAYOUT_EXHAUSTED,
@@ -72,7 +72,7 @@ sealed interface Supply {
             .formatted(Instant.ofEpochMilli(endMillis)));
   }
 
-  /** Why a sequence that comes to its end issues nothing. */
+  /** Returns the problem for a sequence with too few values left. */
   static Problem exhausted(NamespaceName namespace, SequenceRule rule, long left, int count) {
     return Problem.refused(
         Problem.Code.SEQUENCE_EXHAUSTED, rule.shortage(namespace, left, 0, count));

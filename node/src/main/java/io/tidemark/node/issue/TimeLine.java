@@ -10,9 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time line of this incarnation, and the counters on it: one of milliseconds that {@code
- * uuid7}, {@code ulid}, {@code typeid} and {@code ksuid} take their stamps from, and one of seconds
- * for {@code objectid}. Whatever namespace a stamp is for, no other gets it.
+ * The time line of this incarnation, with two counters: milliseconds for {@code uuid7}, {@code
+ * ulid}, {@code typeid} and {@code ksuid}, and seconds for {@code objectid}. Each stamp is used
+ * once across all namespaces.
  */
 public final class TimeLine extends WindowLine {
 
@@ -21,13 +21,13 @@ public final class TimeLine extends WindowLine {
 
   private final Stamps millis;
   private final Stamps seconds;
-  private long grantedEndMillis; // Touched by one reservation at a time.
+  private long grantedEndMillis; // Accessed by one reservation at a time.
   private volatile boolean started;
 
   /**
-   * The time line of a registered process.
+   * Creates the time line of a registered process.
    *
-   * @param originMillis a moment before every window of the process, such as the replicated time at
+   * @param originMillis a time before every window of the process, such as the replicated time at
    *     its registration
    */
   public TimeLine(IssuingContext context, long originMillis) {
@@ -36,20 +36,20 @@ public final class TimeLine extends WindowLine {
     this.seconds = new Stamps(1_000, ObjectIdLayout.COUNTER_BITS, originMillis);
   }
 
-  /** The stamps whose ticks are milliseconds. */
+  /** Returns the stamps whose ticks are milliseconds. */
   Stamps millis() {
     return millis;
   }
 
-  /** The stamps whose ticks are seconds. */
+  /** Returns the stamps whose ticks are seconds. */
   Stamps seconds() {
     return seconds;
   }
 
   /**
-   * Asks for a first window, so that the first request need not wait; does nothing once there was
-   * one. To be called again until {@link #hasStarted}, because the first attempts are refused until
-   * a majority has reported its clocks. Never blocks.
+   * Requests the first window, so that the first request need not wait. Call it repeatedly until
+   * {@link #hasStarted}, because attempts are rejected until a majority has reported its clocks.
+   * Never blocks.
    */
   void warmUp() {
     if (!started) {
@@ -57,22 +57,22 @@ public final class TimeLine extends WindowLine {
     }
   }
 
-  /** Whether a window was ever granted: then requests need not be turned away any more. */
+  /** Returns whether a window was ever granted, after which the node can accept requests. */
   public boolean hasStarted() {
     return started;
   }
 
-  /** Whether IDs could be stamped now. */
+  /** Returns whether IDs could be stamped now. */
   public boolean isStampable() {
     return isLive();
   }
 
-  /** How many milliseconds of the granted window lie ahead of the clock. */
+  /** Returns how many milliseconds of the granted window lie ahead of the clock. */
   public long headroomMillis() {
     return aheadMillis();
   }
 
-  /** Ends stamping for good. */
+  /** Stops stamping permanently. */
   @Override
   public void drop() {
     millis.counter.poison();
@@ -80,7 +80,7 @@ public final class TimeLine extends WindowLine {
     super.drop();
   }
 
-  /** Stamps of one length of tick. The counter is never replaced, so none is dealt twice. */
+  /** Stamps with one tick length. The counter is never replaced, so no stamp is issued twice. */
   final class Stamps {
 
     private final int tickMillis;
@@ -96,12 +96,12 @@ public final class TimeLine extends WindowLine {
     }
 
     /**
-     * Takes a block of stamps. A tick that sticks out of the window may be used, because the line
-     * is this incarnation's alone; the moment at which it begins lies before the window's end.
+     * Takes a block of stamps. A tick that extends past the window may be used as long as it starts
+     * before the window's end, because only this incarnation uses the line.
      *
-     * @param endMillis the first moment for which the kind has no IDs
-     * @return the first stamp of the counter, or a negative number if that is not possible now, or
-     *     {@link #KIND_ENDED} if it never will be
+     * @param endMillis the first time that the kind can't represent
+     * @return the first stamp; a negative number if none is available now; or {@link #KIND_ENDED}
+     *     if none ever will be
      */
     long take(int count, long endMillis) {
       long nowMillis = context().wall().millis();
@@ -132,7 +132,7 @@ public final class TimeLine extends WindowLine {
     return extend(new WindowOwner.TimeLine(context().incarnation()), -1, grantedEndMillis);
   }
 
-  /** The line is this incarnation's alone: if it is not, another process took this one's place. */
+  /** Halts the node. Only a process that superseded this one can take over its line. */
   @Override
   @Nullable CompletableFuture<Supply> lost(String detail) {
     context().faults().halt(new Fault(Fault.Cause.SUPERSEDED, detail, null));

@@ -6,10 +6,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many IDs the requests want that wait for a reservation.
+ * Counts the IDs needed by the requests that wait for a reservation.
  *
- * <p>Safe for use by many threads: nobody sees a request that has been served and still waits, or
- * what it got would be reserved once more.
+ * <p>Thread-safe. Serving a request and removing it is one atomic step; otherwise its values could
+ * be reserved a second time.
  */
 final class WaitingRequests {
 
@@ -17,15 +17,15 @@ final class WaitingRequests {
   private long total;
 
   /**
-   * What is held, beside what requests wait for.
+   * The holdings compared with the waiting requests.
    *
-   * @param missing how many more they need together
-   * @param fewestMissing how many more the one needs that needs the fewest; 0 if none does
-   * @param spare how many are held beyond that
+   * @param missing how many more values all requests need together
+   * @param fewestMissing how many more the smallest request needs; 0 if it can be served
+   * @param spare how many values are held beyond the total need
    */
   record Balance(long missing, long fewestMissing, long spare) {}
 
-  /** One that waits until it is served or ends. Used by one thread. */
+  /** A request that waits until it is served or cancelled. Used by one thread. */
   final class Request {
     private final int count;
     private boolean waits = true;
@@ -39,9 +39,9 @@ final class WaitingRequests {
     }
 
     /**
-     * Serves it, if that is possible.
+     * Serves the request if possible.
      *
-     * @param taking takes what it waits for, or returns null
+     * @param taking takes the requested values, or returns null
      */
     <T> @Nullable T serve(Supplier<@Nullable T> taking) {
       synchronized (WaitingRequests.this) {
@@ -53,7 +53,7 @@ final class WaitingRequests {
       }
     }
 
-    /** It waits no longer. */
+    /** Removes the request from the counts. */
     void end() {
       synchronized (WaitingRequests.this) {
         if (waits) {
@@ -66,20 +66,20 @@ final class WaitingRequests {
     }
   }
 
-  /** A request begins to wait. */
+  /** Registers a waiting request. */
   synchronized Request begin(int count) {
     requestsByCount.merge(count, 1, Integer::sum);
     total += count;
     return new Request(count);
   }
 
-  /** How many requests wait. */
+  /** Returns how many requests are waiting. */
   synchronized int requests() {
     return requestsByCount.values().stream().mapToInt(Integer::intValue).sum();
   }
 
   /**
-   * Compares.
+   * Compares the waiting requests with the holdings.
    *
    * @param held how many IDs are held
    */

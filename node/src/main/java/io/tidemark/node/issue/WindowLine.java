@@ -14,23 +14,25 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A time line that this process stamps on: its own, or that of a snowflake worker number. Keeps one
- * window held while it is used.
+ * A time line that this process stamps on: its own, or that of a snowflake worker number. It holds
+ * one window while the line is in use.
  *
  * <ol>
- *   <li>A window is published only after its committed reply arrived.
- *   <li>An extension whose answer was lost is repeated with the same nonce and end until it is
- *       decided, so that it can't lose the compare-and-set to itself. If the time asked for has
- *       passed meanwhile, the refusal decides it too, because replicated time never goes back. If
- *       it lies too far ahead, nothing is decided: an earlier copy, applied later, may be granted.
- *   <li>A compare-and-set that is lost to another process halts the node: this memory runs twice.
+ *   <li>A window is published only after its commit was reported.
+ *   <li>An extension whose response was lost is retried with the same nonce and end until its
+ *       outcome is known, so that it can't lose the compare-and-set to itself. A rejection because
+ *       the requested time has passed is final, because replicated time never goes back. A
+ *       rejection because it is too far ahead is not: an earlier copy that is applied later may
+ *       still be granted.
+ *   <li>Losing the compare-and-set to another process halts the node, because it means that a clone
+ *       of this process is running.
  * </ol>
  */
 abstract class WindowLine {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** An extension by less is not worth a proposal. */
+  /** A shorter extension is not worth a proposal. */
   private static final long EXTENSION_MILLIS_MIN = 20;
 
   private final IssuingContext context;
@@ -38,8 +40,8 @@ abstract class WindowLine {
   private volatile @Nullable WindowHolding holding;
   private volatile @Nullable WindowHolding usedUp;
   private volatile boolean dropped;
-  private volatile boolean asked;
-  private boolean kept; // This and the next are touched by keepReady alone.
+  private volatile boolean used;
+  private boolean kept; // Only keepReady accesses this field and the next.
   private long keptUntilNanos;
   private @Nullable Extension undecided;
 
@@ -48,7 +50,7 @@ abstract class WindowLine {
     this.replenishment = new Replenishment(kind, context, this::reserve);
   }
 
-  /** An extension that was proposed and not decided yet. */
+  /** An extension that was proposed and whose outcome is not known yet. */
   private record Extension(long nonce, WindowOwner owner, long expectedEnd, long newEnd) {}
 
   final IssuingContext context() {
@@ -59,10 +61,10 @@ abstract class WindowLine {
     return replenishment;
   }
 
-  /** The window to stamp in, or null. Asks for the next one in time. */
+  /** Returns the window to stamp in, or null. Requests the next window ahead of time. */
   final @Nullable WindowHolding held(long nowMillis) {
-    if (!asked) {
-      asked = true; // Written once for each look of keepReady, not by every request.
+    if (!used) {
+      used = true; // Written once per call of keepReady, not per request.
     }
     WindowHolding held = holding;
     long nowNanos = context.nanos().getAsLong();
@@ -77,13 +79,13 @@ abstract class WindowLine {
   }
 
   /**
-   * Renews in time a window that was asked for of late, so that the next request finds one even if
-   * the leader is lost before. To be called again and again, by one thread at a time. Never blocks.
+   * Renews a recently used window ahead of time, so that the next request finds one even if the
+   * leader is lost first. Call it periodically, from one thread at a time. Never blocks.
    */
   final void keepReady() {
     long nowNanos = context.nanos().getAsLong();
-    if (asked) {
-      asked = false;
+    if (used) {
+      used = false;
       kept = true;
       keptUntilNanos = nowNanos + context.limits().holdMillisMax() * NANOS_PER_MILLI;
     } else if (kept && nowNanos - keptUntilNanos >= 0) {
@@ -95,13 +97,13 @@ abstract class WindowLine {
     }
   }
 
-  /** Takes note that stamping has come to the end of a window, and asks for the next one. */
+  /** Records that stamping has reached the end of a window, and requests the next one. */
   final void usedUp(WindowHolding window) {
     usedUp = window;
     replenishment.trigger();
   }
 
-  /** Whether something could be stamped now. */
+  /** Returns whether an ID could be stamped now. */
   final boolean isLive() {
     WindowHolding held = holding;
     return held != null
@@ -109,13 +111,13 @@ abstract class WindowLine {
         && held.window().endMillis() > context.wall().millis();
   }
 
-  /** How much of the window lies ahead of the clock. */
+  /** Returns how much of the window lies ahead of the clock. */
   final long aheadMillis() {
     WindowHolding held = holding;
     return held == null ? 0 : Math.max(0, held.window().endMillis() - context.wall().millis());
   }
 
-  /** Takes the window away for good; a reservation that returns later changes nothing. */
+  /** Drops the window permanently; a reservation that returns later has no effect. */
   void drop() {
     dropped = true;
     holding = null;
@@ -123,7 +125,7 @@ abstract class WindowLine {
   }
 
   /** Reserves the next window, if it is needed; called for one reservation at a time. */
-  @SuppressWarnings("ReferenceEquality") // The very holding that was found used up.
+  @SuppressWarnings("ReferenceEquality") // Compares identity on purpose.
   private @Nullable CompletableFuture<Supply> reserve() {
     if (dropped) {
       return CompletableFuture.completedFuture(
@@ -138,10 +140,10 @@ abstract class WindowLine {
     return enough ? null : next();
   }
 
-  /** The owner to extend, or a claim of one. */
+  /** Extends the current owner's window, or claims a new owner. */
   abstract CompletableFuture<Supply> next();
 
-  /** The end to ask for: so far ahead of the clock, or of replicated time if that is later. */
+  /** Returns the end to request: a fixed lead over the later of the clock and replicated time. */
   final long wantedEndMillis() {
     return Math.max(context.wall().millis(), context.applied().replicatedMillis())
         + context.limits().windowAheadMillis();
@@ -156,7 +158,7 @@ abstract class WindowLine {
     long end = wantedEndMillis();
     WindowHolding held = holding;
     if (held == null || endsSoon(held, context.nanos().getAsLong())) {
-      // While replicated time stands still, a holding is renewed by the least extension.
+      // While replicated time stands still, renew the holding with the minimum extension.
       end = Math.max(end, knownEndMillis + EXTENSION_MILLIS_MIN);
     }
     if (end - knownEndMillis < EXTENSION_MILLIS_MIN) {
@@ -194,7 +196,7 @@ abstract class WindowLine {
     return new Supply.Failed(
         Problem.unavailable(
             Problem.Code.RANGE_EXHAUSTED,
-            "IDs of this kind are asked for faster than a node can tell apart in time; ask another"
+            "IDs of this kind are requested faster than one node can timestamp them; use another"
                 + " node too"));
   }
 
@@ -227,23 +229,26 @@ abstract class WindowLine {
         CompletableFuture<Supply> other = lost(detail);
         yield other == null ? refused : other;
       }
-      // What was asked for long ago has passed; asked for now, it may be granted.
+      // The time of the old request has passed; a fresh request may be granted.
       case CLOCK_OUT_OF_BOUNDS -> repeated ? next() : refused;
       default -> refused;
     };
   }
 
-  /** Whether another copy of what was refused for its time may yet be granted. */
+  /**
+   * Returns whether another copy of an extension that was rejected for its time may still be
+   * granted.
+   */
   private boolean isAhead(Extension extension, Outcome outcome) {
     return outcome instanceof Outcome.Rejected(var reason, String _, _)
         && reason == RejectionReason.CLOCK_OUT_OF_BOUNDS
         && extension.newEnd() > context.applied().replicatedMillis();
   }
 
-  /** The owner is not this process's any more; reserves another one, if there can be one. */
+  /** Handles the loss of the owner by reserving another one; returns null if that is impossible. */
   abstract @Nullable CompletableFuture<Supply> lost(String detail);
 
-  /** Makes a committed window usable; adjoining ones of one owner become one. */
+  /** Makes a committed window usable, merging it with an adjacent window of the same owner. */
   final void publish(int worker, TimeWindow window, long expiryNanos) {
     WindowHolding before = holding;
     boolean adjoins =
@@ -261,6 +266,6 @@ abstract class WindowLine {
     ended(window.endMillis());
   }
 
-  /** Takes note of how far the owner's line is granted. */
+  /** Records the end of the owner's granted window. */
   abstract void ended(long endMillis);
 }

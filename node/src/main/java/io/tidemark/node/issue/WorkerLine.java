@@ -14,39 +14,39 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snowflake worker number of one class that this process holds, claimed when first needed, or
- * before by {@link #warmUp}, and left to expire when it is not used.
+ * This process's snowflake worker number for one worker class. It is claimed on first use or by
+ * {@link #warmUp}, and expires when it is not used.
  *
  * <ol>
- *   <li>There is one counter for each width of the sequence, whatever worker number it goes with.
- *       It serves all layouts of that width, which share their ticks and differ in the epoch only,
- *       so (tick, sequence) never repeats in the process, in whichever namespace.
- *   <li>A counter never holds up a number that was claimed later: a number is lost only once
- *       replicated time has passed the end of its window, and so all that was stamped with it; the
- *       next number's window begins after that.
+ *   <li>There is one counter per sequence width, independent of the worker number. It serves all
+ *       layouts of that width, which share their ticks and differ only in the epoch. A (tick,
+ *       sequence) pair therefore never repeats within the process, in any namespace.
+ *   <li>A counter never delays a number that is claimed later. A number is lost only after
+ *       replicated time has passed the end of its window, and so all of its stamps. The next
+ *       number's window starts after that.
  * </ol>
  */
 public final class WorkerLine extends WindowLine {
 
   private final WorkerClass workerClass;
   private final Object lock = new Object();
-  private volatile StampCounter @Nullable [] counters; // By width of the sequence.
+  private volatile StampCounter @Nullable [] counters; // Indexed by sequence width.
   private volatile @Nullable WorkerKey worker;
   private boolean released;
   private long claimNonce;
-  private long grantedEndMillis; // Touched by one reservation at a time.
+  private long grantedEndMillis; // Accessed by one reservation at a time.
 
-  /** The worker line of a process for one class. */
+  /** Creates the line for one worker class. */
   public WorkerLine(IssuingContext context, WorkerClass workerClass) {
     super(Kind.SNOWFLAKE, context);
     this.workerClass = workerClass;
   }
 
   /**
-   * A block of stamps, or the news that the layout has no more.
+   * A block of stamps, or a marker that the layout is exhausted.
    *
-   * @param worker the number that they go with
-   * @param first the first of them, of the counter; negative if there are no more
+   * @param worker the worker number of the stamps
+   * @param first the first stamp of the counter; negative if the layout is exhausted
    */
   record Block(int worker, long first, StampCounter counter) {
 
@@ -54,13 +54,13 @@ public final class WorkerLine extends WindowLine {
       return first < 0;
     }
 
-    /** The tick of a stamp, counted from the layout's epoch. */
+    /** Returns the tick of a stamp, counted from the layout's epoch. */
     long tickOf(long stamp, SnowflakeLayout layout) {
       return counter.tickOf(stamp) - layout.epochTick();
     }
   }
 
-  /** Claims a number before anybody asks. Never blocks. */
+  /** Claims a number before the first request. Never blocks. */
   void warmUp() {
     replenishment().trigger();
   }
@@ -93,7 +93,7 @@ public final class WorkerLine extends WindowLine {
     return null;
   }
 
-  /** Ends stamping for good and gives the worker number back, best effort. */
+  /** Stops stamping permanently and releases the worker number, on a best-effort basis. */
   @Override
   public void drop() {
     synchronized (lock) {
@@ -113,7 +113,7 @@ public final class WorkerLine extends WindowLine {
     }
   }
 
-  /** Ends all counters for good and tells the end of the last tick that one of them dealt. */
+  /** Poisons all counters, and returns the end of the last tick that any of them issued. */
   private long poisonedEndMillis() {
     StampCounter[] all = counters;
     long endTick = 0;
@@ -143,7 +143,7 @@ public final class WorkerLine extends WindowLine {
         .thenApply(proposal -> claimed(proposal, expiryNanos));
   }
 
-  /** A claim whose answer was lost is repeated with its nonce until it is decided. */
+  /** Handles the result of a claim. If the response was lost, the retry uses the same nonce. */
   private Supply claimed(Proposal proposal, long expiryNanos) {
     if (proposal instanceof Proposal.Decided) {
       claimNonce = 0;
@@ -161,17 +161,20 @@ public final class WorkerLine extends WindowLine {
     return Supply.without(proposal);
   }
 
-  /** From the first window on, because a wide counter leaves few bits for ticks. */
+  /**
+   * Creates counters that start at the first window, because a wide counter leaves few bits for
+   * ticks.
+   */
   private static StampCounter[] countersFrom(long originTick) {
     StampCounter[] all = new StampCounter[SnowflakeLayout.SEQUENCE_BITS_MAX + 1];
     for (int bits = 1; bits < all.length; bits++) {
       all[bits] = new StampCounter(bits, originTick);
     }
-    all[0] = all[1]; // No layout has a sequence of no bits.
+    all[0] = all[1]; // No layout has a zero-width sequence.
     return all;
   }
 
-  /** Another process claimed the number after its window had ended: claims one anew. */
+  /** Claims a new number, because another process claimed this one after its window ended. */
   @Override
   CompletableFuture<Supply> lost(String detail) {
     worker = null;

@@ -1,6 +1,6 @@
 /**
- * The issuing part of a node: holdings and the issuers that render IDs from them. Needs only to
- * propose commands and to be told of applied changes; knows nothing of Raft.
+ * Issues IDs from the ranges and windows that a node holds. It only proposes commands and is
+ * notified of applied changes; it is independent of Raft.
  */
 @NullMarked
 package io.tidemark.node.issue;

@@ -34,18 +34,18 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leases through the replicated log. A lease is shown as free only once replicated time has passed
- * its end, so a request to take it then succeeds on any node.
+ * Manages leases through the replicated log. A lease is shown as free only once replicated time has
+ * passed its expiry, so a request to acquire it then succeeds on any node.
  */
 public final class LeaseDesk implements Leases {
 
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** The time shown for a lease that only waits for the periodic clock reports. */
   private static final long OVERDUE_MILLIS = 1_000;
 
-  /** Until some leases of somebody who has too many are likely to have ended. */
-  private static final int ENDED_SECONDS = 30;
+  /** The suggested wait at the lease limit, after which some leases have probably expired. */
+  private static final int RETRY_AFTER_SECONDS = 30;
 
   private final CallerCommands commands;
   private final StateReader state;
@@ -56,7 +56,7 @@ public final class LeaseDesk implements Leases {
   private final TenantShares shares;
 
   /**
-   * A desk that reads the state of a node, and changes it by commands.
+   * Creates the service.
    *
    * @param nanos monotonic clock
    */
@@ -84,11 +84,11 @@ public final class LeaseDesk implements Leases {
     if (!shares.hasRoom(TenantShares.LEASES, key)) {
       return Answer.denied(
           Problem.limited(
-              "tenant %s has as many leases as are left for all tenants; give some back, or let them end"
+              "tenant %s has used up its share of the cluster's capacity for leases; release some, or let them expire"
                   .formatted(context.tenant()),
-              ENDED_SECONDS));
+              RETRY_AFTER_SECONDS));
     }
-    if (state.read(view -> isAboutToPassOn(view, key, holder))) {
+    if (state.read(view -> isAboutToExpire(view, key, holder))) {
       clocks.refresh().join();
     }
     return commands.untilDecided(
@@ -143,7 +143,7 @@ public final class LeaseDesk implements Leases {
 
   private void parkWhileHeld(NamespaceKey key, long token, long untilNanos) {
     do {
-      LockSupport.parkNanos(Math.min(LOOK_NANOS, untilNanos - nanos.getAsLong()));
+      LockSupport.parkNanos(Math.min(POLL_NANOS, untilNanos - nanos.getAsLong()));
     } while (nanos.getAsLong() - untilNanos < 0
         && !Thread.currentThread().isInterrupted()
         && state.read(view -> shown(view, key)).filter(h -> h.token() == token).isPresent());
@@ -158,19 +158,21 @@ public final class LeaseDesk implements Leases {
         : quorumRead.confirm(sight.deadlineNanos());
   }
 
-  /** The lease, unless replicated time has passed its end. */
+  /** Returns the lease, or null if it is absent or has expired in replicated time. */
   private static @Nullable LeaseRecord held(View view, NamespaceKey key) {
     LeaseRecord stored = view.table(LeaseRecord.TABLE).get(key);
     return stored != null && stored.isHeld(AgeRecord.servedMillis(view)) ? stored : null;
   }
 
-  /** How long a lease lasts by the voters' clocks, which replicated time follows with a delay. */
+  /**
+   * Returns the remaining time by the voters' clocks, which replicated time follows with a delay.
+   */
   private long remainingMillis(View view, LeaseRecord lease) {
     long behind = Math.max(0, clocks.majorityMillis() - view.cluster().replicatedTimeMillis());
     return lease.endMillis() - AgeRecord.servedMillis(view) - behind;
   }
 
-  /** Whether a report of the clocks would end the lease. */
+  /** Returns whether a clock report would expire the lease. */
   private boolean isOverdue(View view, NamespaceKey key) {
     LeaseRecord lease = held(view, key);
     return lease != null
@@ -178,8 +180,8 @@ public final class LeaseDesk implements Leases {
         && remainingMillis(view, lease) <= 0;
   }
 
-  /** Whether the age of the clock readings could decide that a lease is still another's. */
-  private boolean isAboutToPassOn(View view, NamespaceKey key, String holder) {
+  /** Returns whether outdated clock readings could make another holder's lease appear unexpired. */
+  private boolean isAboutToExpire(View view, NamespaceKey key, String holder) {
     LeaseRecord lease = held(view, key);
     return lease != null
         && !lease.holder().equals(holder)
@@ -193,7 +195,8 @@ public final class LeaseDesk implements Leases {
     }
     long remaining = remainingMillis(view, lease);
     if (remaining <= 0) {
-      // It ends with the next entry or, below level 6, with the next reports of a majority.
+      // It expires with the next entry or, below level 6, with the next clock reports of a
+      // majority.
       boolean current = view.cluster().featureLevel() >= ReplicatedState.REGISTRY_LEVEL;
       remaining = current ? 1 : OVERDUE_MILLIS;
     }
@@ -204,11 +207,11 @@ public final class LeaseDesk implements Leases {
   public Answer<WorkerNumber> claimNumber(
       RequestContext context, NamespaceName pool, String holder, int bits, Duration life) {
     NamespaceKey key = new NamespaceKey(context.tenant(), pool);
-    if (isOneTooMany(key, holder)) {
+    if (exceedsShare(key, holder)) {
       return Answer.denied(
           Problem.refused(
               Problem.Code.LIMIT_REACHED,
-              "tenant %s has had as many worker pools, or numbers of them, as are left for all tenants; use a pool for more generators"
+              "tenant %s has used up its share of the cluster's capacity for worker pools or their numbers; share a pool among more generators"
                   .formatted(context.tenant())));
     }
     if (state.read(view -> needsEndedWindow(view, key, holder, bits))) {
@@ -238,7 +241,7 @@ public final class LeaseDesk implements Leases {
     return result;
   }
 
-  /** When the first window of a full pool ends, unless its holder renews it. */
+  /** Returns the time until the first window of a full pool ends, unless its holder renews it. */
   private int secondsUntilFree(View view, NamespaceKey pool) {
     LongSummaryStatistics ends = new LongSummaryStatistics();
     view.table(PoolNumberRecord.TABLE)
@@ -254,20 +257,20 @@ public final class LeaseDesk implements Leases {
     return Math.clamp(Math.ceilDiv(millis, 1_000), 1, Integer.MAX_VALUE);
   }
 
-  /** Whether the claim can succeed only if another holder's window is over. */
+  /** Returns whether the claim can succeed only if another holder's window has ended. */
   private static boolean needsEndedWindow(View view, NamespaceKey pool, String holder, int bits) {
     PoolRecord known = view.table(PoolRecord.TABLE).get(pool);
     return known != null
         && (known.bits() != bits || (isFull(view, pool) && !hasNumber(view, pool, holder)));
   }
 
-  private boolean isOneTooMany(NamespaceKey pool, String holder) {
+  private boolean exceedsShare(NamespaceKey pool, String holder) {
     return !shares.hasRoom(TenantShares.POOLS, pool)
         || (shares.isUsedUp(TenantShares.POOL_NUMBERS, pool.tenant())
             && state.read(view -> !isFull(view, pool) && !hasNumber(view, pool, holder)));
   }
 
-  /** Whether all numbers of the pool were given away, so that they are passed on. */
+  /** Returns whether all numbers of the pool have been assigned, so that claims must reuse them. */
   private static boolean isFull(View view, NamespaceKey pool) {
     PoolRecord known = view.table(PoolRecord.TABLE).get(pool);
     return known != null && known.used() == 1 << known.bits();

@@ -1,4 +1,4 @@
-/** What is somebody's for a while: leases, and worker numbers of generators outside the cluster. */
+/** Leases, and worker numbers for generators outside the cluster. */
 @NullMarked
 package io.tidemark.node.lease;
 

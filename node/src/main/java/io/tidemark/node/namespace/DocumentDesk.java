@@ -33,7 +33,7 @@ public final class DocumentDesk implements Documents {
   private final LeaderSight sight;
   private final SequencePrinting printing;
 
-  /** Reads what a majority has confirmed. */
+  /** Creates the service. Its reads are linearizable. */
   public DocumentDesk(
       CallerCommands commands,
       StateReader state,
@@ -66,7 +66,7 @@ public final class DocumentDesk implements Documents {
             (outcome, position) -> outcome instanceof OnceOutcome.RefBound ? true : null);
   }
 
-  /** Whether the document has a number, of a deleted namespace maybe. */
+  /** Returns whether the document has a number, even in a deleted namespace. */
   private static boolean isKnown(View view, NamespaceKey key, String ref) {
     NamespaceRecord namespace = view.namespaces().get(key);
     return namespace != null && view.table(RefRecord.TABLE).get(RefKey.of(namespace, ref)) != null;

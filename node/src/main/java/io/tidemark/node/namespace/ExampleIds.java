@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
-/** Made-up IDs that show the form of the kinds without a number line. Nothing is issued. */
+/** Sample IDs that show the format of the kinds without a number line. Nothing is issued. */
 final class ExampleIds {
 
   private static final int COUNTER_BOUND = 1 << 21;
@@ -38,10 +38,10 @@ final class ExampleIds {
   }
 
   /**
-   * Some IDs as one node would issue them in a row.
+   * Returns IDs as one node would issue them in a row.
    *
-   * @param rule without faults, and no sequence
-   * @param millis Unix time that they show
+   * @param rule a valid rule that is not a sequence
+   * @param millis the Unix time that the IDs contain
    */
   static List<String> of(NamespaceRule rule, long millis, int count, RandomGenerator random) {
     ExampleIds examples = new ExampleIds(millis, random);
@@ -91,7 +91,7 @@ final class ExampleIds {
     throw new IllegalArgumentException("a UUID can't be written as " + form);
   }
 
-  /** One of each tick, because a layout may have few bits for more. */
+  /** Returns one ID per tick, because a layout may have too few sequence bits for more. */
   private List<String> snowflakes(SnowflakeLayout layout, int count) {
     long tick = Math.clamp(layout.tickAt(millis), 0, layout.tickEnd() - count);
     int worker = random.nextInt(1 << layout.workerBits());

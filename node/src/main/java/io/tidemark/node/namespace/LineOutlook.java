@@ -37,22 +37,22 @@ import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Where the lines of sequences stand, how long they last, and what their coming IDs look like. */
+/** Reports the status of sequences, forecasts when they run out, and previews their next IDs. */
 public final class LineOutlook {
 
-  /** A forecast beyond a thousand years says nothing. */
+  /** Forecasts beyond a thousand years are meaningless. */
   private static final double FORECAST_MILLIS_MAX = 1_000 * 365.25 * 24 * 3_600_000;
 
   private final SequencePrinting printing;
   private final InstantSource wall;
 
-  /** Foresees lines by what is printed beside their values. */
+  /** Creates an instance that formats previews with the given printing. */
   public LineOutlook(SequencePrinting printing, InstantSource wall) {
     this.printing = printing;
     this.wall = wall;
   }
 
-  /** Why this node can't go by the rule; null if it can. */
+  /** Returns why this node can't use the rule, or null if it can. */
   static @Nullable Problem refusal(NamespaceName name, NamespaceRule rule) {
     SequenceRule sequence = rule.sequence();
     if (sequence == null || PeriodCalendar.of(sequence).isPresent()) {
@@ -69,7 +69,7 @@ public final class LineOutlook {
         List.of(fault));
   }
 
-  /** A namespace, and where the line of the present period stands. */
+  /** Returns a namespace with the status of its current period's line. */
   public Listed listed(View view, NamespaceRecord namespace) {
     SequenceRule rule = namespace.rule().sequence();
     if (rule == null) {
@@ -99,10 +99,10 @@ public final class LineOutlook {
   }
 
   /**
-   * What IDs look like.
+   * Returns example IDs.
    *
    * @param stored the namespace, if it exists
-   * @param neverIssued whether somebody vouches that the name is new
+   * @param neverIssued whether the caller asserts that the name is new
    */
   Answer<Preview> preview(
       View view,
@@ -126,18 +126,19 @@ public final class LineOutlook {
     LineRecord line = stored == null ? null : view.lines().get(key(stored, span.get().label()));
     SequencePrinter printer = printing.of(tenant, name, sequence);
     SequenceRule bounded = sequence.bounded();
-    boolean vouched = isVouched(stored) || (neverIssued && (stored == null || !stored.reserved()));
+    boolean asserted =
+        isNeverIssued(stored) || (neverIssued && (stored == null || !stored.reserved()));
     long value =
         line != null
             ? line.highWaterMark()
-            : vouched
+            : asserted
                 ? sequence.start()
                 : view.cluster()
                     .floor()
                     .firstValueOf(sequence, span.get().label(), span.get().proposed());
     List<String> warnings = new ArrayList<>();
     if (line == null || bounded.remainingFrom(value) == 0) {
-      passedOver(view, sequence, stored, line, value).ifPresent(warnings::add);
+      explainSkipped(view, sequence, stored, line, value).ifPresent(warnings::add);
     }
     warnings.addAll(StorageAdvice.of(rule, printer.print(span.get().period(), sequence.start())));
     List<String> examples = new ArrayList<>();
@@ -150,11 +151,11 @@ public final class LineOutlook {
             Optional.ofNullable(span.get().period()).map(Period::label), examples, warnings));
   }
 
-  private static boolean isVouched(@Nullable NamespaceRecord stored) {
+  private static boolean isNeverIssued(@Nullable NamespaceRecord stored) {
     return stored != null && stored.neverIssued();
   }
 
-  /** The refusal of a sequence that has ended, with the reason if it ended early. */
+  /** Adds the reason to an exhaustion problem if the sequence ran out early. */
   Problem explained(View view, @Nullable NamespaceRecord namespace, Problem ended) {
     SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
     Optional<PeriodSpan> span = rule == null ? Optional.empty() : present(view, rule);
@@ -167,7 +168,7 @@ public final class LineOutlook {
             ? namespace.firstValueOf(
                 view.cluster().floor(), rule, span.get().label(), span.get().proposed())
             : line.highWaterMark();
-    return passedOver(view, rule, namespace, line, mark)
+    return explainSkipped(view, rule, namespace, line, mark)
         .map(
             why ->
                 new Problem(
@@ -181,13 +182,13 @@ public final class LineOutlook {
   }
 
   /**
-   * Why values of a line will never be issued, with the way out.
+   * Explains why values of a line will never be issued, with a remedy.
    *
-   * @param line null if it has not begun
+   * @param line null if the line has not started
    * @param mark the first value that was never reserved
-   * @return empty if none were passed over
+   * @return empty if no values were skipped
    */
-  private static Optional<String> passedOver(
+  private static Optional<String> explainSkipped(
       View view,
       SequenceRule rule,
       @Nullable NamespaceRecord stored,
@@ -202,7 +203,7 @@ public final class LineOutlook {
     if (floor.values() == 0) {
       return Optional.of("%d values were passed over when its mark was raised".formatted(passed));
     }
-    String way =
+    String remedy =
         !floor.exact()
             ? "a template that prints larger numbers has some left"
             : stored == null || !stored.reserved()
@@ -215,10 +216,10 @@ public final class LineOutlook {
             .formatted(
                 passed,
                 rule.reset() == Reset.NONE ? "" : "later periods begin at the start; ",
-                way));
+                remedy));
   }
 
-  /** What raises the mark of a period's line. */
+  /** Returns the command that raises the high-water mark of a period's line. */
   Answer<Command> raising(
       @Nullable NamespaceRecord namespace, NamespaceName name, Optional<String> period, long to) {
     SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
@@ -254,8 +255,8 @@ public final class LineOutlook {
   }
 
   /**
-   * When a line ends if it goes on as since the oldest of its ranges on record; empty if fewer than
-   * two tell a rate.
+   * Forecasts when a line runs out, at the rate since its oldest recorded range. Returns empty if
+   * there are fewer than two ranges to compute a rate from.
    */
   private static Optional<Instant> exhausted(
       View view, LineKey line, SequenceRule rule, long left) {
@@ -271,7 +272,7 @@ public final class LineOutlook {
               if (passedAndTaken[0] < 0) {
                 passedAndTaken[0] = now - range.reservedMillis();
               } else {
-                // What its node gave up was not asked for.
+                // Values that the node burned don't count as demand.
                 long end = range.sealedEnd() == RangeRecord.OPEN ? range.end() : range.sealedEnd();
                 passedAndTaken[1] += (end - key.first()) / rule.step();
               }

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /** Changes and reads ID rules through the replicated log. */
 public final class NamespaceDesk implements Namespaces {
 
-  /** How long the answer to a change waits for the members to have it in force. */
+  /** How long the response to a change waits for all members to apply it. */
   private static final long IN_FORCE_MILLIS_MAX = 1_000;
 
   private final CallerCommands commands;
@@ -54,7 +54,6 @@ public final class NamespaceDesk implements Namespaces {
   private final LineOutlook outlook;
   private final TiedChanges changes;
 
-  /** A desk that reads the state of a node, and changes it by commands. */
   public NamespaceDesk(
       CallerCommands commands,
       ReplicatedLog log,
@@ -72,7 +71,7 @@ public final class NamespaceDesk implements Namespaces {
     this.sight = sight;
     this.quorumRead = new QuorumRead(log, sight);
     this.outlook = new LineOutlook(printing, wall);
-    this.changes = new TiedChanges(state, this::unreadable);
+    this.changes = new TiedChanges(state, this::readBeforeChange);
   }
 
   @Override
@@ -87,9 +86,9 @@ public final class NamespaceDesk implements Namespaces {
       unknown = tooNew(name, rule);
     }
     EpochFloor floor = state.read(view -> view.cluster().floor());
-    // A cluster that was formed has nothing to be told, and its older members would not know it.
-    boolean vouched = neverIssued && floor.values() > 0;
-    if (unknown == null && vouched && !floor.exact()) {
+    // Only a restored cluster needs the flag, and older members would not understand it.
+    boolean asserted = neverIssued && floor.values() > 0;
+    if (unknown == null && asserted && !floor.exact()) {
       unknown = tooOld(name);
     }
     if (unknown != null) {
@@ -102,14 +101,14 @@ public final class NamespaceDesk implements Namespaces {
         guard ->
             commands.untilDecided(
                 context,
-                new Command.PutNamespace(name, rule, guard, vouched),
+                new Command.PutNamespace(name, rule, guard, asserted),
                 (outcome, position) ->
                     outcome instanceof Outcome.NamespacePut(var namespace, boolean created)
                         ? inForce(namespace, created, position)
                         : null));
   }
 
-  /** An older member could not even read such a rule, so it must not get into the log. */
+  /** Rejects a rule above the cluster's feature level. An older member could not even decode it. */
   private @Nullable Problem tooNew(NamespaceName name, NamespaceRule rule) {
     int level = state.read(view -> view.cluster().featureLevel());
     return rule.featureLevel() <= level
@@ -120,10 +119,13 @@ public final class NamespaceDesk implements Namespaces {
                 .formatted(name, rule.featureLevel(), level));
   }
 
-  /** Its replicas begin lines as the version did that restored it. */
+  /**
+   * Returns the problem for a cluster restored by an older version, whose rules for starting lines
+   * still apply.
+   */
   private static Problem tooOld(NamespaceName name) {
     String detail =
-        "can't be heeded, because an earlier version of Tidemark restored this cluster; leave it out, and give %s a template that prints larger numbers"
+        "can't be honored, because an earlier version of Tidemark restored this cluster; leave it out, and give %s a template that prints larger numbers"
             .formatted(name);
     return Problem.refused(
         Problem.Code.RULE_INVALID,
@@ -131,15 +133,15 @@ public final class NamespaceDesk implements Namespaces {
         List.of(new FieldFault("never_issued", detail)));
   }
 
-  /** Adds to the refusal of a sequence that has ended why it did so early, and the way out. */
-  public <T> Answer<T> explained(IssueRequest request, Answer<T> answer) {
-    return answer instanceof Answer.Denied<T>(Problem problem)
+  /** If a sequence ran out early, adds the reason and a remedy to the problem. */
+  public <T> Answer<T> explained(IssueRequest request, Answer<T> result) {
+    return result instanceof Answer.Denied<T>(Problem problem)
             && problem.code() == Problem.Code.SEQUENCE_EXHAUSTED
             && request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName name)
         ? Answer.denied(
             state.read(
                 view -> outlook.explained(view, live(view, request.tenant(), name), problem)))
-        : answer;
+        : result;
   }
 
   @Override
@@ -166,9 +168,9 @@ public final class NamespaceDesk implements Namespaces {
       Optional<String> period,
       long to,
       @Nullable String key) {
-    Problem unread = unreadable();
-    if (unread != null) {
-      return Answer.denied(unread);
+    Problem readFailure = readBeforeChange();
+    if (readFailure != null) {
+      return Answer.denied(readFailure);
     }
     Answer<Command> raising =
         state.read(view -> outlook.raising(live(view, context.tenant(), name), name, period, to));
@@ -303,8 +305,8 @@ public final class NamespaceDesk implements Namespaces {
     };
   }
 
-  /** Why no change can be based on what is stored; null if it can. */
-  private @Nullable Problem unreadable() {
+  /** Performs a linearizable read before a change; returns null, or why that failed. */
+  private @Nullable Problem readBeforeChange() {
     Problem unready = commands.unready();
     return unready != null ? unready : freshen(Consistency.LINEARIZABLE);
   }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What may go wrong with the IDs of a rule where they are stored or read, and what to do. */
+/** Warns about pitfalls in storing or reading the IDs of a rule, and suggests remedies. */
 final class StorageAdvice {
 
   /** ISO/IEC 7812-1: how many digits the number of a payment card has. */
@@ -22,10 +22,10 @@ final class StorageAdvice {
   private StorageAdvice() {}
 
   /**
-   * Warnings for people.
+   * Returns the warnings for a rule.
    *
-   * @param rule without faults
-   * @param example an ID of it
+   * @param rule a valid rule
+   * @param example an ID of that rule
    */
   static List<String> of(NamespaceRule rule, String example) {
     List<String> warnings = new ArrayList<>();
@@ -37,13 +37,15 @@ final class StorageAdvice {
     }
     if (looksLikeCards(rule.sequence(), example)) {
       warnings.add(
-          "digits with a Luhn check look like card numbers, and programs that search for those hide"
+          "digits with a Luhn check look like card numbers, and tools that scan for those mask"
               + " or block them; put a letter in front, or use {check:damm} or {check:verhoeff}");
     }
     return warnings;
   }
 
-  /** What to use where case is ignored; null for IDs that are the same in one case. */
+  /**
+   * Returns an alternative for case-insensitive storage, or null if the IDs are already safe there.
+   */
   private static @Nullable String insteadOfCases(NamespaceRule rule) {
     if (rule.kind() == Kind.KSUID || rule.kind() == Kind.NANOID) {
       return "kind uuid7, ulid or typeid";

@@ -15,66 +15,67 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ties a change without a condition, or on condition that there is something to change, to the
- * generation that is stored now. Proposed again after a lost answer, it so can't undo a change that
- * another operator made in between.
+ * Makes an unconditional change, or one that only requires the namespace to exist, conditional on
+ * the currently stored generation. If it is proposed again after a lost response, it then can't
+ * undo a change that another operator made in between.
  */
 final class TiedChanges {
 
-  /** How often a change without a condition is tried again because another one came first. */
+  /** The maximum number of attempts when concurrent changes keep winning. */
   private static final int ATTEMPTS_MAX = 5;
 
   private final StateReader state;
-  private final Supplier<@Nullable Problem> unreadable;
+  private final Supplier<@Nullable Problem> read;
 
   /**
-   * @param unreadable makes a linearizable read, and blocks; null, or why no change can be based on
-   *     what is stored
+   * Creates an instance.
+   *
+   * @param read performs a blocking linearizable read; returns null, or why it failed
    */
-  TiedChanges(StateReader state, Supplier<@Nullable Problem> unreadable) {
+  TiedChanges(StateReader state, Supplier<@Nullable Problem> read) {
     this.state = state;
-    this.unreadable = unreadable;
+    this.read = read;
   }
 
   /**
-   * Makes a change under a condition.
+   * Applies a change under a precondition.
    *
-   * @param change proposes it under the condition that it is given
+   * @param change proposes the change with the precondition passed to it
    */
   Answer<Change> tied(
       RequestContext context,
       NamespaceName name,
-      Precondition asked,
+      Precondition requested,
       Function<Precondition, Answer<Change>> change) {
-    if (!(asked instanceof Precondition.None || asked instanceof Precondition.Present)) {
-      return change.apply(asked);
+    if (!(requested instanceof Precondition.None || requested instanceof Precondition.Present)) {
+      return change.apply(requested);
     }
     for (int attempt = 1; ; attempt++) {
-      Problem unread = unreadable.get();
-      if (unread != null) {
-        return Answer.denied(unread);
+      Problem readFailure = read.get();
+      if (readFailure != null) {
+        return Answer.denied(readFailure);
       }
-      Precondition tied = asStored(context.tenant(), name, asked);
-      Answer<Change> answer = change.apply(tied);
-      if (!isOvertaken(answer) || tied.equals(asked) || attempt == ATTEMPTS_MAX) {
-        return answer;
+      Precondition tied = asStored(context.tenant(), name, requested);
+      Answer<Change> result = change.apply(tied);
+      if (!isOvertaken(result) || tied.equals(requested) || attempt == ATTEMPTS_MAX) {
+        return result;
       }
     }
   }
 
-  private Precondition asStored(TenantId tenant, NamespaceName name, Precondition asked) {
+  private Precondition asStored(TenantId tenant, NamespaceName name, Precondition requested) {
     return state.read(
         view -> {
           NamespaceRecord stored = view.namespaces().get(new NamespaceKey(tenant, name));
           if (stored != null && !stored.deleted()) {
             return new Precondition.AtGeneration(stored.generation());
           }
-          return asked instanceof Precondition.Present ? asked : new Precondition.Absent();
+          return requested instanceof Precondition.Present ? requested : new Precondition.Absent();
         });
   }
 
-  private static boolean isOvertaken(Answer<Change> answer) {
-    return answer instanceof Answer.Denied<Change>(Problem problem)
+  private static boolean isOvertaken(Answer<Change> result) {
+    return result instanceof Answer.Denied<Change>(Problem problem)
         && problem.code() == Problem.Code.PRECONDITION_FAILED
         && problem.effect() == Problem.Effect.REFUSED;
   }

@@ -1,7 +1,4 @@
-/**
- * What a node does about the rules of namespaces: changes and reads them, and foresees what their
- * IDs will be and how long they last.
- */
+/** Changes and reads namespaces, previews their IDs and forecasts when they run out. */
 @NullMarked
 package io.tidemark.node.namespace;
 

@@ -38,7 +38,7 @@ final class Ff1 implements Permutation {
     }
     if (number < 0 || rest != 0) {
       throw new IllegalArgumentException(
-          "%d has not %d digits of base %d".formatted(number, width, radix));
+          "%d does not fit in %d digits of base %d".formatted(number, width, radix));
     }
     long image = 0;
     for (byte digit : run(forward, key, tweak, radix, digits)) {
@@ -47,7 +47,7 @@ final class Ff1 implements Permutation {
     return image;
   }
 
-  /** The standard's function on digits. */
+  /** Runs FF1 on an array of digits. */
   static byte[] run(boolean forward, byte[] key, byte[] tweak, int radix, byte[] digits) {
     FPEFF1Engine engine = new FPEFF1Engine();
     engine.init(forward, new FPEParameters(new KeyParameter(key), radix, tweak));

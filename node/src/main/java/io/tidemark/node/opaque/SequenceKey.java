@@ -7,9 +7,9 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.HKDFParameterSpec;
 
 /**
- * The key of one opaque sequence: HKDF-SHA256 (RFC 5869) of the cluster's secret, with tenant and
- * name of the namespace as its context. Each period's line has a permutation of its own, by its
- * label as the tweak. Frozen: under another key, an old string could be printed again.
+ * The key of one opaque sequence: HKDF-SHA256 (RFC 5869) of the cluster's secret, with the tenant
+ * and the namespace name as context. Each period's line has its own permutation, with its label as
+ * the tweak. This derivation must never change: another key could print an old ID again.
  */
 public final class SequenceKey {
 
@@ -22,9 +22,9 @@ public final class SequenceKey {
   private final byte[] key;
 
   /**
-   * The key of a namespace.
+   * Derives the key of a namespace.
    *
-   * @param secret of the cluster
+   * @param secret the cluster's secret
    */
   public SequenceKey(byte[] secret, String tenant, String namespace) {
     // Names have no NUL, so no two pairs make the same context.
@@ -44,12 +44,12 @@ public final class SequenceKey {
   }
 
   /**
-   * The permutation of a line: FF1 where its standard allows it, and otherwise, for fewer than a
-   * million numbers, a swap-or-not shuffle.
+   * Returns the permutation of a line: FF1 where the standard allows it, or a swap-or-not shuffle
+   * for fewer than a million numbers.
    *
-   * @param label of the period; empty for a line that never resets
+   * @param label the period's label; empty for a line that never resets
    * @param radix 2 to 256
-   * @param width how many digits; {@code radix^width} fits in 63 bits
+   * @param width the number of digits; {@code radix^width} must fit in 63 bits
    */
   public Permutation permutation(String label, int radix, int width) {
     long domain = 1;

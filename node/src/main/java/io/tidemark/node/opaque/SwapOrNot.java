@@ -8,14 +8,15 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The swap-or-not shuffle (Hoang, Morris and Rogaway, CRYPTO 2012) of any number of cards. In each
- * round a card's partner is the one at {@code K - x mod N}; both stay or swap by one pseudorandom
- * bit of the pair. A round so is its own inverse, and the whole a bijection whatever the bits are.
+ * round a card's partner is the one at {@code K - x mod N}, and one pseudorandom bit per pair
+ * decides whether they swap. Each round is therefore its own inverse, and the whole is a bijection
+ * whatever the bits are.
  *
- * <p>The round's numbers and bits are AES of (round, card), under a key that depends on the tweak.
+ * <p>The round keys and bits are AES of (round, card), under a key that depends on the tweak.
  */
 final class SwapOrNot implements Permutation {
 
-  /** Far more than mix so few cards. Frozen: another number is another permutation. */
+  /** Far more than needed to mix so few cards. Changing it would change the permutation. */
   private static final int ROUNDS = 256;
 
   private static final int BLOCK_BYTES = 16;

@@ -1,6 +1,6 @@
 /**
- * The permutations behind opaque sequences: unique because they permute, and not to be guessed
- * without the key. Knows nothing of lines and nodes.
+ * The permutations behind opaque sequences. Their output is unique because they are bijections, and
+ * unguessable without the key. Independent of lines and nodes.
  */
 @NullMarked
 package io.tidemark.node.opaque;

@@ -21,33 +21,36 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and changes who may do what. Every method blocks, up to the node's deadline: call it from a
- * virtual thread.
+ * Manages the access mode, API keys and tenants. Every method can block until the request deadline,
+ * so call it from a virtual thread.
  */
 public interface AccessControl {
 
-  /** What proves that one can read this node's directory; its path is no secret. */
+  /**
+   * Returns the path of the file whose content proves read access to this node's data directory.
+   * The path is not secret.
+   */
   Path proofFile();
 
-  /** How access stands. */
+  /** Returns the status of access control. */
   Answer<Standing> access(RequestContext context);
 
-  /** Says what becomes of requests that nobody granted. */
+  /** Sets the access mode, which decides what happens to unauthorized requests. */
   Answer<Changed<AccessMode>> setMode(RequestContext context, AccessMode mode);
 
   /**
-   * Makes a new root key in the place of all, for whoever can read this node's directory.
+   * Replaces all root keys with a new one, for a caller that can read this node's data directory.
    *
-   * @param proof what stands in {@link #proofFile}
+   * @param proof the content of {@link #proofFile}
    */
   Answer<Issued> resetRootKey(RequestContext context, String proof);
 
   /**
-   * Makes a key.
+   * Creates an API key.
    *
-   * @param networks from which it counts, as addresses or in CIDR notation; none for any
-   * @param idsPerSecond how many IDs it gets in a second of each node; 0 for as many as there are
-   * @param life how long it counts; empty for ever
+   * @param networks the addresses or CIDR blocks from which the key is valid; empty for any
+   * @param idsPerSecond the key's rate limit on each node; 0 for unlimited
+   * @param life how long the key is valid; empty if it never expires
    */
   Answer<Issued> createKey(
       RequestContext context,
@@ -57,47 +60,47 @@ public interface AccessControl {
       long idsPerSecond,
       Optional<Duration> life);
 
-  /** Gives a key another secret; for a time, the former one counts as well. */
+  /** Gives a key a new secret. The previous secret stays valid during the overlap. */
   Answer<Issued> rotateKey(RequestContext context, KeyId id, Duration overlap);
 
-  /** Ends a key at once, and for ever. */
+  /** Revokes a key immediately and permanently. */
   Answer<Changed<KeyId>> revokeKey(RequestContext context, KeyId id);
 
-  /** A key of the tenant, without its secret. */
+  /** Returns one of the tenant's keys, without its secret. */
   Answer<KeyRecord> key(RequestContext context, KeyId id);
 
-  /** The tenant's keys in the order of their ids. */
+  /** Returns the tenant's keys, ordered by id. */
   Answer<List<KeyRecord>> keys(RequestContext context, @Nullable KeyId after, int limit);
 
-  /** Whether a key would be allowed to do something, and by which of its grants. */
+  /** Checks whether a key has a permission, and through which grant. */
   Answer<Verdict> check(
       RequestContext context, KeyId id, Permission permission, Optional<NamespaceName> namespace);
 
-  /** Creates a tenant, or changes what it may use. */
+  /** Creates a tenant or changes its limits. */
   Answer<TenantChange> putTenant(RequestContext context, TenantId name, TenantLimits limits);
 
-  /** Deletes a tenant that has nothing any more. */
+  /** Deletes an empty tenant. */
   Answer<Changed<TenantId>> deleteTenant(RequestContext context, TenantId name);
 
-  /** A tenant. */
+  /** Returns the tenant with this name. */
   Answer<TenantRecord> tenant(RequestContext context, TenantId name);
 
-  /** All tenants in the order of their names. */
+  /** Returns all tenants, ordered by name. */
   Answer<List<TenantRecord>> tenants(RequestContext context);
 
   /**
-   * How access stands.
+   * The status of access control.
    *
-   * @param rootKeys how many keys may do everything
-   * @param denials what nobody granted lately on this node, the latest first
+   * @param rootKeys the number of root keys
+   * @param denials recent unauthorized requests on this node, newest first
    */
   record Standing(AccessMode mode, int rootKeys, List<Denial> denials) {}
 
   /**
-   * Requests of one sort that nobody granted.
+   * A group of identical unauthorized requests.
    *
-   * @param from where they came from
-   * @param fault what was wrong with the credential; empty if nothing was
+   * @param from the client address
+   * @param fault why the credential was invalid; empty if it was valid or absent
    */
   record Denial(
       Principal principal,
@@ -109,31 +112,31 @@ public interface AccessControl {
       Instant last) {}
 
   /**
-   * A key that was made or rotated.
+   * A key that was created or rotated.
    *
-   * @param key told this once
+   * @param key the secret, which is returned only this once
    */
   record Issued(KeyText key, KeyRecord record, InForce inForce) {}
 
-  /** A change that is committed. */
+  /** A committed change. */
   record Changed<T>(T value, InForce inForce) {}
 
   /** A tenant that was created or changed. */
   record TenantChange(TenantRecord tenant, boolean created, InForce inForce) {}
 
   /**
-   * Whether something would be allowed.
+   * The result of a permission check.
    *
-   * @param grant by which it is; null if it is not
+   * @param grant the grant that allows the operation; null if none does
    */
   record Verdict(boolean allowed, @Nullable Grant grant, String detail) {}
 
   /**
-   * Where a change counts.
+   * How far a change has propagated.
    *
-   * @param on the members that have it in force
-   * @param others who may still go by what was before
-   * @param until when they no longer do; null if there are none
+   * @param on the members that have applied it
+   * @param others the members that may still use the previous state
+   * @param until when those members stop using it at the latest; null if there are none
    */
   record InForce(List<NodeName> on, List<NodeName> others, @Nullable Instant until) {}
 }

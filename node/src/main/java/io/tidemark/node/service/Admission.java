@@ -5,50 +5,49 @@ import io.tidemark.core.NamespaceName;
 import io.tidemark.core.TenantId;
 import org.jspecify.annotations.Nullable;
 
-/** Says who asks, and whether they may. Safe for use by many threads. */
+/** Authenticates callers and authorizes their requests. Thread-safe. */
 public interface Admission {
 
   /**
-   * Whoever shows the credential, from memory.
+   * Authenticates a credential from memory.
    *
-   * @return null if that can't be said without asking the majority: {@link #identify} does
+   * @return null if that requires a quorum read; call {@link #identify} then
    */
   @Nullable Caller known(Credential credential);
 
   /**
-   * Whoever shows the credential. Blocks, up to the node's deadline, if this node doesn't know the
-   * credential: call it from a virtual thread.
+   * Authenticates a credential. If this node doesn't know it, the call can block until the request
+   * deadline, so make it from a virtual thread.
    *
-   * @return denied only if nobody can say at this time
+   * @return a failure only if the credential can't be checked right now
    */
   Answer<Caller> identify(Credential credential);
 
-  /** The caller, looking after another tenant's things, which only a root key may. */
+  /** Returns the caller acting in the given tenant. Only a root key may act in another tenant. */
   Answer<Caller> into(Caller caller, TenantId tenant);
 
   /**
-   * Why a caller may not do something; null if they may.
+   * Returns why the caller may not perform an operation, or null if it may.
    *
-   * @param namespace which one it is about; null if it is about none, or about any that they may
-   *     see
+   * @param namespace the affected namespace; null if there is none, or if any namespace that the
+   *     caller can see will do
    */
   @Nullable Problem refusal(
       Caller caller, Permission permission, @Nullable NamespaceName namespace);
 
   /**
-   * Whether what this node knows of access is in force, as far as the permission needs that. Never
-   * blocks.
+   * Returns whether this node's access state is fresh enough to check the permission. Never blocks.
    */
   boolean isInForce(Permission permission);
 
   /**
-   * Makes sure of {@link #isInForce}. Blocks, up to the node's deadline, if the majority must be
-   * asked. Whoever was judged before is to be judged anew if {@link #generation} has grown.
+   * Waits until {@link #isInForce} holds. Can block until the request deadline if a quorum read is
+   * needed. If {@link #generation} has increased afterwards, callers must be authenticated again.
    *
-   * @return null once it is in force, or why that can't be said
+   * @return null on success, or why the state could not be confirmed
    */
   @Nullable Problem confirm(Permission permission);
 
-  /** Grows whenever a caller may be judged otherwise than before. */
+  /** Returns a counter that increases whenever earlier authentication results may be outdated. */
   long generation();
 }

@@ -1,24 +1,24 @@
 package io.tidemark.node.service;
 
 /**
- * What became of a request.
+ * The result of a request: a value or a problem.
  *
- * @param <T> what a granted request yields
+ * @param <T> the value of a successful request
  */
 public sealed interface Answer<T> {
 
-  /** As asked. */
+  /** The request succeeded. */
   record Granted<T>(T value) implements Answer<T> {}
 
-  /** Not as asked; the problem says what happened. */
+  /** The request failed; the problem says why, and whether it may have taken effect. */
   record Denied<T>(Problem problem) implements Answer<T> {}
 
-  /** As asked. */
+  /** Returns a successful result. */
   static <T> Answer<T> of(T value) {
     return new Granted<>(value);
   }
 
-  /** Not as asked. */
+  /** Returns a failed result. */
   static <T> Answer<T> denied(Problem problem) {
     return new Denied<>(problem);
   }

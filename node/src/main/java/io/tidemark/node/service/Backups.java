@@ -3,24 +3,23 @@ package io.tidemark.node.service;
 import io.tidemark.snapshot.SnapshotSummary;
 import java.io.InputStream;
 
-/** Copies of the whole replicated state. */
+/** Creates backups of the whole replicated state. */
 public interface Backups {
 
   /**
-   * A copy with all that was acknowledged before the call, to be kept outside of the cluster.
-   * Blocks while the copy is made: call it from a virtual thread.
+   * Creates a backup that contains everything acknowledged before the call. Blocks while the state
+   * is copied, so call it from a virtual thread.
    */
   Answer<Backup> backup(RequestContext context);
 
   /**
-   * A finished copy, in the format of snapshot files.
+   * A finished backup, in the snapshot file format.
    *
-   * @param content all of the file; its disk space is free again when it is closed, which may
-   *     happen more than once
+   * @param content the whole file. Closing the stream frees its disk space, and is idempotent
    */
   record Backup(SnapshotSummary summary, InputStream content) {
 
-    /** A name that tells copies of clusters and moments apart. */
+    /** Returns a file name made of the cluster id and the log index. */
     public String name() {
       return "tidemark-%s-%d.snapshot".formatted(summary.clusterId(), summary.applied().index());
     }

@@ -8,16 +8,16 @@ import io.tidemark.core.TenantId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who asks, as this node knows them.
+ * The sender of a request, as authenticated by this node.
  *
- * @param tenant whose things they reach
- * @param grants what they may do there
- * @param open whether they may do everything there all the same, because access is not enforced
- * @param fault what is wrong with the credential that they showed; empty if nothing is
- * @param from the address that they call from; empty if nobody needs to know
- * @param allowance how many IDs they may have
- * @param pending what they showed, if it takes a look at the majority to say who they are; null
- *     once that is known
+ * @param tenant the tenant that the caller acts in
+ * @param grants the caller's roles in that tenant
+ * @param open whether everything in the tenant is allowed regardless of grants, because access is
+ *     not enforced
+ * @param fault why the presented credential is invalid; empty if it is valid or absent
+ * @param from the client address; empty if it is not needed
+ * @param allowance the caller's ID quota
+ * @param pending the credential, if authenticating it requires a quorum read; otherwise null
  */
 public record Caller(
     Principal principal,
@@ -29,10 +29,10 @@ public record Caller(
     IdAllowance allowance,
     @Nullable Credential pending) {
 
-  /** Whoever asks while access is open, and shows nothing. */
+  /** A caller without credentials while access control is off. */
   public static final Caller ANYONE = named(TenantId.DEFAULT, "");
 
-  /** Somebody whose identity is settled. */
+  /** Creates a caller whose authentication is complete. */
   public Caller(
       Principal principal,
       TenantId tenant,
@@ -44,13 +44,13 @@ public record Caller(
     this(principal, tenant, grants, open, fault, from, allowance, null);
   }
 
-  /** Somebody of whom nothing but the name is known, and who may do everything. */
+  /** Returns an unrestricted caller that has only a name. */
   static Caller named(TenantId tenant, String principal) {
     return new Caller(
         new Principal(principal), tenant, Grants.NONE, true, "", "", IdAllowance.UNLIMITED);
   }
 
-  /** Whoever shows nothing that counts. */
+  /** Returns a caller without a valid credential. */
   public static Caller unknown(boolean open, String fault, String from) {
     return new Caller(
         Principal.ANONYMOUS,
@@ -62,8 +62,8 @@ public record Caller(
         IdAllowance.UNLIMITED);
   }
 
-  /** Whoever shows a credential that this node doesn't know yet. */
-  public static Caller pending(Credential shown) {
+  /** Returns a caller whose credential this node doesn't know yet. */
+  public static Caller pending(Credential credential) {
     return new Caller(
         Principal.ANONYMOUS,
         TenantId.DEFAULT,
@@ -72,10 +72,10 @@ public record Caller(
         "",
         "",
         IdAllowance.UNLIMITED,
-        shown);
+        credential);
   }
 
-  /** Whoever proved to be able to read the directory of this node. */
+  /** Returns a caller that proved read access to this node's data directory. */
   public static Caller ofDisk(String node) {
     return new Caller(
         Principal.ofDisk(node),
@@ -87,21 +87,21 @@ public record Caller(
         IdAllowance.UNLIMITED);
   }
 
-  /** Whether nobody can say who it is. */
+  /** Returns whether the caller is unauthenticated. */
   public boolean isAnonymous() {
     return principal.equals(Principal.ANONYMOUS);
   }
 
   /**
-   * Whether they may do it; what was denied is noted nowhere.
+   * Returns whether the caller has a permission, without recording a denial.
    *
-   * @param namespace which one it is about; null if it is about none, or about any
+   * @param namespace the affected namespace; null for none or any
    */
   public boolean may(Permission permission, @Nullable NamespaceName namespace) {
     return open || grants.allow(permission, namespace == null ? null : namespace.value());
   }
 
-  /** The same, looking after another tenant's things. */
+  /** Returns a copy that acts in another tenant. */
   public Caller in(TenantId other) {
     return new Caller(
         principal,
@@ -114,12 +114,12 @@ public record Caller(
         pending == null ? null : pending.in(other));
   }
 
-  /** The same, with as many IDs as may be had there. */
+  /** Returns a copy with another quota. */
   public Caller with(IdAllowance other) {
     return new Caller(principal, tenant, grants, open, fault, from, other, pending);
   }
 
-  /** The same, at an address. */
+  /** Returns a copy with the given client address. */
   public Caller at(String address) {
     return new Caller(principal, tenant, grants, open, fault, address, allowance);
   }

@@ -3,23 +3,25 @@ package io.tidemark.node.service;
 import java.time.Duration;
 
 /**
- * How far a clock is from others, for people.
+ * The offset of a clock from other clocks, formatted for display.
  *
- * @param millis ahead; negative if it is behind
+ * @param millis how far it is ahead; negative if it is behind
  */
 public record ClockOffset(long millis) {
 
-  /** From which on a clock is plainly wrong: no time window is granted to who is that far ahead. */
+  /** The offset at which a clock is clearly wrong. A node this far ahead gets no time window. */
   private static final long OFF_MILLIS = 60_000;
 
-  /** Whether somebody should look after the machine's time synchronisation. */
+  /**
+   * Returns whether the offset is so large that the machine's time synchronization needs fixing.
+   */
   public boolean isOff() {
     return Math.abs(millis) >= OFF_MILLIS;
   }
 
-  /** How much it is, either way: {@code 5 h 0 min}, {@code 3 ms}. */
+  /** Returns the absolute offset, such as {@code 5 h 0 min} or {@code 3 ms}. */
   public String amount() {
-    // Rounded, so that it reads the same as long as the clocks run on alike.
+    // Round, so that the text is stable while the clocks run at the same rate.
     Duration exact = Duration.ofMillis(Math.abs(millis));
     Duration byMinute = exact.plusSeconds(30);
     if (byMinute.toDays() > 0) {
@@ -34,7 +36,7 @@ public record ClockOffset(long millis) {
         : "%d ms".formatted(exact.toMillis());
   }
 
-  /** Such as {@code 5 h 0 min ahead of}. */
+  /** Returns a phrase such as {@code 5 h 0 min ahead of}. */
   @Override
   public String toString() {
     return amount() + (millis < 0 ? " behind" : " ahead of");

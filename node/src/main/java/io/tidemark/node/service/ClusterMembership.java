@@ -3,23 +3,23 @@ package io.tidemark.node.service;
 import io.tidemark.node.peer.MemberChange;
 
 /**
- * Who belongs to the cluster. Every method blocks, up to some seconds: call it from a virtual
- * thread.
+ * Changes the cluster's membership. Every method can block for several seconds, so call it from a
+ * virtual thread.
  */
 public interface ClusterMembership {
 
   /**
-   * Changes who belongs to the cluster. The same call again is the same change.
+   * Starts or continues a membership change. The call is idempotent.
    *
-   * @return granted also while the change goes on
+   * @return a success even while the change is still in progress
    */
   Answer<Changed> change(RequestContext context, MemberChange change);
 
   /**
-   * A change that was taken up.
+   * An accepted membership change.
    *
-   * @param done false while it goes on
-   * @param membersIndex the log index of the configuration that is in force; -1 while it goes on
+   * @param done false while it is in progress
+   * @param membersIndex the log index of the configuration in effect; -1 while it is in progress
    */
   record Changed(boolean done, long membersIndex) {}
 }

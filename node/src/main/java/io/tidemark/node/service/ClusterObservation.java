@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** How the cluster and this node are. */
+/** Reports the status of the cluster and the health of this node. */
 public interface ClusterObservation {
 
-  /** Asks all members; blocks for up to a second: call it from a virtual thread. */
+  /** Queries all members. Can block for up to a second, so call it from a virtual thread. */
   Overview overview(RequestContext context);
 
-  /** How this node is. Never blocks. */
+  /** Returns this node's health. Never blocks. */
   Health health();
 
   /**
@@ -24,13 +24,13 @@ public interface ClusterObservation {
    *
    * @param clusterId empty before the cluster is formed
    * @param replicatedTimeMillis 0 if unknown
-   * @param incarnations the current process of each member that has one
-   * @param membersIndex the log index of the configuration of members that this node has applied;
+   * @param incarnations the current incarnation of each member that has one
+   * @param membersIndex the log index of the membership configuration that this node has applied;
    *     -1 if none
-   * @param pending who is let in and catches up
-   * @param rows of the replicated state; -1 if unknown
-   * @param rowsMax from 80 % of it on, the replicated state refuses to grow; -1 if unknown
-   * @param access what becomes of requests that nobody granted; empty if unknown
+   * @param pending the node that was admitted and is catching up
+   * @param rows the number of rows in the replicated state; -1 if unknown
+   * @param rowsMax the row limit; the state refuses to grow at 80 % of it; -1 if unknown
+   * @param access the access mode; empty if unknown
    */
   record Overview(
       Optional<String> clusterId,
@@ -48,8 +48,8 @@ public interface ClusterObservation {
       Optional<AccessMode> access) {
 
     /**
-     * The middle of the clocks of all voters that told theirs, the earlier of two; empty if none
-     * did.
+     * Returns the median of the clocks that voters reported (the lower one for an even count), or
+     * empty if no voter reported one.
      */
     public OptionalLong middleClockMillis() {
       long[] clocks =
@@ -66,14 +66,14 @@ public interface ClusterObservation {
   }
 
   /**
-   * How this node is.
+   * The health of this node.
    *
-   * @param live whether the process works; needs no quorum. If not, it should be restarted
-   * @param ready whether it can issue
-   * @param checks what was looked at, for people
+   * @param live whether the process works, regardless of quorum; if not, it should be restarted
+   * @param ready whether it can issue IDs
+   * @param checks the individual checks, for display
    */
   record Health(boolean live, boolean ready, List<Check> checks) {}
 
-  /** One thing that was looked at. */
+  /** The result of one health check. */
   record Check(String name, boolean ok, String detail) {}
 }

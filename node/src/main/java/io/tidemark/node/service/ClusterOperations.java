@@ -6,66 +6,66 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What operators do with the cluster. Every method blocks, up to the node's deadline: call it from
- * a virtual thread.
+ * Administrative operations on the cluster. Every method can block until the request deadline, so
+ * call it from a virtual thread.
  */
 public interface ClusterOperations {
 
-  /** Commits an entry that changes nothing, to show that a majority works. */
+  /** Commits a no-op entry to verify that a quorum is available. */
   Answer<Commit> commit(RequestContext context);
 
   /**
-   * Makes another voter the leader.
+   * Transfers leadership to another voter.
    *
-   * @param to empty for the voter that holds most of the log
+   * @param to empty for the voter with the most complete log
    */
   Answer<Transfer> transferLeadership(RequestContext context, Optional<NodeName> to);
 
   /**
-   * Takes a member off duty, or back. Off duty it issues nothing and leads nothing, but it stays a
-   * member and votes; its restart ends it. A repeated call does no harm.
+   * Drains or undrains a member. A drained member issues no IDs and does not lead, but it still
+   * votes. A restart clears the drain state. The call is idempotent.
    *
-   * @param drained whether to go off duty
-   * @param force go off duty also if no other member serves
+   * @param drained true to drain, false to undrain
+   * @param force whether to drain even if no other member is serving
    */
   Answer<DutyChange> drain(RequestContext context, NodeName member, boolean drained, boolean force);
 
   /**
-   * Has a member write a snapshot of its state now, as it does by itself from time to time; its log
-   * may then be shortened. No backup: that is {@link Backups}. Blocks for up to a minute.
+   * Makes a member write a snapshot now, as it also does periodically, so that its log can be
+   * truncated. For backups, see {@link Backups}. Can block for up to a minute.
    */
   Answer<Snapshot> takeSnapshot(RequestContext context, NodeName member);
 
   /**
    * A member's newest snapshot.
    *
-   * @param taken whether it was written for this call; if not, nothing was applied since
-   * @param end the last entry that is in it
-   * @param tookMillis from the request to the durable file
+   * @param taken whether this call wrote it; false if nothing was applied since the last snapshot
+   * @param end the last entry that it includes
+   * @param tookMillis the time from the request until the file was durable
    */
   record Snapshot(
       NodeName member, boolean taken, LogPosition end, long sizeBytes, long tookMillis) {}
 
   /**
-   * A member that went off duty or came back.
+   * A member that was drained or undrained.
    *
-   * @param leader as this node knows it now; null if it knows none
-   * @param detail what is not as it should be; empty if all is
+   * @param leader the current leader; null if this node knows none
+   * @param detail what went wrong; empty if nothing did
    */
   record DutyChange(NodeName member, boolean drained, @Nullable NodeName leader, String detail) {}
 
   /**
-   * An entry that was committed.
+   * A committed entry.
    *
-   * @param leader as this node knows it now; null if it knows none
-   * @param nanos from the proposal to its answer
+   * @param leader the current leader; null if this node knows none
+   * @param nanos the time from the proposal to its result
    */
   record Commit(LogPosition position, @Nullable NodeName leader, long nanos) {}
 
   /**
-   * Leadership that passed on.
+   * A completed leadership transfer.
    *
-   * @param from null if this node knew of no leader
+   * @param from the previous leader; null if this node knew none
    */
   record Transfer(@Nullable NodeName from, NodeName leader) {}
 }

@@ -9,46 +9,45 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls that undo what a transaction has done elsewhere. Every method blocks, up to the node's
- * deadline: call it from a virtual thread. Each of them can be called again and again, through any
- * node, and comes to the same.
+ * Manages compensations: HTTP calls that undo a transaction's effects in other systems. Every
+ * method can block until the request deadline, so call it from a virtual thread. Every method is
+ * idempotent and can be retried on any node.
  */
 public interface Compensations {
 
-  /** The most compensations of one page. */
+  /** The maximum page size. */
   int PAGE_MAX = 1_000;
 
   /**
-   * Adds a call to an open transaction; one that it has already is not added again.
+   * Adds a compensation to an open transaction, unless it already has the same one.
    *
-   * @param attempt the only attempt of the transaction to add it to, or {@link
-   *     TransactionAttempts#NONE}
+   * @param attempt the attempt that the transaction must be in, or {@link TransactionAttempts#NONE}
    */
   Answer<Standing> register(
       RequestContext context, String transaction, Compensation call, long attempt);
 
-  /** How a compensation stands. */
+  /** Returns the status of a compensation. */
   Answer<Standing> get(RequestContext context, String id);
 
-  /** Has one called at once that is dead, or waits after a failure. */
+  /** Schedules an immediate call of a compensation that is dead or backing off after a failure. */
   Answer<Standing> retry(RequestContext context, String id);
 
-  /** Says that one is not needed, or was made by hand. */
+  /** Marks a compensation as unnecessary or as performed manually. */
   Answer<Standing> dismiss(RequestContext context, String id, String reason);
 
   /**
-   * The namespaces of the transaction that a compensation belongs to; none if there is no such
-   * compensation. For whoever judges if the caller may touch it: they never change.
+   * Returns the namespaces of the compensation's transaction, or none if the compensation doesn't
+   * exist. They are used for authorization, and never change.
    */
   Answer<List<NamespaceName>> namespaces(RequestContext context, String id);
 
   /**
-   * Compensations that the caller may see; those of one transaction are neighbours.
+   * Lists the compensations that the caller may read, grouped by transaction.
    *
-   * @param phase which ones; null for all
-   * @param transaction only those of it; null for all
+   * @param phase a filter; null for all
+   * @param transaction a filter; null for all
    * @param limit 1 to {@link #PAGE_MAX}
-   * @param pageToken what the page before gave as {@link Page#nextPageToken}
+   * @param pageToken the previous page's {@link Page#nextPageToken}
    */
   Answer<Page> list(
       RequestContext context,
@@ -57,28 +56,28 @@ public interface Compensations {
       int limit,
       Optional<String> pageToken);
 
-  /** How far a compensation is. */
+  /** The progress of a compensation. */
   enum Phase {
     /** Its transaction is undecided. */
     REGISTERED,
-    /** It is to be made, or is being made. */
+    /** The call is scheduled or in progress. */
     PENDING,
     DONE,
-    /** It has failed too often, and waits for a person. */
+    /** It failed too often and needs an operator. */
     DEAD,
     DISMISSED
   }
 
   /**
-   * How a compensation stands.
+   * The status of a compensation.
    *
-   * @param step 1 for the one that was registered first, and is called last
-   * @param attempts how many calls were begun
-   * @param next when it is called next; empty if nobody can say, or it is being called
-   * @param status of the last answer; 0 if there was none
+   * @param step 1 for the first one registered, which is called last
+   * @param attempts the number of calls started
+   * @param next the time of the next call; empty if unknown or if a call is in progress
+   * @param status the HTTP status of the last response; 0 if there was none
    * @param detail why the last call failed or the compensation was dismissed; may be empty
-   * @param by who had it tried again or dismissed it; may be empty
-   * @param again whether it stood so before the call
+   * @param by the principal that retried or dismissed it; may be empty
+   * @param again whether the request was a replay and changed nothing
    */
   record Standing(
       String id,
@@ -95,7 +94,7 @@ public interface Compensations {
       boolean again) {}
 
   /**
-   * Some compensations.
+   * A page of compensations.
    *
    * @param nextPageToken empty on the last page
    */

@@ -5,25 +5,25 @@ import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a caller shows of himself.
+ * What a caller presents for authentication.
  *
- * @param text a key or a token; null if nothing was shown
- * @param from where the request comes from
- * @param tenant whose things they want; null for those of their own tenant
+ * @param text an API key or a token; null if none was presented
+ * @param from the client address
+ * @param tenant the tenant that the request names; null for the caller's own
  */
 public record Credential(@Nullable String text, InetAddress from, @Nullable TenantId tenant) {
 
-  /** The credential of somebody who names no tenant. */
+  /** Creates a credential for a request that names no tenant. */
   public Credential(@Nullable String text, InetAddress from) {
     this(text, from, null);
   }
 
-  /** The same, about what another tenant has. */
+  /** Returns a copy that names a tenant. */
   Credential in(TenantId other) {
     return new Credential(text, from, other);
   }
 
-  /** Without the secret. */
+  /** Omits the secret. */
   @Override
   public String toString() {
     return "Credential[%s, from %s]".formatted(text == null ? "none" : "hidden", from);

@@ -11,33 +11,35 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Says what an ID tells. */
+/** Decodes IDs into their parts. */
 public interface Decoding {
 
   /**
-   * Reads an ID by a namespace's rule or, without one, by recognition. What is no ID may be one
-   * that people typed or copied: see {@link Reading.Respelled}.
+   * Decodes an ID with a namespace's rule or, without a namespace, by recognizing its format.
+   * Typing and copying variants of an ID are accepted; see {@link Reading.Respelled}.
    *
-   * @return every reading that is possible, at least one; with a namespace exactly one
+   * @return all possible interpretations: at least one, and exactly one with a namespace
    */
   Answer<List<Reading>> decode(
       RequestContext context, String id, Optional<NamespaceName> namespace);
 
-  /** One way to read an ID. */
+  /** One interpretation of an ID. */
   sealed interface Reading {
 
-    /** The kind that it is read as. */
+    /** Returns the ID kind of this interpretation. */
     Kind kind();
 
-    /** The same reading of a text that was taken for an ID; itself if the text is that ID. */
+    /**
+     * Wraps this interpretation in a {@link Respelled} if the input differs from the canonical ID.
+     */
     default Reading of(String text, String id) {
       return text.equals(id) ? this : new Respelled(id, this);
     }
 
     /**
-     * Not of the text as it was given, but of what it was taken for.
+     * An interpretation of the normalized input rather than the literal one.
      *
-     * @param id as it was issued, if it was
+     * @param id the canonical spelling
      */
     record Respelled(String id, Reading reading) implements Reading {
 
@@ -48,11 +50,11 @@ public interface Decoding {
     }
 
     /**
-     * Stamped on the time line of an incarnation.
+     * A time-based ID that contains an incarnation number.
      *
-     * @param counter within the unit of time
-     * @param node whose incarnation it was, where the registry still knows
-     * @param prefix of a {@code typeid}; may be the empty text
+     * @param counter the counter within the time unit
+     * @param node the node of that incarnation, if the registry still has it
+     * @param prefix the prefix of a {@code typeid}; may be the empty string
      */
     record Stamped(
         Kind kind,
@@ -64,22 +66,23 @@ public interface Decoding {
         implements Reading {}
 
     /**
-     * Stamped by a worker number.
+     * A time-based ID that contains a worker number.
      *
-     * @param counter within the unit of time
+     * @param counter the counter within the time unit
      */
     record Snowflake(Kind kind, Instant time, int worker, long counter) implements Reading {}
 
-    /** Tells nothing. */
+    /** A random ID, which contains no information. */
     record Random(Kind kind) implements Reading {}
 
     /**
      * A value of a number line.
      *
-     * @param origin where the registry still knows
-     * @param printed what the namespace's template printed; empty for a plain number
-     * @param ref what the caller called the document that has it; empty if it belongs to none
-     * @param transaction whose number it is; empty if it is none's, or that is forgotten
+     * @param origin the reservation, if the registry still has it
+     * @param printed the parts printed by the namespace's template; empty for a plain number
+     * @param ref the ref of the document that has this value; empty if there is none
+     * @param transaction the transaction that has this value; empty if there is none or it was
+     *     deleted
      */
     record Value(
         long value,
@@ -89,7 +92,7 @@ public interface Decoding {
         Optional<OfTransaction> transaction)
         implements Reading {
 
-      /** A value that belongs to no document. */
+      /** Creates a value that belongs to no document. */
       public Value(long value, Optional<Origin> origin, Optional<Printed> printed) {
         this(value, origin, printed, Optional.empty(), Optional.empty());
       }
@@ -102,23 +105,23 @@ public interface Decoding {
   }
 
   /**
-   * Where a value came from.
+   * The reservation that a value came from.
    *
    * @param range the values that were reserved together
-   * @param reserved when
-   * @param node whose incarnation it was, where the registry still knows
+   * @param reserved the time of the reservation
+   * @param node the node of that incarnation, if the registry still has it
    */
   record Origin(
       IdRange range, IncarnationNumber incarnation, Instant reserved, Optional<NodeName> node) {}
 
-  /** A transaction, and how it stands. */
+  /** A transaction and its state. */
   record OfTransaction(String id, TransactionState state) {}
 
   /**
-   * What a template printed.
+   * An ID printed by a template.
    *
-   * @param namespace whose template
-   * @param id what the ID says; if its check does not fit, nothing of it is to be believed
+   * @param namespace the namespace of the template
+   * @param id the parsed ID; if its check digits don't match, none of its parts can be trusted
    */
   record Printed(NamespaceName namespace, PrintedId id) {}
 }

@@ -7,41 +7,41 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where the cluster may call on behalf of a tenant. Every method blocks, up to the node's deadline:
- * call it from a virtual thread.
+ * Manages the URLs that the cluster may call on behalf of a tenant. Every method can block until
+ * the request deadline, so call it from a virtual thread.
  */
 public interface Destinations {
 
   /**
-   * Allows calls to an address and all below it, in place of where the name allowed before.
+   * Allows calls to a URL and all paths below it, replacing any destination with the same name.
    *
-   * @param secret to sign by from now on; empty to keep the one that there is, or draw the first
+   * @param secret the new signing secret; empty to keep the current one or to generate the first
    */
   Answer<Put> put(
       RequestContext context, NamespaceName name, String url, Optional<WebhookSecret> secret);
 
-  /** Draws another secret; the former signs as well for a day. */
+  /** Generates a new secret. For a day, calls are also signed with the previous one. */
   Answer<Put> rotate(RequestContext context, NamespaceName name);
 
-  /** Allows calls by that name no longer. */
+  /** Deletes a destination, so that it no longer allows calls. */
   Answer<NamespaceName> delete(RequestContext context, NamespaceName name);
 
-  /** All, in the order of their names. */
+  /** Returns all destinations, ordered by name. */
   Answer<List<Destination>> all(RequestContext context);
 
   /**
-   * Where calls may go.
+   * An allowed URL prefix.
    *
-   * @param formerSignsUntil empty if only one secret signs
+   * @param formerSignsUntil when the previous secret stops signing; empty if there is only one
    */
   record Destination(
       NamespaceName name, String url, Instant changed, Optional<Instant> formerSignsUntil) {}
 
   /**
-   * What came of a change.
+   * The result of a change.
    *
-   * @param secret if it is new: nobody is told a second time
-   * @param created whether nothing had the name before
+   * @param secret the secret if it is new; it is returned only this once
+   * @param created whether the destination did not exist before
    */
   record Put(Destination destination, Optional<WebhookSecret> secret, boolean created) {}
 }

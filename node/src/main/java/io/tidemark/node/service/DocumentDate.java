@@ -14,12 +14,12 @@ public record DocumentDate(LocalDate day, OptionalInt hour) {
 
   private static final int DAY_LENGTH = 10;
 
-  /** No year of a rule begins before 1970 or ends after 9999 that lies around these. */
+  /** With these bounds, the rule's year that contains the date lies within 1970 to 9999. */
   private static final int YEAR_MIN = 1971;
 
   private static final int YEAR_MAX = 9998;
 
-  /** Reads {@code 2026-11-30} or {@code 2026-11-30T15}; empty for anything else. */
+  /** Parses {@code 2026-11-30} or {@code 2026-11-30T15}; returns empty for anything else. */
   public static Optional<DocumentDate> parse(String text) {
     if (!text.matches("[0-9]{4}-[0-9]{2}-[0-9]{2}(T([01][0-9]|2[0-3]))?")) {
       return Optional.empty();
@@ -34,7 +34,7 @@ public record DocumentDate(LocalDate day, OptionalInt hour) {
           ? Optional.empty()
           : Optional.of(new DocumentDate(day, hour));
     } catch (DateTimeException e) {
-      return Optional.empty(); // A day that no month has.
+      return Optional.empty(); // The date does not exist.
     }
   }
 

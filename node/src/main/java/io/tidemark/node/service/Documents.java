@@ -5,25 +5,26 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Finds the numbers of documents. Blocks, up to the node's deadline: call it from a virtual thread.
+ * Looks up document numbers by ref. Every method can block until the request deadline, so call it
+ * from a virtual thread.
  */
 public interface Documents {
 
-  /** The number that a document got. */
+  /** Returns the number assigned to a document. */
   Answer<Document> find(RequestContext context, NamespaceName namespace, String ref);
 
   /**
-   * Forgets what a document is called, for ever: it keeps its number, and is still found by whoever
-   * knows its name. Blocks, up to the node's deadline.
+   * Permanently erases the text of a document's ref. The document keeps its number, and a caller
+   * that knows the ref can still look it up.
    */
   Answer<Boolean> erase(RequestContext context, NamespaceName namespace, String ref);
 
   /**
    * A document that has a number.
    *
-   * @param ref what the caller called it
-   * @param period of the number; empty if its line never resets
-   * @param bound when it got the number, by replicated time
+   * @param ref the caller's name for the document
+   * @param period the period of the number; empty if its line never resets
+   * @param bound when the number was assigned, in replicated time
    */
   record Document(String ref, String id, long value, Optional<String> period, Instant bound) {}
 }

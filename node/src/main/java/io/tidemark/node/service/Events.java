@@ -6,75 +6,76 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tells what people and programs have changed. {@link EventScope} says whose events a caller reads.
+ * Reads the audit log of changes. {@link EventScope} decides which tenants' events a caller reads.
  */
 public interface Events {
 
-  /** The most events of a page. */
+  /** The maximum page size. */
   int PAGE_MAX = 5_000;
 
   /** The longest wait for an event. */
   Duration WAIT_MAX = Duration.ofSeconds(60);
 
-  /** In the place of an event's id: from the next one on. */
+  /** A value for {@code after} that skips all existing events. */
   String LATEST = "latest";
 
   /**
-   * Tells what follows an event, the oldest first. Blocks: call it from a virtual thread.
+   * Returns the events after a given one, oldest first. Blocks, so call it from a virtual thread.
    *
-   * @param after the id of the last event that is known; empty from the oldest one on
+   * @param after the id of the last event that the caller has; empty to start at the oldest
    * @param limit 1 to {@link #PAGE_MAX}
-   * @param wait how long to wait for an event if there is none, at most {@link #WAIT_MAX}
+   * @param wait how long to wait if there is no event yet, at most {@link #WAIT_MAX}
    */
   Answer<Page> after(RequestContext context, Optional<String> after, int limit, Duration wait);
 
   /**
-   * Who somebody is whom events call {@code person:...}. Blocks, up to the node's deadline.
+   * Resolves a {@code person:...} pseudonym used in events. Can block until the request deadline.
    *
-   * @return as the log of a node tells principals
+   * @return the principal, as it appears in a node's log
    */
   Answer<String> person(RequestContext context, String name);
 
-  /** Forgets who that is, for ever. Blocks, up to the node's deadline. */
+  /** Permanently erases the principal behind a pseudonym. Can block until the request deadline. */
   Answer<Boolean> erase(RequestContext context, String name);
 
   /**
-   * Vouches for all events up to one. Blocks, up to the node's deadline.
+   * Signs a checkpoint that covers all events up to the given one. Can block until the request
+   * deadline.
    *
-   * @param event its id; empty for the last one
+   * @param event the event's id; empty for the newest
    */
   Answer<Checkpoint> checkpoint(RequestContext context, Optional<String> event);
 
   /**
-   * Some events.
+   * A page of events.
    *
-   * @param missing why they don't follow the event that was named; empty if they do
-   * @param last what to go on from, also if there were none that the caller may read
+   * @param missing why they don't directly follow the requested event; empty if they do
+   * @param last the position to continue from, even if the caller could read none of the events
    */
   record Page(Optional<Missing> missing, List<Event> events, String last) {}
 
   /**
    * An event.
    *
-   * @param line JSON in ASCII, always the same
+   * @param line ASCII JSON, identical on every read
    */
   record Event(String id, String line) {}
 
   /**
-   * Why no event follows the one that was named.
+   * Why the events after the requested one are unavailable.
    *
-   * @param sort {@code lost} if those in between are kept no longer; {@code forked} if this cluster
-   *     never had the event, because it was restored from a backup
-   * @param common the last event that both have, of a fork; empty if it is not known
+   * @param sort {@code lost} if the events in between are no longer retained; {@code forked} if
+   *     this cluster never had the event, because it was restored from a backup
+   * @param common for a fork, the last event that both histories share; empty if unknown
    */
   record Missing(String sort, String after, Optional<String> common) {}
 
   /**
-   * A node's word for the chain of events.
+   * A node's signed statement about the event hash chain.
    *
-   * @param event the id of the last one that it is about
-   * @param hash SHA-256 of its line
-   * @param signature a JWS that holds all of that
+   * @param event the id of the last event covered
+   * @param hash the SHA-256 of that event's line
+   * @param signature a JWS that contains the other fields
    */
   record Checkpoint(String event, String hash, Instant time, String signature) {}
 }

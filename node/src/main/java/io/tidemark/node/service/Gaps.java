@@ -5,18 +5,20 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells which numbers no document has, and why. */
+/** Reports which numbers belong to no document, and why. */
 public interface Gaps {
 
-  /** The most gaps of one page. */
+  /** The maximum page size. */
   int PAGE_MAX = 10_000;
 
   /**
-   * Reports on a period. Blocks, up to the node's deadline: call it from a virtual thread.
+   * Returns the gap report for a period. Can block until the request deadline, so call it from a
+   * virtual thread.
    *
-   * @param period its label; empty for the present one, and for a namespace that never resets
+   * @param period the period's label; empty for the current period, or if the namespace never
+   *     resets
    * @param limit 1 to {@link #PAGE_MAX}
-   * @param pageToken what the page before gave as {@link Report#nextPageToken}
+   * @param pageToken the previous page's {@link Report#nextPageToken}
    */
   Answer<Report> report(
       RequestContext context,
@@ -26,14 +28,14 @@ public interface Gaps {
       Optional<String> pageToken);
 
   /**
-   * Which numbers no document has.
+   * One page of a gap report.
    *
    * @param period empty if the namespace never resets
-   * @param values how many numbers were ever reserved or passed over
-   * @param explained how many of them no document has; all gaps, not those of this page alone
-   * @param complete whether every other number is a document's, and none of that can change:
-   *     nothing is open, and the period is over. A node of a namespace that is not {@code gapless}
-   *     may have been killed with numbers in hand, so that nobody can say it
+   * @param values how many numbers were ever reserved or skipped
+   * @param explained how many of them belong to no document, across all pages
+   * @param complete whether all other numbers belong to documents and the report is final: no
+   *     transaction is open and the period is over. Unless the namespace is {@code gapless}, this
+   *     can't be known, because a node may have been killed while it held numbers
    * @param nextPageToken empty on the last page
    */
   record Report(
@@ -44,21 +46,21 @@ public interface Gaps {
       List<Gap> gaps,
       Optional<String> nextPageToken) {
 
-    /** How many numbers documents have. */
+    /** Returns how many numbers belong to documents. */
     public long issued() {
       return values - explained;
     }
   }
 
   /**
-   * Numbers that no document has.
+   * A run of numbers that belong to no document.
    *
-   * @param first as it would be printed
-   * @param last as it would be printed
-   * @param cause a word such as {@code voided}
-   * @param reason as somebody gave it; may be empty
-   * @param by who did it; empty for the cluster itself
-   * @param transaction whose numbers they were; empty if there was none
+   * @param first the first number, formatted as an ID
+   * @param last the last number, formatted as an ID
+   * @param cause a keyword such as {@code voided}
+   * @param reason the reason that the caller gave; may be empty
+   * @param by the principal that caused the gap; empty for the cluster itself
+   * @param transaction the transaction that had the numbers; empty if there was none
    */
   record Gap(
       String first,

@@ -2,16 +2,16 @@ package io.tidemark.node.service;
 
 import org.jspecify.annotations.Nullable;
 
-/** How many IDs somebody may still have. Safe for use by many threads. */
+/** A caller's quota of IDs. Thread-safe. */
 public interface IdAllowance {
 
-  /** What is told of IDs that count for no day in particular. */
+  /** The day reported for IDs that are not charged to a daily quota. */
   long ANY_DAY = 0;
 
-  /** They may be had. */
+  /** The successful result for IDs that are not charged to a daily quota. */
   Answer<Long> GRANTED = Answer.of(ANY_DAY);
 
-  /** As many as there are. */
+  /** A quota without a limit. */
   IdAllowance UNLIMITED =
       new IdAllowance() {
         @Override
@@ -29,20 +29,20 @@ public interface IdAllowance {
       };
 
   /**
-   * Takes IDs from memory.
+   * Charges IDs to the quota without blocking.
    *
-   * @return the day of UTC that they count for, from 1970-01-01 on, or {@link #ANY_DAY}; or which
-   *     limit is reached; null if {@link #take} must be asked
+   * @return the UTC epoch day that they are charged to, or {@link #ANY_DAY}; a failure that names
+   *     the exceeded limit; or null if the caller must use {@link #take}
    */
   @Nullable Answer<Long> tryTake(int count);
 
   /**
-   * Takes note that IDs which were taken were not issued.
+   * Refunds IDs that were charged but not issued.
    *
-   * @param day what was told when they were taken
+   * @param day the day that was returned when they were charged
    */
   void giveBack(int count, long day);
 
-  /** Takes IDs. Blocks, up to the node's deadline, if the majority must be asked. */
+  /** Charges IDs to the quota. Can block until the request deadline if it needs the quorum. */
   Answer<Long> take(int count);
 }

@@ -5,58 +5,59 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Hands out IDs. Safe for use by many threads. */
+/** Issues IDs. Thread-safe. */
 public interface IdIssuing {
 
   /**
-   * Issues from memory, without waiting for anything.
+   * Issues IDs from memory, without blocking.
    *
-   * @param text begun; where the IDs go. Of no use unless they are granted
-   * @return the text, or why not; null if that is not possible right now and {@link #issue} must be
-   *     asked
+   * @param text the buffer for the IDs, after {@link IdText#begin}; its content is undefined unless
+   *     the request succeeds
+   * @return the buffer or a failure; null if the request would have to wait and the caller must use
+   *     {@link #issue}
    */
   @Nullable Answer<IdText> tryIssue(IssueRequest request, IdText text);
 
   /**
-   * Issues, waiting for a reservation up to the node's deadline if need be. Blocks: call it from a
-   * virtual thread.
+   * Issues IDs, waiting for a reservation until the request deadline if necessary. Blocks, so call
+   * it from a virtual thread.
    *
-   * @return as many IDs as were asked for, or why not; IDs already taken for a denied request are
+   * @return the requested number of IDs, or a failure; IDs already taken for a failed request are
    *     burned
    */
   Answer<List<String>> issue(IssueRequest request);
 
   /**
-   * Issues what has to be reserved first, without a thread that waits for it.
+   * Issues IDs that need a reservation first, without blocking a thread.
    *
-   * @return completes within the node's deadline with what writes the IDs, or with why there are
-   *     none, on a thread that must not be held up; null if {@link #issue} must be asked
+   * @return a future that completes within the request deadline, with a writer of the IDs or a
+   *     failure, on a thread that must not be blocked; null if the caller must use {@link #issue}
    */
   default @Nullable CompletableFuture<Answer<Consumer<IdText>>> issueLater(IssueRequest request) {
     return null;
   }
 
   /**
-   * Issues the IDs of a request that says by what it is known again, or tells those that it got
-   * before. Blocks: call it from a virtual thread.
+   * Issues IDs for an idempotent request, or replays the IDs that it received before. Blocks, so
+   * call it from a virtual thread.
    *
-   * @param request with a {@link IssueRequest#repetition}
+   * @param request must have a {@link IssueRequest#repetition}
    */
   Answer<OnceIds> issueOnce(IssueRequest request);
 
   /**
-   * Does the same without a thread that waits.
+   * Does the same as {@link #issueOnce} without blocking a thread.
    *
-   * @return completes within the node's deadline, on a thread that must not be held up; null if
-   *     {@link #issueOnce} must be asked
+   * @return a future that completes within the request deadline, on a thread that must not be
+   *     blocked; null if the caller must use {@link #issueOnce}
    */
   default @Nullable CompletableFuture<Answer<OnceIds>> issueOnceLater(IssueRequest request) {
     return null;
   }
 
-  /** What {@link #issue} answered, as {@link #issueLater} does. */
-  static Answer<Consumer<IdText>> written(Answer<List<String>> answer) {
-    return switch (answer) {
+  /** Converts a result of {@link #issue} to the form that {@link #issueLater} returns. */
+  static Answer<Consumer<IdText>> written(Answer<List<String>> result) {
+    return switch (result) {
       case Answer.Granted<List<String>>(var ids) -> Answer.of(text -> text.addAll(ids));
       case Answer.Denied<List<String>>(var problem) -> Answer.denied(problem);
     };

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.RandomAccess;
 
 /**
- * The IDs of consecutive values of one number line, in their order: who knows the first and the
- * last knows them all.
+ * The IDs of consecutive values of one number line, in order. The first and the last ID determine
+ * all the others.
  */
 public final class IdRun extends AbstractList<String> implements RandomAccess {
 
   private final List<String> ids;
 
-  /** A run of at least one ID. */
+  /** Creates a run of at least one ID. */
   public IdRun(List<String> ids) {
     this.ids = List.copyOf(ids);
   }

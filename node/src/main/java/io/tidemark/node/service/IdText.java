@@ -6,30 +6,29 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The IDs of one request as ASCII text, in their order, as they will be told: issuers write them
- * where they are sent from, without a string in between. Meant to be used again and again; for one
- * thread at a time.
+ * A buffer that holds the IDs of one request as the ASCII text of the response. Issuers write
+ * directly into it, without creating strings. It is reusable, and not thread-safe.
  */
 public final class IdText {
 
-  /** What stands around each ID. */
+  /** How the IDs are delimited. */
   public enum Shape {
     /** Each ID is followed by a newline. */
     LINES,
-    /** Each ID is a JSON string; commas stand between them. */
+    /** The IDs are JSON strings separated by commas. */
     JSON_STRINGS
   }
 
   /** An array that has grown beyond this is not kept for the next request. */
   private static final int KEPT_BYTES_MAX = 1 << 20;
 
-  private static final int BYTES_AT_FIRST = 256;
+  private static final int INITIAL_BYTES = 256;
 
-  /** The most that stands around one ID: two quotation marks and a comma. */
-  private static final int AROUND_LENGTH_MAX = 3;
+  /** The most delimiter bytes per ID: two quotation marks and a comma. */
+  private static final int DELIMITER_LENGTH_MAX = 3;
 
   private final Answer<IdText> granted = Answer.of(this);
-  private byte[] bytes = new byte[BYTES_AT_FIRST];
+  private byte[] bytes = new byte[INITIAL_BYTES];
   private Shape shape = Shape.LINES;
   private int length;
   private int count;
@@ -39,10 +38,10 @@ public final class IdText {
   private int lastBegin;
   private int lastEnd;
 
-  /** Forgets what was written, and begins anew. */
+  /** Clears the buffer for the next request. */
   public IdText begin(Shape next) {
     if (bytes.length > KEPT_BYTES_MAX) {
-      bytes = new byte[BYTES_AT_FIRST];
+      bytes = new byte[INITIAL_BYTES];
     }
     shape = next;
     length = 0;
@@ -51,19 +50,19 @@ public final class IdText {
     return this;
   }
 
-  /** The answer to a request whose IDs are all here. */
+  /** Returns a preallocated successful result that wraps this buffer. */
   public Answer<IdText> granted() {
     return granted;
   }
 
   /**
-   * Begins an ID.
+   * Starts an ID; call {@link #close} after writing it.
    *
-   * @param lengthMax the most characters that it will have
-   * @return where in {@link #array} it begins; to be followed by {@link #close}
+   * @param lengthMax the maximum length of the ID
+   * @return its start offset in {@link #array}
    */
   public int open(int lengthMax) {
-    ensure(lengthMax + AROUND_LENGTH_MAX);
+    ensure(lengthMax + DELIMITER_LENGTH_MAX);
     if (shape == Shape.JSON_STRINGS) {
       if (count > 0) {
         bytes[length++] = ',';
@@ -73,15 +72,15 @@ public final class IdText {
     return length;
   }
 
-  /** What is written into; another one after each {@link #open}. */
+  /** Returns the backing array, which any call of {@link #open} may replace. */
   public byte[] array() {
     return bytes;
   }
 
   /**
-   * Ends the ID that was begun last.
+   * Finishes the current ID.
    *
-   * @param end behind its last character
+   * @param end the offset after its last character
    */
   public void close(int end) {
     if (count == 0) {
@@ -95,7 +94,7 @@ public final class IdText {
     length = end + 1;
   }
 
-  /** Adds an ID of printable ASCII characters; what JSON wants escaped is. */
+  /** Adds an ID of printable ASCII characters, escaping it for JSON if necessary. */
   public void add(String id) {
     int at = open(2 * id.length());
     for (int i = 0; i < id.length(); i++) {
@@ -119,39 +118,39 @@ public final class IdText {
     }
   }
 
-  /** Takes note that the IDs are those of consecutive values of one number line. */
+  /** Records that the IDs are consecutive values of one number line. */
   public void markRun() {
     run = true;
   }
 
-  /** Whether the IDs are those of consecutive values of one number line. */
+  /** Returns whether the IDs are consecutive values of one number line. */
   public boolean isRun() {
     return run;
   }
 
-  /** Adds what is no ID. */
+  /** Appends raw bytes that are not an ID. */
   public void append(byte[] ascii) {
     ensure(ascii.length);
     System.arraycopy(ascii, 0, bytes, length, ascii.length);
     length += ascii.length;
   }
 
-  /** Adds the first ID again, without what stands around it. */
+  /** Appends a copy of the first ID, without delimiters. */
   public void appendFirst() {
-    appendAgain(firstBegin, firstEnd);
+    appendCopy(firstBegin, firstEnd);
   }
 
-  /** Adds the last ID again, without what stands around it. */
+  /** Appends a copy of the last ID, without delimiters. */
   public void appendLast() {
-    appendAgain(lastBegin, lastEnd);
+    appendCopy(lastBegin, lastEnd);
   }
 
-  /** How many bytes were written to the beginning of {@link #array}. */
+  /** Returns the number of bytes written to {@link #array}. */
   public int length() {
     return length;
   }
 
-  /** The IDs one by one; nothing else may have been written, and as {@link Shape#LINES}. */
+  /** Returns the IDs as strings. The buffer must contain only IDs, as {@link Shape#LINES}. */
   public List<String> ids() {
     if (shape != Shape.LINES) {
       throw new IllegalStateException("only lines can be read back");
@@ -169,7 +168,7 @@ public final class IdText {
     return run ? new IdRun(ids) : ids;
   }
 
-  private void appendAgain(int begin, int end) {
+  private void appendCopy(int begin, int end) {
     ensure(end - begin);
     System.arraycopy(bytes, begin, bytes, length, end - begin);
     length += end - begin;

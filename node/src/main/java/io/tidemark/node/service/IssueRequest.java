@@ -6,12 +6,12 @@ import io.tidemark.core.TenantId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for IDs.
+ * A request for IDs.
  *
- * @param context who asks; it may name no request, so that equal requests can share this object
+ * @param context the caller. It may lack a request id, so that equal requests can share this object
  * @param count 1 to {@link #COUNT_MAX}
- * @param date of the document that the IDs are for; null for whatever period is the present one
- * @param repetition by what the request is known again; null if it gets new IDs every time
+ * @param date the date of the document that the IDs are for; null for the current period
+ * @param repetition what identifies a retry of the request; null if it gets new IDs every time
  */
 public record IssueRequest(
     RequestContext context,
@@ -20,7 +20,7 @@ public record IssueRequest(
     @Nullable DocumentDate date,
     @Nullable Repetition repetition) {
 
-  /** The most IDs of one request. */
+  /** The maximum number of IDs per request. */
   public static final int COUNT_MAX = 10_000;
 
   public IssueRequest {
@@ -30,44 +30,44 @@ public record IssueRequest(
     }
   }
 
-  /** Asks for IDs of now. */
+  /** Creates a request for IDs of the current period. */
   public IssueRequest(RequestContext context, Source source, int count) {
     this(context, source, count, null, null);
   }
 
-  /** Asks for IDs of a document's date. */
+  /** Creates a request for IDs of a document's date. */
   public IssueRequest(
       RequestContext context, Source source, int count, @Nullable DocumentDate date) {
     this(context, source, count, date, null);
   }
 
-  /** The same, known by this if it is made again. */
+  /** Returns a copy with the given idempotency key or ref. */
   public IssueRequest repeatedBy(@Nullable Repetition name) {
     return new IssueRequest(context, source, count, date, name);
   }
 
-  /** Whose namespaces the request is about. */
+  /** Returns the tenant that the request acts in. */
   public TenantId tenant() {
     return context.tenant();
   }
 
-  /** The same, now that it is known who asks. */
+  /** Returns a copy with the authenticated caller. */
   public IssueRequest by(Caller caller) {
     return new IssueRequest(
         new RequestContext(caller, context.requestId()), source, count, date, repetition);
   }
 
-  /** The same, with a context that names the request. */
+  /** Returns a copy with a request id. */
   public IssueRequest named(String requestId) {
     return new IssueRequest(context.named(requestId), source, count, date, repetition);
   }
 
-  /** By which rule. */
+  /** Selects the rule that generates the IDs. */
   public sealed interface Source {
-    /** By a namespace's rule. */
+    /** The rule of a namespace. */
     record OfNamespace(NamespaceName name) implements Source {}
 
-    /** A kind without a namespace, if it {@linkplain Kind#isBuiltIn can be had so}. */
+    /** A {@linkplain Kind#isBuiltIn built-in} kind, which needs no namespace. */
     record OfKind(Kind kind) implements Source {
       public OfKind {
         if (!kind.isBuiltIn()) {

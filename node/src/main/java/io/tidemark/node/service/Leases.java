@@ -6,54 +6,54 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What is somebody's for a while. Every method blocks, up to the node's deadline: call it from a
- * virtual thread.
+ * Manages time-limited leases and worker numbers. Every method can block until the request
+ * deadline, so call it from a virtual thread.
  */
 public interface Leases {
 
   /** The longest that a call waits for a lease to change. */
   Duration WAIT_MAX = Duration.ofSeconds(30);
 
-  /** Takes a lease that is free; the same holder goes on with it. */
+  /** Acquires a free lease, or renews it for its current holder. */
   Answer<Held> acquire(RequestContext context, NamespaceName lease, String holder, Duration life);
 
-  /** Gives a lease back, if the token still holds it. */
+  /** Releases a lease if the token still holds it. */
   Answer<Boolean> release(RequestContext context, NamespaceName lease, long token);
 
-  /** Who holds a lease; empty if nobody does. */
+  /** Returns the holder of a lease, or empty if it is free. */
   Answer<Optional<Held>> holder(RequestContext context, NamespaceName lease);
 
   /**
-   * Waits until a lease is free or another's, and then says who holds it.
+   * Waits until a lease is free or has another holder, and returns the holder.
    *
-   * @param token of the holder that is known
-   * @param wait at most so long, and {@link #WAIT_MAX}
+   * @param token the token of the holder that the caller knows
+   * @param wait the maximum wait, capped at {@link #WAIT_MAX}
    */
   Answer<Optional<Held>> watch(
       RequestContext context, NamespaceName lease, long token, Duration wait);
 
   /**
-   * Takes a worker number for a generator outside the cluster; the same holder goes on with it.
+   * Acquires a worker number for a generator outside the cluster, or renews it for the same holder.
    *
-   * @param holder one run of a generator
-   * @param bits of a number
+   * @param holder identifies one run of a generator
+   * @param bits the width of a worker number
    */
   Answer<WorkerNumber> claimNumber(
       RequestContext context, NamespaceName pool, String holder, int bits, Duration life);
 
   /**
-   * A lease that somebody has.
+   * A lease that is held.
    *
-   * @param token larger than those of all holders before
-   * @param left how much longer, as far as this node can say
-   * @param renewed whether it was the holder's before the call
+   * @param token the fencing token, larger than those of all previous holders
+   * @param left the remaining time, as estimated by this node
+   * @param renewed whether the holder already had the lease before the call
    */
   record Held(String holder, long token, Duration left, boolean renewed) {}
 
   /**
-   * A worker number, for stamps of these times only.
+   * A worker number that is valid only for timestamps in the given interval.
    *
-   * @param notBefore the first moment
+   * @param notBefore the start, inclusive
    * @param notAfter the end, exclusive
    */
   record WorkerNumber(int worker, Instant notBefore, Instant notAfter, long token) {}

@@ -12,12 +12,12 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and changes ID rules. Every method blocks, up to the node's deadline: call it from a
- * virtual thread.
+ * Reads and changes namespaces and their ID rules. Every method can block until the request
+ * deadline, so call it from a virtual thread.
  */
 public interface Namespaces {
 
-  /** The most namespaces of one page. */
+  /** The maximum page size. */
   int PAGE_MAX = 1_000;
 
   /** How many IDs a preview shows. */
@@ -26,8 +26,8 @@ public interface Namespaces {
   /**
    * Creates or changes a namespace.
    *
-   * @param neverIssued whether the caller vouches that the cluster which this one was restored from
-   *     never issued under the name, so that a sequence begins at its start
+   * @param neverIssued whether the caller asserts that the cluster from which this one was restored
+   *     never issued IDs under this name, so that a sequence can begin at its start value
    */
   Answer<Change> put(
       RequestContext context,
@@ -36,21 +36,20 @@ public interface Namespaces {
       Precondition precondition,
       boolean neverIssued);
 
-  /** Creates or changes a namespace of which nobody vouches for anything. */
+  /** Creates or changes a namespace, with {@code neverIssued} false. */
   default Answer<Change> put(
       RequestContext context, NamespaceName name, NamespaceRule rule, Precondition precondition) {
     return put(context, name, rule, precondition, false);
   }
 
-  /** Deletes a namespace; a tombstone stays. */
+  /** Deletes a namespace, leaving a tombstone. */
   Answer<Change> delete(RequestContext context, NamespaceName name, Precondition precondition);
 
   /**
-   * Moves a high-water mark forward.
+   * Raises a high-water mark.
    *
    * @param period the label of the line; empty for a namespace that never resets
-   * @param key what the caller calls the request, so that made again it is done once; null if
-   *     nothing
+   * @param key the idempotency key; null if there is none
    */
   Answer<Raised> raise(
       RequestContext context,
@@ -59,17 +58,17 @@ public interface Namespaces {
       long to,
       @Nullable String key);
 
-  /** Moves a mark for a request without a name. */
+  /** Raises a high-water mark without an idempotency key. */
   default Answer<Raised> raise(
       RequestContext context, NamespaceName name, Optional<String> period, long to) {
     return raise(context, name, period, to, null);
   }
 
   /**
-   * Shows what IDs look like, the coming ones of a sequence and made-up ones of other kinds;
-   * reserves nothing.
+   * Returns example IDs without reserving any: the next values of a sequence, or samples of other
+   * kinds.
    *
-   * @param rule to go by; if empty, the namespace's own
+   * @param rule the rule to preview; empty for the namespace's own
    * @param neverIssued as in {@link #put}
    */
   Answer<Preview> preview(
@@ -78,88 +77,88 @@ public interface Namespaces {
       Optional<NamespaceRule> rule,
       boolean neverIssued);
 
-  /** Shows what IDs look like if nobody vouches for anything. */
+  /** Returns example IDs, with {@code neverIssued} false. */
   default Answer<Preview> preview(
       RequestContext context, NamespaceName name, Optional<NamespaceRule> rule) {
     return preview(context, name, rule, false);
   }
 
-  /** One live namespace. */
+  /** Returns a namespace that is not deleted. */
   Answer<Listed> get(RequestContext context, NamespaceName name, Consistency consistency);
 
   /**
-   * Live namespaces in the order of their names.
+   * Lists the namespaces that are not deleted, ordered by name.
    *
    * @param limit 1 to {@link #PAGE_MAX}
-   * @param pageToken what the page before gave as {@link Page#nextPageToken}
+   * @param pageToken the previous page's {@link Page#nextPageToken}
    */
   Answer<Page> list(
       RequestContext context, int limit, Optional<String> pageToken, Consistency consistency);
 
   /** How fresh a read must be. */
   enum Consistency {
-    /** Shows all that was committed before; needs a quorum. */
+    /** Reflects everything committed before the read; needs a quorum. */
     LINEARIZABLE,
-    /** What this node has applied. */
+    /** Reflects what this node has applied. */
     LOCAL
   }
 
   /**
-   * A namespace and where its line stands.
+   * A namespace and the status of its line.
    *
    * @param highWaterMark the first value never reserved; empty for kinds without a line
-   * @param line how much is left of it; empty for kinds without a line
+   * @param line the remaining capacity; empty for kinds without a line
    */
   record Listed(NamespaceRecord namespace, OptionalLong highWaterMark, Optional<Standing> line) {
 
-    /** A namespace of whose line nothing more is told. */
+    /** Creates an entry without capacity information. */
     public Listed(NamespaceRecord namespace, OptionalLong highWaterMark) {
       this(namespace, highWaterMark, Optional.empty());
     }
   }
 
   /**
-   * How far a line is from its end.
+   * The remaining capacity of a line.
    *
-   * @param period the label of the present period; empty if the line never resets
+   * @param period the label of the current period; empty if the line never resets
    * @param left how many values can still be reserved
-   * @param all how many values it has from its start to its end
-   * @param exhausted when none will be left if it goes on as lately; empty if that can't be said,
-   *     or the period ends before
+   * @param all the total number of values in the line
+   * @param exhausted when the line runs out at the recent rate; empty if unknown, or if the period
+   *     ends first
    */
   record Standing(Optional<String> period, long left, long all, Optional<Instant> exhausted) {
 
-    /** How much of the line is left, from 1 to 0. */
+    /** Returns the remaining fraction of the line, from 1 to 0. */
     public double leftShare() {
       return (double) left / all;
     }
   }
 
   /**
-   * What IDs look like.
+   * Example IDs.
    *
-   * @param period that they are of
-   * @param examples up to {@link #PREVIEW_IDS}, fewer if no more values are left
-   * @param warnings what may surprise whoever uses or stores them, with the way out
+   * @param period the period of the examples
+   * @param examples up to {@link #PREVIEW_IDS}, fewer if the line runs out
+   * @param warnings pitfalls in using or storing these IDs, each with a remedy
    */
   record Preview(Optional<String> period, List<String> examples, List<String> warnings) {}
 
   /**
-   * Some namespaces in the order of their names.
+   * A page of namespaces, ordered by name.
    *
    * @param nextPageToken empty on the last page
    */
   record Page(List<Listed> namespaces, Optional<String> nextPageToken) {}
 
   /**
-   * A change that was committed, and how far it is in force.
+   * A committed change, and how far it has propagated.
    *
    * @param created whether the namespace did not exist before
    * @param inForceOn nodes that have applied the change and dropped older holdings
-   * @param stillHolding nodes that did not answer; the last of their holdings ends at {@code
+   * @param stillHolding nodes that did not respond; their holdings expire by {@code
    *     heldUntilMillis}
-   * @param heldUntilMillis Unix time by which the change is in force everywhere, whatever those
-   *     nodes do
+   * @param heldUntilMillis the Unix time by which the change is in effect everywhere, even if those
+   *     nodes never respond
    */
   record Change(
       NamespaceRecord namespace,
@@ -169,13 +168,13 @@ public interface Namespaces {
       long heldUntilMillis) {}
 
   /**
-   * A mark that was moved.
+   * A high-water mark that was raised.
    *
-   * @param again whether that was done before, for the same request
+   * @param again whether the request was a replay and changed nothing
    */
   record Raised(long from, long to, boolean again) {
 
-    /** One that was moved now. */
+    /** Creates the result of a request that is not a replay. */
     public Raised(long from, long to) {
       this(from, to, false);
     }

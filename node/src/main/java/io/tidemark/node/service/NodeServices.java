@@ -2,19 +2,21 @@ package io.tidemark.node.service;
 
 import io.tidemark.core.NodeName;
 
-/** All that a node offers to its callers. */
+/** All services that a node offers to its protocols. */
 public interface NodeServices extends IdIssuing, ClusterObservation {
 
-  /** Says who asks, and whether they may; also while the node starts. */
+  /** Returns the authenticator and authorizer, which is also available while the node starts. */
   Admission admission();
 
-  /** This node's name. */
+  /** Returns this node's name. */
   NodeName self();
 
   /**
-   * What the node does only while it serves, to be asked for with every call.
+   * Returns the services that are available only while the node is serving. Call it for every
+   * request.
    *
-   * @return denied while the node starts or stops; the problem says which, and what it waits for
+   * @return a failure while the node starts or stops; the problem says which, and what the node is
+   *     waiting for
    */
   Answer<ServingNode> serving();
 }

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The IDs of a request that may be made again.
+ * The IDs of an idempotent request.
  *
- * @param again whether they were issued before
- * @param until when the same request gets the same IDs; empty for ever
+ * @param again whether they are replayed from an earlier request
+ * @param until how long a retry returns the same IDs; empty if it always does
  */
 public record OnceIds(List<String> ids, boolean again, Optional<Instant> until) {}

@@ -6,12 +6,12 @@ import io.tidemark.core.RejectionReason;
 import java.util.List;
 
 /**
- * Why a request was not granted, and what its caller may conclude.
+ * Why a request failed, and what its caller may conclude.
  *
- * @param detail names the thing, the value and the way out
- * @param effect whether anything may have happened
- * @param retryable whether the same request may simply be made again
- * @param retryAfterSeconds when it may be worth it; 0 if that can't be said
+ * @param detail names the subject, the offending value and the remedy
+ * @param effect whether the request may have taken effect
+ * @param retryable whether the same request can safely be retried
+ * @param retryAfterSeconds the suggested wait before a retry; 0 if unknown
  */
 public record Problem(
     Code code,
@@ -25,23 +25,23 @@ public record Problem(
     faults = List.copyOf(faults);
   }
 
-  /** Nothing happened, and the same request will fail again. */
+  /** Returns a problem for a request that had no effect and would fail again. */
   public static Problem refused(Code code, String detail) {
     return new Problem(code, detail, Effect.REFUSED, false, 0, List.of());
   }
 
-  /** Nothing happened because of fields of the request. */
+  /** Returns a problem for a request that had no effect because of invalid fields. */
   public static Problem refused(Code code, String detail, List<FieldFault> faults) {
     return new Problem(code, detail, Effect.REFUSED, false, 0, faults);
   }
 
-  /** Nothing happened, and the same request may succeed a little later. */
+  /** Returns a problem for a request that had no effect and may succeed shortly. */
   public static Problem unavailable(Code code, String detail) {
     return new Problem(code, detail, Effect.REFUSED, true, 1, List.of());
   }
 
   /**
-   * Somebody has had as much as they may have.
+   * Returns a problem for a request that exceeds a quota or limit.
    *
    * @param waitSeconds when the same request may succeed
    */
@@ -49,21 +49,21 @@ public record Problem(
     return new Problem(Code.LIMIT_REACHED, detail, Effect.REFUSED, true, waitSeconds, List.of());
   }
 
-  /** It may have taken effect. */
+  /** Returns a problem for a request that may have taken effect. */
   public static Problem unknown(Code code, String detail, boolean retryable) {
     return new Problem(code, detail, Effect.UNKNOWN, retryable, 1, List.of());
   }
 
-  /** What a refusal of the replicated state means to the caller. */
+  /** Translates a rejection by the state machine into a problem. */
   public static Problem of(Outcome.Rejected rejected) {
     Code code = codeOf(rejected.reason());
-    boolean passing =
+    boolean retryable =
         switch (code) {
           case CLOCK_OUT_OF_BOUNDS, WORKERS_EXHAUSTED, NO_QUORUM, DRAINING -> true;
           default -> false;
         };
     return new Problem(
-        code, rejected.detail(), Effect.REFUSED, passing, passing ? 1 : 0, rejected.faults());
+        code, rejected.detail(), Effect.REFUSED, retryable, retryable ? 1 : 0, rejected.faults());
   }
 
   private static Code codeOf(RejectionReason reason) {
@@ -104,13 +104,13 @@ public record Problem(
     };
   }
 
-  /** Whether anything may have happened. */
+  /** Whether the request may have taken effect. */
   public enum Effect {
     REFUSED,
     UNKNOWN
   }
 
-  /** Stable name of the problem; in lower case it is the {@code code} of the HTTP answer. */
+  /** The stable name of a problem. In lower case, it is the {@code code} of the HTTP response. */
   public enum Code {
     NAMESPACE_NOT_FOUND,
     /** The namespace's kind has no number line, or no such operation. */
@@ -121,14 +121,14 @@ public record Problem(
     /** {@code default} can't be deleted. */
     NAMESPACE_PROTECTED,
     MARK_NOT_RAISED,
-    /** The text is not an ID of the kind that it should be. */
+    /** The text is not an ID of the expected kind. */
     ID_INVALID,
     PAGE_TOKEN_INVALID,
-    /** No leader, or no quorum answered in time. */
+    /** There is no leader, or no quorum responded in time. */
     NO_QUORUM,
-    /** What this node holds is used up and no more came within the deadline. */
+    /** This node's holding is used up, and no new one arrived before the deadline. */
     RANGE_EXHAUSTED,
-    /** This node's clock is too far off the majority's to be granted a window. */
+    /** This node's clock is too far from the majority's to be granted a window. */
     CLOCK_OUT_OF_BOUNDS,
     /** All worker numbers are within other processes' windows. */
     WORKERS_EXHAUSTED,
@@ -137,77 +137,77 @@ public record Problem(
     /** The node is starting: forming, recovering or registering. */
     NOT_READY,
     MEMBER_NOT_FOUND,
-    /** The member can't do what is asked of it. */
+    /** The member can't perform the requested operation. */
     MEMBER_UNFIT,
-    /** The member can't do it yet: it does not run, or is not caught up. */
+    /** The member can't perform the operation yet, because it is down or catching up. */
     MEMBER_NOT_READY,
-    /** Another change of the members goes on, or came before. */
+    /** Another membership change is in progress, or happened first. */
     MEMBERSHIP_CONFLICT,
-    /** Too few voters would answer. */
+    /** Too few reachable voters would remain. */
     QUORUM_AT_RISK,
-    /** No other member would serve. */
+    /** No other member would be serving. */
     LAST_SERVING_MEMBER,
-    /** A snapshot that was asked for is still being written. */
+    /** A requested snapshot is still being written. */
     SNAPSHOT_RUNNING,
     /** The member could not write its snapshot. */
     SNAPSHOT_FAILED,
-    /** The copy of the state could not be written. */
+    /** The backup could not be written. */
     BACKUP_FAILED,
-    /** Too many requests wait on this node already. */
+    /** Too many requests are already waiting on this node. */
     OVERLOADED,
-    /** Fewer values are left below the rule's maximum than were asked for. */
+    /** Fewer values than requested remain below the rule's maximum. */
     SEQUENCE_EXHAUSTED,
-    /** The period that a date lies in has not begun, or is not kept open any more. */
+    /** The period of the date has not begun, or is already closed. */
     PERIOD_NOT_OPEN,
-    /** The time of a snowflake layout, or of a kind, has run out of bits. */
+    /** The timestamp of a snowflake layout, or of a kind, has run out of bits. */
     LAYOUT_EXHAUSTED,
     /** The replicated state is near its size limit. */
     STATE_FULL,
     /** Every member must be upgraded first. */
     UNKNOWN_FEATURE,
-    /** Nobody may do this without a key. */
+    /** The operation requires a credential. */
     CREDENTIALS_REQUIRED,
-    /** The key does not count. */
+    /** The credential is not valid. */
     CREDENTIALS_INVALID,
-    /** The key counts, but not for this. */
+    /** The credential is valid but lacks the permission. */
     NOT_ALLOWED,
     KEY_NOT_FOUND,
-    /** Nobody could change access any more. */
+    /** Without this key, access could no longer be administered. */
     LAST_ROOT_KEY,
     TENANT_NOT_FOUND,
     /** The tenant still has keys or namespaces. */
     TENANT_IN_USE,
-    /** Somebody has had as much as they may have. */
+    /** A quota or limit is exhausted. */
     LIMIT_REACHED,
-    /** The key of the request was used for another one. */
+    /** The idempotency key was already used for a different request. */
     IDEMPOTENCY_KEY_REUSED,
-    /** The IDs of the namespace can't be told a second time. */
+    /** The IDs of the namespace can't be replayed. */
     NOT_REPEATABLE,
-    /** The namespace issues only to those who can ask again. */
+    /** The namespace issues IDs only to idempotent requests. */
     IDEMPOTENCY_KEY_REQUIRED,
     TRANSACTION_NOT_FOUND,
-    /** It ended so long ago that it was forgotten. */
+    /** The transaction ended so long ago that it was deleted. */
     TRANSACTION_FORGOTTEN,
-    /** The transaction has another end than the one that is asked for. */
+    /** The transaction has already ended with a different outcome. */
     TRANSACTION_ENDED,
-    /** Open transactions are to get numbers of the namespace. */
+    /** Open transactions have reserved capacity in the namespace. */
     TRANSACTIONS_OPEN,
-    /** The lease is somebody else's. */
+    /** Another holder has the lease. */
     LEASE_HELD,
     LEASE_NOT_FOUND,
-    /** No such event, or not any more. */
+    /** The event does not exist, or is no longer retained. */
     EVENT_NOT_FOUND,
-    /** No principal is known by that name. */
+    /** No principal has that pseudonym. */
     PERSON_NOT_FOUND,
-    /** No document of that name has a number. */
+    /** No document with that ref has a number. */
     REF_NOT_FOUND,
     TOKEN_ISSUER_NOT_FOUND,
-    /** The public keys of an issuer can't be had, or are none. */
+    /** The issuer's public keys can't be fetched, or are unusable. */
     ISSUER_KEYS_MISSING,
     COMPENSATION_NOT_FOUND,
-    /** As the compensation stands, this can't be done with it. */
+    /** The compensation's state does not allow the operation. */
     COMPENSATION_CONFLICT,
-    /** Nobody has allowed calls to that address. */
+    /** No destination allows calls to that URL. */
     DESTINATION_NOT_ALLOWED,
     DESTINATION_NOT_FOUND
   }

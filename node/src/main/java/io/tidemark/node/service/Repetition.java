@@ -1,14 +1,14 @@
 package io.tidemark.node.service;
 
-/** By what a request for IDs is known if it is made again. */
+/** Identifies an idempotent request for IDs, so that a retry receives the same IDs. */
 public sealed interface Repetition {
 
-  /** The most characters of a name. */
+  /** The maximum length of a key or ref. */
   int LENGTH_MAX = 255;
 
-  /** What the caller calls the request, which is remembered for a day. */
+  /** An idempotency key, which is retained for a day. */
   record ByKey(String key) implements Repetition {}
 
-  /** What the caller calls the document that the ID is for, which has it for ever. */
+  /** The caller's name for a document, which keeps its ID permanently. */
   record ByRef(String ref) implements Repetition {}
 }

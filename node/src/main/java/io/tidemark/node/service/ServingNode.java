@@ -1,50 +1,50 @@
 package io.tidemark.node.service;
 
-/** What a node does for its callers while it serves, one interface a subject. */
+/** The services that are available while a node is serving, one interface per subject. */
 public interface ServingNode {
 
-  /** Reads and changes ID rules. */
+  /** Returns the service for namespaces and their rules. */
   Namespaces namespaces();
 
-  /** Says what an ID tells. */
+  /** Returns the service that decodes IDs. */
   Decoding decoding();
 
-  /** Finds the numbers of documents. */
+  /** Returns the service that looks up document numbers. */
   Documents documents();
 
-  /** Numbers that belong to transactions. */
+  /** Returns the transaction service, which checks namespace permissions. */
   Transactions transactions();
 
-  /** Tells which numbers no document has. */
+  /** Returns the service for gap reports. */
   Gaps gaps();
 
-  /** What is somebody's for a while. */
+  /** Returns the service for leases and worker numbers. */
   Leases leases();
 
-  /** Tells what was changed. */
+  /** Returns the audit log service. */
   Events events();
 
-  /** What operators do with the cluster. */
+  /** Returns the service for administrative operations. */
   ClusterOperations operations();
 
-  /** Changes who belongs to the cluster. */
+  /** Returns the service for membership changes. */
   ClusterMembership membership();
 
-  /** Copies the whole replicated state. */
+  /** Returns the backup service. */
   Backups backups();
 
-  /** Reads and changes who may do what. */
+  /** Returns the service for the access mode, keys and tenants. */
   AccessControl access();
 
-  /** Makes tokens. */
+  /** Returns the service that creates tokens. */
   Tokens tokens();
 
-  /** Says whose tokens count as well. */
+  /** Returns the service for trusted external token issuers. */
   TokenIssuers tokenIssuers();
 
-  /** Undoes elsewhere what transactions did that came to nothing. */
+  /** Returns the compensation service, which checks namespace permissions. */
   Compensations compensations();
 
-  /** Says where compensations may go. */
+  /** Returns the service for the URLs that compensations may call. */
   Destinations destinations();
 }

@@ -7,23 +7,23 @@ import io.tidemark.node.service.AccessControl.Changed;
 import java.util.List;
 
 /**
- * Says whose tokens count beside the cluster's own. Every method blocks, up to the node's deadline:
- * call it from a virtual thread.
+ * Manages the external issuers whose tokens are accepted in addition to the cluster's own. Every
+ * method can block until the request deadline, so call it from a virtual thread.
  */
 public interface TokenIssuers {
 
   /**
-   * Trusts an issuer, in the place of whoever had the name.
+   * Trusts an issuer, replacing any entry with the same name.
    *
-   * @param keys a JWK set; empty if the keys are to be fetched
+   * @param keys a JWK set; empty to fetch the keys from the issuer
    */
   Answer<Changed<Entry>> put(
       RequestContext context, IssuerName name, TokenIssuer trusted, String keys);
 
-  /** Trusts an issuer no longer. */
+  /** Stops trusting an issuer. */
   Answer<Changed<IssuerName>> delete(RequestContext context, IssuerName name);
 
-  /** All who are trusted, in the order of their names. */
+  /** Returns all trusted issuers, ordered by name. */
   Answer<List<Entry>> all(RequestContext context);
 
   /**

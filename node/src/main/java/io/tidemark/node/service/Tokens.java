@@ -5,22 +5,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Makes tokens, and says how anybody can verify them. */
+/** Exchanges API keys for short-lived JWTs, and publishes the keys that verify them. */
 public interface Tokens {
 
-  /** The longest that a token counts. */
+  /** The maximum lifetime of a token. */
   Duration LIFE_MAX = Duration.ofHours(24);
 
   /**
-   * Makes a token that counts as the key that is shown. Blocks, up to the node's deadline: call it
-   * from a virtual thread.
+   * Creates a token with the permissions of the presented key. Can block until the request
+   * deadline, so call it from a virtual thread.
    *
-   * @param life how long it shall count, at most {@link #LIFE_MAX}; it ends with the key at the
-   *     latest
+   * @param life the requested lifetime, at most {@link #LIFE_MAX}; the token never outlives the key
    */
-  Answer<Token> create(Credential shown, Duration life);
+  Answer<Token> create(Credential credential, Duration life);
 
-  /** The public keys by which tokens are signed, as JWKs, from this node's memory. */
+  /** Returns the public signing keys as JWKs, from this node's local state. */
   List<String> publicKeys();
 
   /**
@@ -30,7 +29,7 @@ public interface Tokens {
    */
   record Token(String text, Instant end, TenantId tenant) {
 
-    /** Without the token. */
+    /** Omits the token. */
     @Override
     public String toString() {
       return "Token[until %s]".formatted(end);

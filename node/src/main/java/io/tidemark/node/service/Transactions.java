@@ -11,23 +11,23 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers that belong to a transaction of the caller's. Every method blocks, up to the node's
- * deadline: call it from a virtual thread. Each of them can be called again and again, through any
- * node, and comes to the same.
+ * Ties sequence numbers to the outcome of a caller's transaction. Every method can block until the
+ * request deadline, so call it from a virtual thread. Every method is idempotent and can be retried
+ * on any node.
  */
 public interface Transactions {
 
-  /** The most transactions of one page. */
+  /** The maximum page size. */
   int PAGE_MAX = 1_000;
 
-  /** Opens a transaction; one that expired is opened anew. */
+  /** Opens a transaction, or reopens one that expired. */
   Answer<Standing> reserve(RequestContext context, Opening opening);
 
   /**
-   * Says that its numbers are those of documents, and tells them.
+   * Commits a transaction and returns its numbers, which now belong to documents.
    *
-   * @param afterRestore whether somebody has made sure that the cluster of the backup gave it none,
-   *     if it was open when the cluster was restored
+   * @param afterRestore for a transaction that was open when the cluster was restored: whether the
+   *     caller has verified that the original cluster assigned it no numbers
    * @param attempt the only {@link Standing#attempt} to commit, or {@link TransactionAttempts#NONE}
    */
   Answer<Standing> commit(RequestContext context, String id, boolean afterRestore, long attempt);
@@ -38,8 +38,8 @@ public interface Transactions {
   }
 
   /**
-   * Says that there will be no documents. One that was not opened yet never will be, in the
-   * namespaces in which the caller may issue.
+   * Voids a transaction. If it was not opened yet, it can no longer be opened in the namespaces in
+   * which the caller may issue.
    *
    * @param attempt the only {@link Standing#attempt} to void, or {@link TransactionAttempts#NONE}
    */
@@ -50,25 +50,25 @@ public interface Transactions {
     return annul(context, id, reason, TransactionAttempts.NONE);
   }
 
-  /** Says that the documents of a committed transaction are void. */
+  /** Cancels a committed transaction, marking its documents as void. */
   Answer<Standing> cancel(RequestContext context, String id, String reason);
 
-  /** How a transaction stands. */
+  /** Returns the status of a transaction. */
   Answer<Standing> get(RequestContext context, String id);
 
   /**
-   * The namespaces that a transaction has numbers of; none if there is no such transaction. For
-   * whoever judges if the caller may touch it: they change only if it is opened again.
+   * Returns the namespaces of a transaction, or none if it doesn't exist. They are used for
+   * authorization, and change only if the transaction is reopened.
    */
   Answer<List<NamespaceName>> namespaces(RequestContext context, String id);
 
   /**
-   * Transactions in the order of their ids.
+   * Lists transactions, ordered by id.
    *
-   * @param state which ones; null for all
-   * @param namespace only those with numbers of it; null for all that the caller may see
+   * @param state a filter; null for all
+   * @param namespace a filter; null for all that the caller may read
    * @param limit 1 to {@link #PAGE_MAX}
-   * @param pageToken what the page before gave as {@link Page#nextPageToken}
+   * @param pageToken the previous page's {@link Page#nextPageToken}
    */
   Answer<Page> list(
       RequestContext context,
@@ -78,12 +78,12 @@ public interface Transactions {
       Optional<String> pageToken);
 
   /**
-   * What a transaction shall be.
+   * A request to open a transaction.
    *
-   * @param name by which it is known if it is opened again
-   * @param ref what the caller calls the document; may be empty
+   * @param name identifies the transaction when the request is retried
+   * @param ref the caller's name for the document; may be empty
    * @param life how long it may stay open
-   * @param compensations to be called if it comes to nothing, the last one first
+   * @param compensations called in reverse order if the transaction is aborted
    */
   record Opening(
       Name name, List<Item> items, String ref, Duration life, List<Compensation> compensations) {
@@ -94,35 +94,35 @@ public interface Transactions {
     }
   }
 
-  /** By what a transaction is known. */
+  /** How the id of a transaction is chosen. */
   sealed interface Name {
 
-    /** An id of the caller's own. */
+    /** The caller supplies the id. */
     record Given(String id) implements Name {}
 
-    /** The key of the request that opens it. */
+    /** The id is derived from the request's idempotency key. */
     record ByKey(String key) implements Name {}
 
-    /** Nothing: if it is opened again it is another one. */
+    /** The node generates the id, so a retry opens another transaction. */
     record Drawn() implements Name {}
   }
 
   /**
-   * Numbers of one namespace.
+   * The numbers requested from one namespace.
    *
-   * @param early whether they are needed at once, and not with the commit
+   * @param early whether they are assigned when the transaction opens rather than when it commits
    */
   record Item(NamespaceName namespace, int count, boolean early) {}
 
   /**
-   * How a transaction stands.
+   * The status of a transaction.
    *
    * @param attempt identifies this opening; {@link TransactionAttempts#NONE} if it was never opened
-   * @param expires when it ends by itself, as things are now; empty if it has ended
-   * @param ended by replicated time
+   * @param expires the current estimate of when it expires; empty if it has ended
+   * @param ended when it ended, in replicated time
    * @param reason why it was voided or cancelled; may be empty
-   * @param by who ended it, or opened it as long as nobody did
-   * @param again whether it stood so before the call
+   * @param by the principal that ended it or, until then, the one that opened it
+   * @param again whether the request was a replay and changed nothing
    */
   record Standing(
       String id,
@@ -140,8 +140,8 @@ public interface Transactions {
   /**
    * The numbers of one namespace.
    *
-   * @param period that they are of; empty if the namespace never resets, and before they are known
-   * @param ids empty before they are known
+   * @param period their period; empty if the namespace never resets, or until they are assigned
+   * @param ids empty until they are assigned
    */
   record Numbers(
       NamespaceName namespace,
@@ -151,7 +151,7 @@ public interface Transactions {
       List<String> ids) {}
 
   /**
-   * Some transactions in the order of their ids.
+   * A page of transactions, ordered by id.
    *
    * @param nextPageToken empty on the last page
    */

@@ -1,6 +1,6 @@
 /**
- * What a node does for its callers, in typed requests and typed answers. The HTTP module sees this
- * package alone.
+ * The node's service interfaces, with typed requests and results. The HTTP module depends only on
+ * this package of the node.
  */
 @NullMarked
 package io.tidemark.node.service;

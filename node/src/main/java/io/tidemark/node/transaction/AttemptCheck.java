@@ -25,7 +25,6 @@ public final class AttemptCheck {
   private final QuorumRead quorumRead;
   private final LeaderSight sight;
 
-  /** Checks against the state of this node. */
   public AttemptCheck(StateReader state, QuorumRead quorumRead, LeaderSight sight) {
     this.state = state;
     this.quorumRead = quorumRead;
@@ -47,9 +46,9 @@ public final class AttemptCheck {
     if (isReplicated() && stored(key).filter(row -> row.attempt() == attempt).isPresent()) {
       return proposal.apply(attempt);
     }
-    Problem unread = quorumRead.confirm(sight.deadlineNanos());
-    if (unread != null) {
-      return Answer.denied(unread);
+    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    if (readFailure != null) {
+      return Answer.denied(readFailure);
     }
     Optional<TransactionRecord> current = stored(key);
     if (current.isEmpty()) {
@@ -62,7 +61,7 @@ public final class AttemptCheck {
         : Answer.denied(Problem.of(stale));
   }
 
-  /** Whether all members understand commands that carry an attempt or a scope. */
+  /** Returns whether all members understand commands that carry an attempt or a scope. */
   boolean isReplicated() {
     return state.read(view -> view.cluster().featureLevel() >= ReplicatedState.REGISTRY_LEVEL);
   }

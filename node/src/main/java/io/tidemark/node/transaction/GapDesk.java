@@ -36,7 +36,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Reports on numbers that no document has, by what a majority has confirmed. */
+/** Reports the numbers that belong to no document, after a linearizable read. */
 public final class GapDesk implements Gaps {
 
   private final StateReader state;
@@ -44,7 +44,6 @@ public final class GapDesk implements Gaps {
   private final LeaderSight sight;
   private final SequencePrinting printing;
 
-  /** Reads what a majority has confirmed. */
   public GapDesk(
       StateReader state, QuorumRead quorumRead, LeaderSight sight, SequencePrinting printing) {
     this.state = state;
@@ -53,7 +52,7 @@ public final class GapDesk implements Gaps {
     this.printing = printing;
   }
 
-  /** Of which line to tell. */
+  /** The line to report on. */
   private record Subject(NamespaceRecord namespace, SequenceRule rule, PeriodSpan span) {
 
     PeriodLabel label() {
@@ -79,9 +78,9 @@ public final class GapDesk implements Gaps {
               "'%s' is not a page token of this API; take next_page_token of the page before"
                   .formatted(pageToken.get())));
     }
-    Problem unread = quorumRead.confirm(sight.deadlineNanos());
-    if (unread != null) {
-      return Answer.denied(unread);
+    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    if (readFailure != null) {
+      return Answer.denied(readFailure);
     }
     long from = pageToken.map(Long::parseLong).orElse(0L);
     return state.read(
@@ -104,7 +103,7 @@ public final class GapDesk implements Gaps {
       return Answer.denied(
           Problem.refused(
               Problem.Code.WRONG_KIND,
-              "only the numbers of a sequence can have gaps, and namespace %s is none"
+              "only the numbers of a sequence can have gaps, and namespace %s is not a sequence"
                   .formatted(name)));
     }
     Optional<PeriodCalendar> calendar = PeriodCalendar.of(rule);
@@ -115,22 +114,22 @@ public final class GapDesk implements Gaps {
     if (period.isEmpty()) {
       return Answer.of(new Subject(namespace, rule, present));
     }
-    Optional<Period> asked =
+    Optional<Period> requested =
         rule.reset() == Reset.NONE
             ? Optional.empty()
             : Period.parse(rule.recurrence(), period.get());
-    return asked.isEmpty()
+    return requested.isEmpty()
         ? Answer.denied(
             Problem.refused(
                 Problem.Code.WRONG_KIND,
                 rule.reset() == Reset.NONE
                     ? "namespace %s has no periods; leave the period out".formatted(name)
-                    : "'%s' is no period of namespace %s; the present one is %s"
+                    : "'%s' is not a period of namespace %s; the current one is %s"
                         .formatted(period.get(), name, present.label().value())))
-        : Answer.of(new Subject(namespace, rule, calendar.get().spanOf(asked.get())));
+        : Answer.of(new Subject(namespace, rule, calendar.get().spanOf(requested.get())));
   }
 
-  /** What was seen of a line's gaps. */
+  /** Accumulates the gaps of a line. */
   private static final class Sum {
     private final List<Gap> page = new ArrayList<>();
     private long explained;
@@ -178,7 +177,10 @@ public final class GapDesk implements Gaps {
         sum.next);
   }
 
-  /** Where a line begins that has given no number: behind those that a lost cluster may have. */
+  /**
+   * Returns the first value of an unused line, which is above any that a lost cluster may have
+   * issued.
+   */
   private static long begins(View view, Subject subject) {
     return subject
         .namespace()
@@ -211,7 +213,10 @@ public final class GapDesk implements Gaps {
             gap.transaction()));
   }
 
-  /** An open transaction may have expired, or have been restored, since its numbers were noted. */
+  /**
+   * Returns the current cause. An open transaction may have expired or been restored since the gap
+   * was recorded.
+   */
   private static String cause(View view, Subject subject, GapRecord gap) {
     TransactionRecord transaction =
         gap.cause() == GapRecord.Cause.OPEN

@@ -40,16 +40,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens and ends transactions through the replicated log. All of it can be proposed again and
- * again, so that a lost answer does no harm.
+ * Opens and ends transactions through the replicated log. Every command is idempotent, so it can be
+ * proposed again after a lost response.
  */
 public final class TransactionDesk implements Transactions {
 
-  /** How often something is proposed again because a period has ended meanwhile. */
+  /** The maximum number of proposals when a period keeps ending in between. */
   private static final int ATTEMPTS_MAX = 3;
 
-  /** Until some transactions of somebody who has too many are likely to be forgotten. */
-  private static final int FORGOTTEN_SECONDS = 3_600;
+  /** The suggested wait at the transaction limit, after which some have probably been deleted. */
+  private static final int RETRY_AFTER_SECONDS = 3_600;
 
   private final CallerCommands commands;
   private final StateReader state;
@@ -60,7 +60,6 @@ public final class TransactionDesk implements Transactions {
   private final AttemptCheck attempts;
   private final TransactionPrinting printing;
 
-  /** A desk that reads the state of a node, and changes it by commands. */
   public TransactionDesk(
       CallerCommands commands,
       StateReader state,
@@ -84,32 +83,33 @@ public final class TransactionDesk implements Transactions {
     long now = state.read(view -> view.cluster().replicatedTimeMillis());
     String id = ids.idOf(opening.name(), context, now);
     if (state.read(view -> isKnown(view, new TransactionKey(context.tenant(), id)))) {
-      return inTime(() -> reserve(context, id, opening)); // Told again, and never counted twice.
+      return retryingOnPeriodEnd(
+          () -> reserve(context, id, opening)); // A replay is not charged again.
     }
     if (shares.isUsedUp(TenantShares.TRANSACTIONS, context.tenant())) {
-      // Another node may know it.
-      Problem unread = quorumRead.confirm(sight.deadlineNanos());
-      if (unread != null) {
-        return Answer.denied(unread);
+      // It may have been opened through another node.
+      Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+      if (readFailure != null) {
+        return Answer.denied(readFailure);
       }
       if (state.read(view -> isKnown(view, new TransactionKey(context.tenant(), id)))) {
-        return inTime(() -> reserve(context, id, opening));
+        return retryingOnPeriodEnd(() -> reserve(context, id, opening));
       }
       return Answer.denied(
           Problem.limited(
-              "tenant %s has as many transactions as are left for all tenants; voided ones are forgotten after a day if there is need to, committed ones after a week"
+              "tenant %s has used up its share of the cluster's capacity for transactions; voided ones are deleted after a day if space is needed, committed ones after a week"
                   .formatted(context.tenant()),
-              FORGOTTEN_SECONDS));
+              RETRY_AFTER_SECONDS));
     }
     int count = opening.items().stream().mapToInt(Item::count).sum();
     return switch (context.caller().allowance().take(count)) {
       case Answer.Denied<Long>(Problem problem) -> Answer.denied(problem);
       case Answer.Granted<Long>(Long day) -> {
-        Answer<Standing> answer = inTime(() -> reserve(context, id, opening));
-        if (!(answer instanceof Answer.Granted<Standing>(Standing standing)) || standing.again()) {
+        Answer<Standing> result = retryingOnPeriodEnd(() -> reserve(context, id, opening));
+        if (!(result instanceof Answer.Granted<Standing>(Standing standing)) || standing.again()) {
           context.caller().allowance().giveBack(count, day);
         }
-        yield answer;
+        yield result;
       }
     };
   }
@@ -125,12 +125,12 @@ public final class TransactionDesk implements Transactions {
       Answer<Place> place = state.read(view -> place(view, context, item.namespace()));
       if (place instanceof Answer.Denied<Place>(Problem problem)
           && problem.code() == Problem.Code.NAMESPACE_NOT_FOUND) {
-        // It may have been made a moment ago, through another node.
-        Problem unread = quorumRead.confirm(sight.deadlineNanos());
+        // It may have just been created through another node.
+        Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
         place =
-            unread == null
+            readFailure == null
                 ? state.read(view -> place(view, context, item.namespace()))
-                : Answer.denied(unread);
+                : Answer.denied(readFailure);
       }
       switch (place) {
         case Answer.Denied<Place>(Problem problem) -> {
@@ -163,7 +163,7 @@ public final class TransactionDesk implements Transactions {
 
   private Answer<Standing> proposeCommit(
       RequestContext context, String id, boolean afterRestore, long attempt) {
-    return inTime(
+    return retryingOnPeriodEnd(
         () ->
             switch (find(context, id)) {
               case Answer.Denied<TransactionRecord>(Problem problem) -> Answer.denied(problem);
@@ -183,7 +183,7 @@ public final class TransactionDesk implements Transactions {
             .formatted(id));
   }
 
-  /** The present periods of the transaction's namespaces. */
+  /** Returns the current periods of the transaction's namespaces. */
   private List<Place> places(RequestContext context, TransactionRecord known) {
     return state.read(
         view ->
@@ -193,7 +193,7 @@ public final class TransactionDesk implements Transactions {
                         place(view, context, item.namespace())
                                 instanceof Answer.Granted<Place>(Place place)
                             ? place
-                            // Of a namespace that is gone; its numbers may be reserved already.
+                            // The namespace was deleted, but its numbers may already be reserved.
                             : new Place(item.label(), item.period()))
                 .toList());
   }
@@ -232,9 +232,9 @@ public final class TransactionDesk implements Transactions {
 
   @Override
   public Answer<Standing> get(RequestContext context, String id) {
-    Problem unread = quorumRead.confirm(sight.deadlineNanos());
-    if (unread != null) {
-      return Answer.denied(unread);
+    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    if (readFailure != null) {
+      return Answer.denied(readFailure);
     }
     return switch (find(context, id)) {
       case Answer.Denied<TransactionRecord>(Problem problem) -> Answer.denied(problem);
@@ -267,11 +267,11 @@ public final class TransactionDesk implements Transactions {
               "'%s' is not a page token of this API; take next_page_token of the page before"
                   .formatted(pageToken.get())));
     }
-    Problem unread = quorumRead.confirm(sight.deadlineNanos());
-    return unread == null
+    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    return readFailure == null
         ? state.read(
             view -> Answer.of(page(view, context.caller(), wanted, namespace, limit, pageToken)))
-        : Answer.denied(unread);
+        : Answer.denied(readFailure);
   }
 
   private Page page(
@@ -291,7 +291,7 @@ public final class TransactionDesk implements Transactions {
               if (!after.equals(Optional.of(key.id()))
                   && (wanted == null || row.stateAt(served) == wanted)
                   && isAbout(row, namespace)
-                  && isSeenBy(caller, row)) {
+                  && isVisibleTo(caller, row)) {
                 found.add(row);
               }
               return found.size() <= limit;
@@ -310,25 +310,27 @@ public final class TransactionDesk implements Transactions {
         || row.items().stream().anyMatch(item -> item.namespace().equals(namespace));
   }
 
-  private static boolean isSeenBy(Caller caller, TransactionRecord row) {
+  private static boolean isVisibleTo(Caller caller, TransactionRecord row) {
     return row.items().stream().allMatch(item -> caller.may(Permission.READ, item.namespace()));
   }
 
-  /** The transaction, as far as a majority knows it if this node doesn't. */
+  /**
+   * Looks up a transaction, falling back to a linearizable read if the local state may be stale.
+   */
   private Answer<TransactionRecord> find(RequestContext context, String id) {
     Optional<TransactionRecord> known = Optional.empty();
     if (TransactionKey.isId(id)) {
       TransactionKey key = new TransactionKey(context.tenant(), id);
-      known = look(key);
+      known = readLocal(key);
       // An id that is expired or only voided here may have been opened through another node.
       if (known
           .filter(row -> row.wasOpened() && row.state() != TransactionState.EXPIRED)
           .isEmpty()) {
-        Problem unread = quorumRead.confirm(sight.deadlineNanos());
-        if (unread != null) {
-          return Answer.denied(unread);
+        Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+        if (readFailure != null) {
+          return Answer.denied(readFailure);
         }
-        known = look(key);
+        known = readLocal(key);
       }
     }
     return known.isPresent()
@@ -337,11 +339,11 @@ public final class TransactionDesk implements Transactions {
             TransactionIds.missing(id, state.read(view -> view.cluster().replicatedTimeMillis())));
   }
 
-  private Optional<TransactionRecord> look(TransactionKey key) {
+  private Optional<TransactionRecord> readLocal(TransactionKey key) {
     return state.read(view -> Optional.ofNullable(view.table(TransactionRecord.TABLE).get(key)));
   }
 
-  /** Where the present period of a namespace lies. */
+  /** Returns the current period of a namespace. */
   private static Answer<Place> place(View view, RequestContext context, NamespaceName name) {
     NamespaceRecord namespace = view.namespaces().get(new NamespaceKey(context.tenant(), name));
     if (namespace == null || namespace.deleted()) {
@@ -352,7 +354,7 @@ public final class TransactionDesk implements Transactions {
       return Answer.denied(
           Problem.refused(
               Problem.Code.WRONG_KIND,
-              "only the numbers of a sequence belong to a transaction, and namespace %s is none"
+              "only the numbers of a sequence belong to a transaction, and namespace %s is not a sequence"
                   .formatted(name)));
     }
     Optional<PeriodCalendar> calendar = PeriodCalendar.of(rule);
@@ -363,17 +365,17 @@ public final class TransactionDesk implements Transactions {
     return Answer.of(new Place(span.label(), span.proposed()));
   }
 
-  /** Does it again if a period has ended between the look at it and the decision. */
-  private static Answer<Standing> inTime(Supplier<Answer<Standing>> attempt) {
-    Answer<Standing> answer = attempt.get();
-    for (int tries = 1; tries < ATTEMPTS_MAX && isUntimely(answer); tries++) {
-      answer = attempt.get();
+  /** Retries if a period ended between the lookup and the commit. */
+  private static Answer<Standing> retryingOnPeriodEnd(Supplier<Answer<Standing>> attempt) {
+    Answer<Standing> result = attempt.get();
+    for (int tries = 1; tries < ATTEMPTS_MAX && isUntimely(result); tries++) {
+      result = attempt.get();
     }
-    return answer;
+    return result;
   }
 
-  private static boolean isUntimely(Answer<Standing> answer) {
-    return answer instanceof Answer.Denied<Standing>(Problem problem)
+  private static boolean isUntimely(Answer<Standing> result) {
+    return result instanceof Answer.Denied<Standing>(Problem problem)
         && problem.code() == Problem.Code.CLOCK_OUT_OF_BOUNDS
         && problem.effect() == Problem.Effect.REFUSED;
   }
@@ -387,12 +389,15 @@ public final class TransactionDesk implements Transactions {
     return switch (decision) {
       case Answer.Denied<Stands>(Problem problem) -> Answer.denied(problem);
       case Answer.Granted<Stands>(Stands(TransactionRecord now, boolean again)) ->
-          told(context, now, again);
+          statusOf(context, now, again);
     };
   }
 
-  /** By a node that may not have applied the decision yet, nor the last change of a rule. */
-  private Answer<Standing> told(RequestContext context, TransactionRecord now, boolean again) {
+  /**
+   * Formats the result. This node may not have applied the command or the latest rule yet, and
+   * catches up if necessary.
+   */
+  private Answer<Standing> statusOf(RequestContext context, TransactionRecord now, boolean again) {
     Optional<Standing> standing =
         state.read(
             view ->
@@ -402,9 +407,9 @@ public final class TransactionDesk implements Transactions {
     if (standing.isPresent()) {
       return Answer.of(standing.get());
     }
-    Problem unread = quorumRead.confirm(sight.deadlineNanos());
-    return unread == null
+    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    return readFailure == null
         ? Answer.of(state.read(view -> printing.standing(view, context.tenant(), now, again)))
-        : Answer.denied(Problem.unknown(unread.code(), unread.detail(), true));
+        : Answer.denied(Problem.unknown(readFailure.code(), readFailure.detail(), true));
   }
 }

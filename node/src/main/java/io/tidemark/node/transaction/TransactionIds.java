@@ -12,13 +12,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Makes the ids of transactions that their callers give none. One that is drawn begins with the
- * time, so that an old one which nobody knows any more can be told from one that never was.
+ * Chooses the ids of transactions. A generated id starts with a timestamp, so that a deleted
+ * transaction can be distinguished from one that never existed.
  */
 final class TransactionIds {
 
   private static final HexFormat HEX = HexFormat.of();
-  private static final Pattern DRAWN = Pattern.compile("tx_([0-9a-f]{12})[0-9a-f]{16}");
+  private static final Pattern GENERATED = Pattern.compile("tx_([0-9a-f]{12})[0-9a-f]{16}");
 
   private final RandomBits random;
 
@@ -35,20 +35,20 @@ final class TransactionIds {
     };
   }
 
-  /** The error for an id that has no row. */
+  /** Returns the problem for an id that has no row. */
   static Problem missing(String id, long nowMillis) {
     return mayBeForgotten(id, nowMillis)
         ? Problem.refused(
             Problem.Code.TRANSACTION_FORGOTTEN,
-            "transaction %s ended so long ago that nobody knows how".formatted(id))
+            "transaction %s ended so long ago that its outcome is no longer stored".formatted(id))
         : Problem.refused(
             Problem.Code.TRANSACTION_NOT_FOUND, "transaction %s does not exist".formatted(id));
   }
 
-  /** Whether a transaction that nobody knows may have ended so long ago that it was forgotten. */
+  /** Returns whether an unknown transaction is old enough to have been deleted. */
   static boolean mayBeForgotten(String id, long nowMillis) {
-    Matcher drawn = DRAWN.matcher(id);
-    return drawn.matches()
-        && Long.parseLong(drawn.group(1), 16) + TransactionRecord.KEPT_MILLIS < nowMillis;
+    Matcher generated = GENERATED.matcher(id);
+    return generated.matches()
+        && Long.parseLong(generated.group(1), 16) + TransactionRecord.KEPT_MILLIS < nowMillis;
   }
 }

@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells how transactions stand, with their numbers as they are printed. */
+/** Builds the status of transactions, with their numbers formatted as IDs. */
 final class TransactionPrinting {
 
   private final SequencePrinting printing;
@@ -27,7 +27,10 @@ final class TransactionPrinting {
     this.printing = printing;
   }
 
-  /** Whether a state knows how the numbers look: from the first one on, that never changes. */
+  /**
+   * Returns whether the state has the format of the numbers, which is fixed once the first is
+   * issued.
+   */
   static boolean isKnownTo(View view, TenantId tenant, TransactionRecord row) {
     return row.items().stream()
         .filter(TransactionItem::isNumbered)
@@ -37,15 +40,15 @@ final class TransactionPrinting {
 
   Standing standing(View view, TenantId tenant, TransactionRecord row, boolean again) {
     long served = AgeRecord.servedMillis(view);
-    TransactionState stands = row.stateAt(served);
+    TransactionState state = row.stateAt(served);
     long now = view.cluster().replicatedTimeMillis();
     return new Standing(
         row.id(),
         row.attempt(),
-        stands,
+        state,
         row.ref(),
         Instant.ofEpochMilli(row.openedMillis()),
-        stands == TransactionState.OPEN
+        state == TransactionState.OPEN
             ? Optional.of(Instant.ofEpochMilli(now + row.endMillis() - served))
             : Optional.empty(),
         row.endedMillis() == 0

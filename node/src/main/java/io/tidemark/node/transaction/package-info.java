@@ -1,4 +1,4 @@
-/** Numbers that belong to transactions, and those that no document has. */
+/** Transactions, and reports of the numbers that belong to no document. */
 @NullMarked
 package io.tidemark.node.transaction;
 
