@@ -64,7 +64,7 @@ public final class Founding {
     boolean known =
         state.read(view -> view.cluster().featureLevel() >= ReplicatedState.ACCESS_LEVEL);
     if (!known) { // Wait until every founding member is registered; each rejected proposal would
-                  // add a log entry.
+      // add a log entry.
       retry();
       return;
     }

@@ -132,7 +132,7 @@ final class Replenishment {
       recheck = true;
     }
     return inFlight; // Read after the write above, or the returning reservation could miss the
-                     // flag.
+    // flag.
   }
 
   /** Returns whether a reservation is in flight, without side effects. */

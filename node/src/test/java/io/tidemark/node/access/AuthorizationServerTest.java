@@ -83,7 +83,7 @@ final class AuthorizationServerTest {
       Caller shop = caller(cluster.gate, token);
       assertEquals("token:corp:shop", shop.principal().text());
       assertTrue(shop.may(Permission.ISSUE, null));
-      assertWrong(token(server, "others"), "nobody trusts");
+      assertWrong(token(server, "others"), "issuer or audience is not trusted");
 
       server.rotateKey();
       String young = token(server, "shop");

@@ -133,13 +133,13 @@ final class GateTest {
     Map<String, String> faults =
         Map.of(
             invented.reveal(),
-            "not of this cluster",
+            "does not belong to this cluster",
             invented.reveal().replace("_0", "_1"),
-            "a letter wrong",
+            "mistyped",
             "eyJhbGciOi",
-            "no signed JWT",
+            "not a signed JWT",
             "",
-            "neither a token nor a key");
+            "neither a token nor a Tidemark API key");
     faults.forEach(
         (text, fault) -> {
           Caller caller = gate.known(shown(text, "10.1.2.3"));

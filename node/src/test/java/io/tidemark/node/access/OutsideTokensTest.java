@@ -100,21 +100,24 @@ final class OutsideTokensTest {
     assertTrue(caller.may(Permission.ISSUE, null));
     assertTrue(!caller.may(Permission.READ, null));
     assertInstanceOf(Answer.Granted.class, desk.delete(cluster.rootContext(), CORP));
-    assertWrong(issuer.sign(issuer.claims(now())), "nobody trusts");
+    assertWrong(issuer.sign(issuer.claims(now())), "issuer or audience is not trusted");
   }
 
   /** RFC 8725, and what people have been caught by. */
   @Test
   void forgedTokensAreRefused() throws JOSEException {
-    assertWrong(new PlainJWT(issuer.claims(now()).build()).serialize(), "no signed JWT");
+    assertWrong(new PlainJWT(issuer.claims(now()).build()).serialize(), "not a signed JWT");
     SignedJWT symmetric =
         new SignedJWT(
             new JWSHeader.Builder(JWSAlgorithm.HS256).keyID("k1").build(),
             issuer.claims(now()).build());
     symmetric.sign(new MACSigner(issuer.key.toRSAPublicKey().getEncoded()));
     assertWrong(symmetric.serialize(), "another algorithm");
-    assertWrong(issuer.sign(issuer.claims(now()).audience("others")), "nobody trusts");
-    assertWrong(issuer.sign(issuer.claims(now()).issuer("https://evil.example")), "nobody trusts");
+    assertWrong(
+        issuer.sign(issuer.claims(now()).audience("others")), "issuer or audience is not trusted");
+    assertWrong(
+        issuer.sign(issuer.claims(now()).issuer("https://evil.example")),
+        "issuer or audience is not trusted");
     assertWrong(issuer.sign(issuer.claims(now()).subject("repo:evil/shop")), "subject");
     assertWrong(issuer.sign(issuer.claims(now()).subject(null)), "subject");
     assertWrong(issuer.sign(issuer.claims(now()).subject("repo:acme/a\nrefused: b")), "subject");
@@ -182,9 +185,9 @@ final class OutsideTokensTest {
       assertTrue(refused.detail().contains("https only"), refused.detail());
     }
     issuer.status = 302;
-    assertTrue(problem(put(issuer.address())).detail().contains("does not answer with"));
+    assertTrue(problem(put(issuer.address())).detail().contains("did not return keys"));
     issuer.status = 200;
     issuer.padding = " ".repeat(300_000);
-    assertTrue(problem(put(issuer.address())).detail().contains("does not answer with"));
+    assertTrue(problem(put(issuer.address())).detail().contains("did not return keys"));
   }
 }

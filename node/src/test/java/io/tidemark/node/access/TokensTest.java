@@ -91,7 +91,7 @@ final class TokensTest {
     assertWrong(brief.text(), "expired");
     assertFalse(caller(gate, greedy.text()).isAnonymous());
     cluster.byRoot(new AccessCommand.RevokeKey(key.id()));
-    assertWrong(greedy.text(), "has ended");
+    assertWrong(greedy.text(), "has expired");
   }
 
   @Test
@@ -140,7 +140,7 @@ final class TokensTest {
     JWTClaimsSet claims = jwt.getJWTClaimsSet();
     String kid = jwt.getHeader().getKeyID();
 
-    assertWrong(new PlainJWT(claims).serialize(), "no signed JWT");
+    assertWrong(new PlainJWT(claims).serialize(), "not a signed JWT");
 
     SignedJWT symmetric =
         new SignedJWT(new JWSHeader.Builder(JWSAlgorithm.HS256).keyID(kid).build(), claims);
@@ -162,7 +162,7 @@ final class TokensTest {
     assertWrong(
         signed(own, new JWTClaimsSet.Builder(claims).expirationTime(null).build()), "expired");
     assertWrong(good.substring(0, good.length() - 8) + "AAAAAAAA", "signature");
-    assertWrong("eyJ", "no signed JWT");
+    assertWrong("eyJ", "not a signed JWT");
   }
 
   @Test
@@ -188,7 +188,7 @@ final class TokensTest {
     String kid = KeyDraw.signingKeyId(secret, new SecureRandom()).value();
     String text = signed(new ECKeyGenerator(Curve.P_256).keyID(kid).generate(), claims);
     assertEquals(null, gate.known(shown(text)));
-    assertWrong(text, "has ended");
+    assertWrong(text, "has expired");
     assertEquals(1, cluster.looks.get());
   }
 
