@@ -40,15 +40,21 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves a node over HTTP. {@link #start} and {@link #stop} are for one thread. */
+/**
+ * Serves a node over HTTP. Call {@link #start} and {@link #stop} from one thread.
+ */
 public final class HttpServer {
 
   private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
 
-  /** How long the answers of interrupted requests may take to get out. */
+  /**
+   * How long to wait for the responses of interrupted requests to be sent.
+   */
   private static final long CUT_OFF_MILLIS_MAX = 500;
 
-  /** What sockets are served by, the best first: the last one is there on every machine. */
+  /**
+   * Netty transports in order of preference. The last one is available everywhere.
+   */
   private static final List<String> TRANSPORTS = List.of("epoll", "nio");
 
   private static final Duration CERTIFICATE_INTERVAL = Duration.ofMinutes(1);
@@ -65,13 +71,12 @@ public final class HttpServer {
   }
 
   /**
-   * What the server is about.
-   *
-   * @param registry its scrape is the answer of {@code GET /metrics}
-   * @param random request ids start with what it draws
-   * @param wall for the date of answers
-   * @param ticker for the duration in the access log
-   * @param waiting how many calls may wait for the node at once
+   * The server's dependencies.
+   * @param registry scraped by {@code GET /metrics}
+   * @param random generates the prefix of request ids
+   * @param wall the clock for the {@code Date} header
+   * @param ticker the clock for durations in the access log
+   * @param waiting how many requests may wait for the node at once
    */
   public record Content(
       NodeServices node,
@@ -84,11 +89,9 @@ public final class HttpServer {
       WaitingBound waiting) {}
 
   /**
-   * Starts to serve; when this returns, requests are answered.
-   *
-   * @param tls what the server proves itself by; null to serve in clear text
-   * @throws IOException if the address can't be served on: the port is taken, or the host is not
-   *     one of this machine's; or if the files of {@code tls} can't be used
+   * Starts the server, which accepts requests once this returns.
+   * @param tls the server's certificate and key; null to serve without TLS
+   * @throws IOException if the port is taken, the host is not an address of this machine, or the TLS files are unusable
    */
   public static HttpServer start(Content content, HostPort address, @Nullable TlsFiles tls)
       throws IOException {
@@ -96,9 +99,7 @@ public final class HttpServer {
   }
 
   /**
-   * Starts to serve, browsers included.
-   *
-   * @param crossOrigin which web pages may make calls
+   * Starts the server with a CORS policy.
    */
   public static HttpServer start(
       Content content, HostPort address, @Nullable TlsFiles tls, CrossOrigin crossOrigin)
@@ -107,7 +108,8 @@ public final class HttpServer {
   }
 
   /**
-   * @param port 0 for any that is free
+   * Starts the server.
+   * @param port 0 for any free port
    */
   static HttpServer start(
       Content content, String host, int port, @Nullable TlsFiles tls, CrossOrigin crossOrigin)
@@ -119,8 +121,8 @@ public final class HttpServer {
             .deduceEnvironment(false)
             .deduceCloudEnvironment(false)
             .bootstrapEnvironment(false)
-            // A node is configured in one place; no variable, system property or file of the
-            // framework's own may change it behind that place's back.
+            // A node has one source of configuration. Micronaut's own environment variables, system
+            // properties and files must not override it.
             .enableDefaultPropertySources(false)
             .environmentPropertySource(false)
             .propertySources(PropertySource.of("tidemark", properties(host, port, tls != null)))
@@ -157,7 +159,7 @@ public final class HttpServer {
       started = true;
       return new HttpServer(context, server, http2);
     } catch (ServerStartupException e) {
-      throw unservable(host, port, e);
+      throw bindFailure(host, port, e);
     } finally {
       if (!started) {
         context.close();
@@ -165,25 +167,25 @@ public final class HttpServer {
     }
   }
 
-  /** The port that is served. */
+  /**
+   * Returns the port that the server listens on.
+   */
   public int port() {
     return server.getPort();
   }
 
   /**
-   * Takes no more connections, finishes the requests that run, and stops.
-   *
-   * @param drainMillisMax how long requests may go on; those that still wait for the node then are
-   *     interrupted
+   * Stops accepting connections, completes the running requests, and shuts down.
+   * @param drainMillisMax how long to wait for requests; those still blocked then are interrupted
    */
   public void stop(long drainMillisMax) {
     Future<?> drained = server.shutdownGracefully().toCompletableFuture();
     http2.close();
     try {
-      if (!ends(drained, drainMillisMax)) {
-        LOG.warn("requests that did not end within {} ms are cut off", drainMillisMax);
+      if (!awaitDrained(drained, drainMillisMax)) {
+        LOG.warn("interrupting requests that did not finish within {} ms", drainMillisMax);
         context.getBean(WaitingCalls.class).interrupt();
-        ends(drained, CUT_OFF_MILLIS_MAX);
+        awaitDrained(drained, CUT_OFF_MILLIS_MAX);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -192,14 +194,14 @@ public final class HttpServer {
     }
   }
 
-  private static boolean ends(Future<?> drained, long millisMax) throws InterruptedException {
+  private static boolean awaitDrained(Future<?> drained, long millisMax) throws InterruptedException {
     try {
       drained.get(millisMax, TimeUnit.MILLISECONDS);
       return true;
     } catch (TimeoutException e) {
       return false;
     } catch (ExecutionException e) {
-      LOG.warn("connections could not be ended one by one", e.getCause());
+      LOG.warn("could not close connections gracefully", e.getCause());
       return true;
     }
   }
@@ -227,29 +229,29 @@ public final class HttpServer {
         entry("micronaut.server.max-request-size", ServerBounds.BODY_BYTES_MAX),
         entry("micronaut.server.idle-timeout", ServerBounds.IDLE_MILLIS_MAX + "ms"),
         entry(loops + "default.transport", TRANSPORTS),
-        // Twice as many by default, all of which the answers of one entry would wake.
+        // The default is twice as many, and one committed entry would wake them all.
         entry(loops + "default.num-threads", Runtime.getRuntime().availableProcessors()),
         entry(loops + "parent.transport", TRANSPORTS),
         entry(loops + "parent.num-threads", 1),
-        // On the same port as HTTP/1.1, which stays what it was.
+        // HTTP/1.1 keeps working on the same port.
         entry("micronaut.server.http-version", "2.0"),
         entry(netty + "http2.max-concurrent-streams", ServerBounds.STREAMS_MAX),
         entry(netty + "http2.max-header-list-size", ServerBounds.HEADERS_BYTES_MAX),
-        // The request by which a connection changes to HTTP/2 is one like others.
+        // An h2c upgrade request has the same body limit as any other.
         entry(netty + "max-h2c-upgrade-request-size", ServerBounds.BODY_BYTES_MAX),
-        // Streams of HTTP/2 with pipelines of their own, where GenerateRoute has its place.
+        // Gives each HTTP/2 stream its own pipeline, which GenerateRoute needs.
         entry(netty + "legacy-multiplex-handlers", true),
         entry(netty + "max-initial-line-length", ServerBounds.REQUEST_LINE_BYTES_MAX),
         entry(netty + "max-header-size", ServerBounds.HEADERS_BYTES_MAX),
-        // A refusal is an answer like others; a connection that got one is as good as before.
+        // A 5xx response is routine here, and the connection stays usable.
         entry(netty + "keep-alive-on-server-error", true),
-        // Netty takes a compressed body that breaks off for a whole one, even for an empty one,
-        // and an empty body means something here. Requests are small anyway.
+        // Netty treats a truncated compressed body as complete, or even as empty, and an empty body
+        // is a valid request here. Requests are small anyway.
         entry(netty + "request-decompression-enabled", false),
         entry(netty + "compression-threshold", -1));
   }
 
-  private static IOException unservable(String host, int port, ServerStartupException e) {
+  private static IOException bindFailure(String host, int port, ServerStartupException e) {
     Throwable cause = e.getCause() == null ? e : e.getCause();
     String reason =
         switch (cause) {

@@ -14,12 +14,13 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Hands the framework what the server proves itself by; and again when the files have another
- * certificate, for the connections that come then.
+ * Supplies Micronaut with the server's TLS certificate, and with a new one whenever the files change. Only new connections use the new certificate.
  */
 final class NodeCertificate implements CertificateProvider {
 
-  /** By which the framework finds it. */
+  /**
+   * The name under which Micronaut looks up this provider.
+   */
   static final String NAME = "node";
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeCertificate.class);
@@ -30,8 +31,9 @@ final class NodeCertificate implements CertificateProvider {
   private volatile List<X509Certificate> served;
 
   /**
-   * @param interval from one look at the files to the next
-   * @throws IllegalArgumentException if the files can't be used
+   * Loads the certificate.
+   * @param interval how often to check the files
+   * @throws IllegalArgumentException if the files are unusable
    */
   NodeCertificate(TlsFiles files, Duration interval) {
     this.files = files;
@@ -54,7 +56,9 @@ final class NodeCertificate implements CertificateProvider {
         .startWith(first);
   }
 
-  /** Null while there is nothing new, or nothing that can be used: one file may come first. */
+  /**
+   * Returns the new key store, or null if the files are unchanged or unusable. They can be unusable briefly when one is replaced before the other.
+   */
   private @Nullable KeyStore renewed() {
     try {
       TlsFiles.Identity identity = files.identity();

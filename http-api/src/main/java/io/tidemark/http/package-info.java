@@ -1,4 +1,6 @@
-/** The HTTP interface of a node: a request in, a typed outcome to a status. */
+/**
+ * The HTTP API of a node, which maps requests to service calls and their results to responses.
+ */
 @NullMarked
 package io.tidemark.http;
 

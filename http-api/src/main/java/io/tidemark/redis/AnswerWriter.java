@@ -5,34 +5,43 @@ import io.netty.buffer.ByteBufUtil;
 import io.tidemark.layout.DecimalText;
 import java.nio.charset.StandardCharsets;
 
-/** Writes answers as version 2 or 3 of the protocol (RESP) has them. */
+/**
+ * Encodes responses in RESP2 or RESP3.
+ */
 final class AnswerWriter {
 
   private static final int LINE_END = '\r' << Byte.SIZE | '\n';
 
   private final byte[] digits = new byte[DecimalText.LENGTH_MAX + 1];
   private final ByteBuf out;
-  private final boolean maps;
+  private final boolean resp3;
 
   /**
-   * @param maps whether the connection speaks version 3, which has maps and a null of its own
+   * Creates a writer.
+   * @param resp3 whether the connection uses RESP3, which has map and null types
    */
-  AnswerWriter(ByteBuf out, boolean maps) {
+  AnswerWriter(ByteBuf out, boolean resp3) {
     this.out = out;
-    this.maps = maps;
+    this.resp3 = resp3;
   }
 
-  /** The same, after the version has changed. */
+  /**
+   * Returns a writer on the same buffer for another protocol version.
+   */
   AnswerWriter speaking(boolean version3) {
     return new AnswerWriter(out, version3);
   }
 
-  /** A word such as {@code OK}. */
+  /**
+   * Writes a simple string, such as {@code OK}.
+   */
   void word(String text) {
     line('+', text);
   }
 
-  /** A refusal: a word in capitals for programs, and a sentence for people. */
+  /**
+   * Writes an error: an upper-case prefix for clients, followed by a message.
+   */
   void error(String text) {
     line('-', text.replace('\r', ' ').replace('\n', ' '));
   }
@@ -43,7 +52,9 @@ final class AnswerWriter {
     out.writeShort(LINE_END);
   }
 
-  /** A number that is written already. */
+  /**
+   * Writes an integer that is already formatted.
+   */
   void number(byte[] text, int begin, int length) {
     out.writeByte(':');
     out.writeBytes(text, begin, length);
@@ -60,19 +71,25 @@ final class AnswerWriter {
     out.writeShort(LINE_END);
   }
 
-  /** That there is no such thing. */
+  /**
+   * Writes a null.
+   */
   void nothing() {
-    out.writeCharSequence(maps ? "_\r\n" : "$-1\r\n", StandardCharsets.US_ASCII);
+    out.writeCharSequence(resp3 ? "_\r\n" : "$-1\r\n", StandardCharsets.US_ASCII);
   }
 
-  /** So many answers follow, that are one. */
+  /**
+   * Starts an array of {@code size} elements.
+   */
   void list(int size) {
     length('*', size);
   }
 
-  /** So many pairs follow. */
+  /**
+   * Starts a map of {@code size} entries, which RESP2 represents as a flat array.
+   */
   void pairs(int size) {
-    length(maps ? '%' : '*', maps ? size : 2 * size);
+    length(resp3 ? '%' : '*', resp3 ? size : 2 * size);
   }
 
   private void line(char marker, String text) {

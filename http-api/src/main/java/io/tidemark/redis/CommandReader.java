@@ -7,21 +7,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads commands: arrays of bulk strings, as clients send them, or lines of words, as people type
- * them.
- *
- * <ol>
- *   <li>Nothing is set aside for what a length only announces.
- *   <li>A command has at most {@link #WORDS_MAX} words and {@link #BYTES_MAX} bytes in them, so
- *       that one which has not come whole takes little more.
- *   <li>What has not come whole is left where it is.
- * </ol>
- *
- * <p>For one connection.
+ * Parses commands: arrays of bulk strings, as clients send them, or inline commands, as people type them. <ol> <li>No memory is allocated for a declared length until the bytes have arrived. <li>A command has at most {@link #WORDS_MAX} words with {@link #BYTES_MAX} bytes in total, which also bounds the memory of an incomplete command. <li>An incomplete command is left in the buffer. </ol>
+ * 
+ * <p>One instance per connection.
  */
 final class CommandReader {
 
-  /** The most bytes of all words of a command together. */
+  /**
+   * The maximum total size of a command's words.
+   */
   static final int BYTES_MAX = 64 << 10;
 
   static final int WORDS_MAX = 1_024;
@@ -30,25 +24,31 @@ final class CommandReader {
   private static final int LINE_END_LENGTH = 2;
   private static final int INCOMPLETE = -1;
 
-  /** With fewer bytes there is no whole command for certain. */
-  private int wanted = 1;
+  /**
+   * The minimum number of readable bytes before another parse attempt can succeed.
+   */
+  private int bytesNeeded = 1;
 
-  /** Up to where the present command was read. */
+  /**
+   * The read position in the current command.
+   */
   private int at;
 
-  /** The next command; null if it has not come whole. */
+  /**
+   * Returns the next command, or null if it is incomplete.
+   */
   @Nullable Received read(ByteBuf in) throws MalformedCommandException {
-    while (in.readableBytes() >= wanted) {
+    while (in.readableBytes() >= bytesNeeded) {
       at = in.readerIndex();
-      wanted = in.readableBytes() + 1;
+      bytesNeeded = in.readableBytes() + 1;
       boolean inline = in.getByte(at) != '*';
       List<byte[]> words = inline ? line(in) : array(in);
       if (words == null) {
         return null;
       }
       in.readerIndex(at);
-      wanted = 1;
-      if (!words.isEmpty()) { // Else it asks for nothing, and gets no answer.
+      bytesNeeded = 1;
+      if (!words.isEmpty()) { // An empty command is skipped without a response.
         return new Received(words, inline);
       }
     }
@@ -69,11 +69,11 @@ final class CommandReader {
       }
       int end = at + length;
       if (in.writerIndex() < end + LINE_END_LENGTH) {
-        wanted = end + LINE_END_LENGTH - in.readerIndex();
+        bytesNeeded = end + LINE_END_LENGTH - in.readerIndex();
         return null;
       }
       if (in.getByte(end) != '\r' || in.getByte(end + 1) != '\n') {
-        throw new MalformedCommandException("a bulk string is longer than its length says");
+        throw new MalformedCommandException("a bulk string is longer than its declared length");
       }
       words.add(ByteBufUtil.getBytes(in, at, length, true));
       bytes += length;
@@ -82,7 +82,9 @@ final class CommandReader {
     return words;
   }
 
-  /** A line such as {@code $4}; {@link #INCOMPLETE} if it has not come whole. */
+  /**
+   * Parses a length line such as {@code $4}, or returns {@link #INCOMPLETE}.
+   */
   private int number(ByteBuf in, char marker, int max, String what)
       throws MalformedCommandException {
     int end = in.writerIndex();

@@ -15,34 +15,37 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What clients say when they connect, and what people ask a server about. For all connections. */
+/**
+ * Handles the handshake, authentication and server information commands. Shared by all connections.
+ */
 final class ConnectionCommands {
 
-  /** The version whose commands and answers clients may expect; some refuse to work without one. */
+  /**
+   * The Redis version reported to clients. Some clients refuse to work without one.
+   */
   static final String REDIS_VERSION = "7.2.0";
 
   private static final String SYNTAX_ERROR = "ERR syntax error";
 
   private final NodeServices node;
-  private final WaitingCalls waitingCalls;
-  private final Journal journal;
+  private final WaitingCalls executor;
+  private final Journal commandLog;
 
-  ConnectionCommands(NodeServices node, WaitingCalls waitingCalls, Journal journal) {
+  ConnectionCommands(NodeServices node, WaitingCalls executor, Journal commandLog) {
     this.node = node;
-    this.waitingCalls = waitingCalls;
-    this.journal = journal;
+    this.executor = executor;
+    this.commandLog = commandLog;
   }
 
   /**
-   * Answers a command that has nothing to do with keys.
-   *
-   * @return null if it was answered; else writes the answer, on the connection's event loop
+   * Handles a command that has no key.
+   * @return null if the response is written; otherwise a stage whose result writes it and must run on the connection's event loop
    */
   @Nullable CompletionStage<Consumer<AnswerWriter>> answer(
       Session session, Verb verb, Received command, AnswerWriter out) {
     switch (verb) {
       case AUTH -> {
-        return show(session, command.text(command.size() - 1), answer -> answer.word("OK"), out);
+        return authenticate(session, command.text(command.size() - 1), writer -> writer.word("OK"), out);
       }
       case HELLO -> {
         return hello(session, command, out);
@@ -60,17 +63,19 @@ final class ConnectionCommands {
           out.word("OK");
         } else {
           out.error(
-              "ERR DB index is out of range: there is only 0; a tenant's key leads to others");
+              "ERR DB index is out of range: there is only 0; use a tenant's API key for a"
+              + " separate keyspace");
         }
       }
       case CLIENT -> client(session, command, out);
       case INFO -> out.text(info());
-      case COMMAND -> about(command, out);
+      case COMMAND -> commandInfo(command, out);
       case CONFIG -> {
         if (command.says(1, "GET")) {
           out.pairs(0);
         } else {
-          out.error("ERR a node is configured by its flags, variables and file");
+          out.error("ERR a node is configured by its flags, environment variables and"
+                    + " configuration file");
         }
       }
       case RESET -> {
@@ -91,27 +96,31 @@ final class ConnectionCommands {
         && problem.code() == Problem.Code.NOT_READY;
   }
 
-  /** What to tell a connection that must show a key before this command. */
+  /**
+   * Returns the error for a command that requires authentication first.
+   */
   String shut(Session session, Verb verb) {
     if (node.serving() instanceof Answer.Denied<ServingNode>(Problem problem)
         && problem.code() == Problem.Code.NOT_READY) {
-      return ErrorText.of(problem); // It can't tell yet who may do what.
+      return ErrorText.of(problem); // The node has not loaded the access rules yet.
     }
     return refused(session, verb, session.context().caller());
   }
 
-  /** Has the refusal of somebody who shows nothing that counts told wherever HTTP tells it. */
-  private String refused(Session session, Verb verb, Caller nobody) {
+  /**
+   * Records an authentication failure in the same places as HTTP does, and returns the error.
+   */
+  private String refused(Session session, Verb verb, Caller unauthenticated) {
     Problem refusal =
         Objects.requireNonNull(
-            node.admission().refusal(nobody, Permission.ISSUE, null), "nobody may issue");
-    return journal.refused(journal.begin(session, verb.name()), session, 1, refusal);
+            node.admission().refusal(unauthenticated, Permission.ISSUE, null), "an unauthenticated caller was allowed to issue");
+    return commandLog.refused(commandLog.begin(session, verb.name()), session, 1, refusal);
   }
 
   private @Nullable CompletionStage<Consumer<AnswerWriter>> hello(
       Session session, Received command, AnswerWriter out) {
-    boolean latest = command.says(1, "3");
-    if (command.size() > 1 && !latest && !command.says(1, "2")) {
+    boolean resp3 = command.says(1, "3");
+    if (command.size() > 1 && !resp3 && !command.says(1, "2")) {
       out.error("NOPROTO unsupported protocol version");
       return null;
     }
@@ -130,23 +139,23 @@ final class ConnectionCommands {
         return null;
       }
     }
-    String called = name;
+    String clientName = name;
     Consumer<AnswerWriter> greeting =
-        answer -> {
+        writer -> {
           if (session.isShut()) {
-            answer.error(shut(session, Verb.HELLO));
+            writer.error(shut(session, Verb.HELLO));
             return;
           }
           if (command.size() > 1) {
-            session.speak(latest);
+            session.speak(resp3);
           }
-          if (called != null) {
-            session.call(called);
+          if (clientName != null) {
+            session.call(clientName);
           }
-          greet(session, answer.speaking(session.isLatest()));
+          greet(session, writer.speaking(session.isLatest()));
         };
     if (secret != null) {
-      return show(session, secret, greeting, out);
+      return authenticate(session, secret, greeting, out);
     }
     greeting.accept(out);
     return null;
@@ -170,40 +179,42 @@ final class ConnectionCommands {
     out.list(0);
   }
 
-  /** Judges a credential, and has the connection show it if it counts. */
-  private @Nullable CompletionStage<Consumer<AnswerWriter>> show(
-      Session session, String secret, Consumer<AnswerWriter> shown, AnswerWriter out) {
+  /**
+   * Verifies a credential and, if it is valid, authenticates the connection with it.
+   */
+  private @Nullable CompletionStage<Consumer<AnswerWriter>> authenticate(
+      Session session, String secret, Consumer<AnswerWriter> onSuccess, AnswerWriter out) {
     Credential credential = session.credential(secret);
     if (secret.length() > ServerBounds.HEADERS_BYTES_MAX) {
-      String fault = "the credential is longer than any that counts";
-      Caller nobody = Caller.unknown(false, fault, credential.from().getHostAddress());
-      out.error(refused(session, Verb.AUTH, nobody));
+      String fault = "the credential is too long to be valid";
+      Caller unauthenticated = Caller.unknown(false, fault, credential.from().getHostAddress());
+      out.error(refused(session, Verb.AUTH, unauthenticated));
       return null;
     }
     Caller known = node.admission().known(credential);
     if (known != null) {
-      judge(session, credential, Answer.of(known), shown, out);
+      completeAuthentication(session, credential, Answer.of(known), onSuccess, out);
       return null;
     }
-    return waitingCalls
+    return executor
         .run(() -> node.admission().identify(credential), Answer::<Caller>denied)
-        .thenApply(answer -> late -> judge(session, credential, answer, shown, late));
+        .thenApply(result -> late -> completeAuthentication(session, credential, result, onSuccess, late));
   }
 
-  private void judge(
+  private void completeAuthentication(
       Session session,
       Credential credential,
-      Answer<Caller> answer,
-      Consumer<AnswerWriter> shown,
+      Answer<Caller> result,
+      Consumer<AnswerWriter> onSuccess,
       AnswerWriter out) {
-    switch (answer) {
+    switch (result) {
       case Answer.Denied<Caller>(Problem problem) ->
-          out.error(journal.refused(journal.begin(session, Verb.AUTH.name()), session, 1, problem));
+          out.error(commandLog.refused(commandLog.begin(session, Verb.AUTH.name()), session, 1, problem));
       case Answer.Granted<Caller>(Caller caller) -> {
-        // While access is open a wrong one does no harm, as over HTTP.
+        // As with HTTP, an invalid credential is tolerated while access is open.
         if (caller.fault().isEmpty() || caller.open()) {
           session.show(credential);
-          shown.accept(out);
+          onSuccess.accept(out);
         } else {
           out.error(refused(session, Verb.AUTH, caller));
         }
@@ -231,8 +242,10 @@ final class ConnectionCommands {
     }
   }
 
-  /** Clients that ask for the commands, to complete them for people say, do without. */
-  private static void about(Received command, AnswerWriter out) {
+  /**
+   * Handles {@code COMMAND} with an empty list. Clients use it only for extras such as completion.
+   */
+  private static void commandInfo(Received command, AnswerWriter out) {
     if (command.says(1, "COUNT")) {
       out.number(Verb.values().length);
     } else if (command.says(1, "DOCS")) {
@@ -242,7 +255,9 @@ final class ConnectionCommands {
     }
   }
 
-  /** Some clients wait until nothing is loaded any more. */
+  /**
+   * Builds the {@code INFO} text. Some clients wait until it reports that loading has finished.
+   */
   private String info() {
     boolean serves = node.serving() instanceof Answer.Granted<ServingNode>;
     return """

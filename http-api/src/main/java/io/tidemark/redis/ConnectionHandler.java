@@ -17,27 +17,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers the commands of one connection.
- *
- * <ol>
- *   <li>One after the other, as Redis does; {@code INCR} commands in a row for one key count as
- *       one.
- *   <li>Nothing blocks. While something must be waited for, or the peer doesn't read, nothing more
- *       is read.
- *   <li>What one read brought is answered with one flush.
- * </ol>
+ * Serves the commands of one connection. <ol> <li>Commands run one at a time, as in Redis. Consecutive {@code INCR} commands for the same key are batched into one request. <li>Nothing blocks. Reading pauses while a command is waiting or the client is not reading. <li>The responses to one read are sent with one flush. </ol>
  */
 final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionHandler.class);
 
-  /** How many {@code INCR} commands in a row are answered together. */
-  private static final int TOGETHER_MAX = 1_000;
+  /**
+   * The maximum number of {@code INCR} commands in a batch.
+   */
+  private static final int BATCH_MAX = 1_000;
 
-  /** More is handed to the socket's queue, which says when it is full. */
-  private static final int KEPT_BYTES_MAX = 32 << 10;
+  /**
+   * Beyond this, responses go to the socket's queue, which applies backpressure.
+   */
+  private static final int BUFFERED_BYTES_MAX = 32 << 10;
 
-  private static final int ANSWERS_BYTES_AT_FIRST = 512;
+  private static final int INITIAL_BUFFER_BYTES = 512;
 
   private final Session session;
   private final IncreaseCommands increaseCommands;
@@ -46,10 +42,12 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   private final TransactionCommands transactions;
   private final CommandReader reader = new CommandReader();
 
-  /** What was read and not answered. */
+  /**
+   * Input that has not been processed yet.
+   */
   private @Nullable ByteBuf received;
 
-  private @Nullable ByteBuf answers;
+  private @Nullable ByteBuf responses;
   private @Nullable Increase increase;
   private boolean proceeding;
   private boolean waiting;
@@ -95,7 +93,9 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** A client may be silent between commands, as those in a pool are, but not within one. */
+  /**
+   * Closes an idle connection if it is in the middle of a command, not reading, or not authenticated. Otherwise it may stay idle, as pooled connections do.
+   */
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     boolean stuck = received != null || !context.channel().isWritable() || session.isShut();
@@ -106,12 +106,12 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    forget();
+    releaseBuffers();
   }
 
   @Override
   public void handlerRemoved(ChannelHandlerContext context) {
-    forget();
+    releaseBuffers();
   }
 
   @Override
@@ -119,39 +119,41 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     if (cause instanceof IOException || cause instanceof DecoderException) {
       LOG.debug("the connection to {} is broken", context.channel().remoteAddress(), cause);
     } else {
-      LOG.error("a fault ends the connection to {}", context.channel().remoteAddress(), cause);
+      LOG.error("closing the connection to {} after an internal error", context.channel().remoteAddress(), cause);
     }
     var _ = context.close();
   }
 
-  private void forget() {
+  private void releaseBuffers() {
     ended = true;
     ByteBuf unread = received;
     received = null;
     if (unread != null) {
       unread.release();
     }
-    ByteBuf unsent = answers;
-    answers = null;
+    ByteBuf unsent = responses;
+    responses = null;
     if (unsent != null) {
       unsent.release();
     }
   }
 
-  /** Answers what can be answered now. */
+  /**
+   * Processes all commands that can run now.
+   */
   private void proceed(ChannelHandlerContext context) {
     if (proceeding) {
-      return; // What is sent may be gone at once, and the socket says so from within.
+      return; // A write can re-enter here through a writability change.
     }
     proceeding = true;
-    answerAll(context);
+    processCommands(context);
     proceeding = false;
     ByteBuf unread = received;
     if (unread != null && !unread.isReadable()) {
       received = null;
       unread.release();
     } else if (unread != null) {
-      unread.discardSomeReadBytes(); // Else it grows as long as each read ends within a command.
+      unread.discardSomeReadBytes(); // Otherwise it grows while reads end mid-command.
     }
     context
         .channel()
@@ -159,27 +161,27 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
         .setAutoRead(!waiting && !session.isLeaving() && context.channel().isWritable());
   }
 
-  private void answerAll(ChannelHandlerContext context) {
+  private void processCommands(ChannelHandlerContext context) {
     while (!waiting && !ended && !session.isLeaving() && context.channel().isWritable()) {
-      Increase asked = increase;
-      if (asked != null && asked.commands() > 0) {
-        await(context, increaseCommands.answer(session, asked, out(context)));
+      Increase batch = increase;
+      if (batch != null && batch.commands() > 0) {
+        await(context, increaseCommands.answer(session, batch, out(context)));
       } else if (!takeCommand(context)) {
         break;
       }
-      ByteBuf written = answers;
-      if (written != null && written.readableBytes() >= KEPT_BYTES_MAX) {
+      ByteBuf written = responses;
+      if (written != null && written.readableBytes() >= BUFFERED_BYTES_MAX) {
         send(context);
       }
     }
   }
 
   private void send(ChannelHandlerContext context) {
-    ByteBuf written = answers;
+    ByteBuf written = responses;
     if (written == null || !written.isReadable()) {
       return;
     }
-    answers = null;
+    responses = null;
     if (session.isLeaving()) {
       ended = true;
       var _ = context.writeAndFlush(written).addListener(ChannelFutureListener.CLOSE);
@@ -189,15 +191,17 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   }
 
   private AnswerWriter out(ChannelHandlerContext context) {
-    ByteBuf written = answers;
+    ByteBuf written = responses;
     if (written == null) {
-      written = context.alloc().ioBuffer(ANSWERS_BYTES_AT_FIRST);
-      answers = written;
+      written = context.alloc().ioBuffer(INITIAL_BUFFER_BYTES);
+      responses = written;
     }
     return new AnswerWriter(written, session.isLatest());
   }
 
-  /** Begins the next command; returns whether there was one. */
+  /**
+   * Starts the next command, and returns whether there was one.
+   */
   private boolean takeCommand(ChannelHandlerContext context) {
     ByteBuf in = received;
     if (in == null) {
@@ -219,7 +223,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     if (verb == null) {
       transactions.refuse(null, Verb.unknown(command.name()), out(context));
       if (command.isInline()) {
-        session.leave(); // It may be HTTP: what follows was not meant for us, and must do nothing.
+        session.leave(); // This may be HTTP, whose remaining lines must not run as commands.
       }
     } else if (!verb.takes(command.size())) {
       transactions.refuse(verb, verb.miscounted(), out(context));
@@ -256,14 +260,16 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Passes over commands that are the last one again; returns how many. */
+  /**
+   * Skips identical copies of the last command, and returns how many there were.
+   */
   private static int skipSame(ByteBuf in, int begin) {
     if (AccessLog.isOn()) {
-      return 0; // Each gets a line of its own.
+      return 0; // Each command needs its own log line.
     }
     int length = in.readerIndex() - begin;
     int same = 0;
-    while (same < TOGETHER_MAX - 1
+    while (same < BATCH_MAX - 1
         && in.readableBytes() >= length
         && ByteBufUtil.equals(in, begin, in, in.readerIndex(), length)) {
       in.skipBytes(length);
@@ -272,7 +278,9 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     return same;
   }
 
-  /** Goes on with the next command only when this one is answered. */
+  /**
+   * Suspends the processing of commands until this one has its response.
+   */
   private void await(
       ChannelHandlerContext context, @Nullable CompletionStage<Consumer<AnswerWriter>> later) {
     if (later == null) {
@@ -287,14 +295,14 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
                     .execute(
                         () -> {
                           if (failure == null) {
-                            goOn(context, writing);
+                            resume(context, writing);
                           } else {
                             exceptionCaught(context, failure);
                           }
                         }));
   }
 
-  private void goOn(ChannelHandlerContext context, Consumer<AnswerWriter> writing) {
+  private void resume(ChannelHandlerContext context, Consumer<AnswerWriter> writing) {
     waiting = false;
     if (ended) {
       return;
@@ -307,7 +315,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
       done = true;
     } finally {
       if (!done) {
-        var _ = context.close(); // An answer is missing, and the next one would pass for it.
+        var _ = context.close(); // The next response would be mistaken for the missing one.
       }
     }
   }

@@ -4,8 +4,7 @@ import io.tidemark.node.service.Problem;
 import java.util.Locale;
 
 /**
- * Tells a refusal as Redis does: first a word in capitals that clients know, then the code that
- * HTTP would tell, and what people need.
+ * Formats a problem as a Redis error: an upper-case prefix that clients recognize, then the problem code used over HTTP, then the detail.
  */
 final class ErrorText {
 
@@ -16,7 +15,7 @@ final class ErrorText {
         .formatted(
             word(problem),
             problem.code() == Problem.Code.CREDENTIALS_REQUIRED
-                ? "Authentication required: AUTH with a key of Tidemark as the password"
+                ? "Authentication required: send AUTH with a Tidemark API key as the password"
                 : "%s: %s"
                     .formatted(problem.code().name().toLowerCase(Locale.ROOT), problem.detail()));
   }

@@ -7,34 +7,26 @@ import io.tidemark.node.service.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers of one key that a connection asks for: by {@code INCR} commands in a row, which are
- * answered as one request, or by one {@code INCRBY}.
- *
- * <ol>
- *   <li>Each {@code INCR} gets a number, or an error of its own.
- *   <li>{@code INCRBY key n} gets the last of n numbers without a gap, because its caller takes
- *       those before it for his own. Numbers with a gap are burned, and others are asked for.
- * </ol>
+ * A pending request for numbers of one key: either a batch of consecutive {@code INCR} commands or one {@code INCRBY}. <ol> <li>Each {@code INCR} gets its own number or its own error. <li>{@code INCRBY key n} returns the last of n consecutive numbers, because the client assumes that it owns the preceding ones. If the issued numbers have a gap, they are discarded and new ones are requested. </ol>
  */
 final class Increase {
 
   /**
-   * How often numbers are asked for; those with a gap are burned, and count against the caller's
-   * limits. The second time they come of a range that was reserved for as many, unless others took
-   * of it.
+   * The maximum number of attempts to get consecutive numbers. Discarded numbers count against the caller's quota. The second attempt uses a range reserved for that many numbers, so it succeeds unless other requests use the range too.
    */
   static final int ATTEMPTS_MAX = 3;
 
   private final NamespaceName name;
   private final int by;
   private int commands;
-  private boolean together = true;
+  private boolean batched = true;
   private int attempts;
   private Journal.@Nullable Entry entry;
 
   /**
-   * @param by how many numbers a command asks for
-   * @param commands how many there are, 1 unless each asks for one number
+   * Creates a request.
+   * @param by how many numbers each command takes
+   * @param commands the number of commands; 1 unless {@code by} is 1
    */
   Increase(NamespaceName name, int by, int commands) {
     this.name = name;
@@ -50,17 +42,23 @@ final class Increase {
     return by == 1 ? "INCR" : "INCRBY";
   }
 
-  /** How many numbers to ask for next. */
+  /**
+   * Returns how many numbers to request next.
+   */
   int count() {
-    return together ? by * commands : by;
+    return batched ? by * commands : by;
   }
 
-  /** How many commands are not answered yet. */
+  /**
+   * Returns how many commands still need a response.
+   */
   int commands() {
     return commands;
   }
 
-  /** What the journal knows it by; null if nothing was written yet. */
+  /**
+   * Returns the log entry, or null if none has been started.
+   */
   Journal.@Nullable Entry entry() {
     return entry;
   }
@@ -70,23 +68,21 @@ final class Increase {
   }
 
   /**
-   * Takes what was asked for.
-   *
-   * @return why commands must be refused now; null if they got their numbers, or if more must be
-   *     asked
+   * Writes the responses for the result of an attempt.
+   * @return the error to fail commands with; null if they got their numbers or another attempt is needed
    */
-  @Nullable Problem take(Answer<IdText> answer, AnswerWriter out) {
-    return switch (answer) {
+  @Nullable Problem take(Answer<IdText> result, AnswerWriter out) {
+    return switch (result) {
       case Answer.Granted<IdText>(IdText text) -> {
         Numbers numbers = new Numbers(text);
         yield by == 1 ? writeEach(numbers, out) : writeLast(numbers, out);
       }
       case Answer.Denied<IdText>(Problem problem) -> {
-        boolean fewerMayDo =
+        boolean fewerMaySucceed =
             problem.code() == Problem.Code.SEQUENCE_EXHAUSTED
                 || problem.code() == Problem.Code.LIMIT_REACHED;
-        if (fewerMayDo && together && commands > 1) {
-          together = false;
+        if (fewerMaySucceed && batched && commands > 1) {
+          batched = false;
           yield null;
         }
         yield problem;
@@ -94,9 +90,11 @@ final class Increase {
     };
   }
 
-  /** Forgets the commands that were just refused; returns how many. */
+  /**
+   * Removes the commands that the last attempt failed, and returns how many.
+   */
   int refuse() {
-    int refused = together ? commands : 1;
+    int refused = batched ? commands : 1;
     commands -= refused;
     return refused;
   }
@@ -106,7 +104,7 @@ final class Increase {
       return notPlain(name);
     }
     numbers.writeEach(out);
-    commands -= together ? commands : 1;
+    commands -= batched ? commands : 1;
     return null;
   }
 
@@ -126,13 +124,15 @@ final class Increase {
   static Problem notInARow() {
     return Problem.unavailable(
         Problem.Code.RANGE_EXHAUSTED,
-        "other nodes took numbers between those for this command; ask again, or for fewer");
+        "other nodes took numbers between those for this command; retry, or request fewer");
   }
 
-  /** The rule was changed between a look at it and its first ID. */
+  /**
+   * Returns the error for a rule that changed between its check and its first ID.
+   */
   static Problem notPlain(NamespaceName name) {
     return Problem.refused(
         Problem.Code.WRONG_KIND,
-        "the rule of namespace %s was just changed, and prints no plain numbers".formatted(name));
+        "the rule of namespace %s was just changed and no longer yields plain numbers".formatted(name));
   }
 }

@@ -9,7 +9,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Gives out new numbers, from memory if that can be. For all connections. */
+/**
+ * Runs {@code INCR} and {@code INCRBY}, from memory if possible. Shared by all connections.
+ */
 final class IncreaseCommands {
 
   private static final FastThreadLocal<IdText> TEXTS =
@@ -21,48 +23,47 @@ final class IncreaseCommands {
       };
 
   private final Sequences sequences;
-  private final Journal journal;
+  private final Journal commandLog;
 
-  IncreaseCommands(Sequences sequences, Journal journal) {
+  IncreaseCommands(Sequences sequences, Journal commandLog) {
     this.sequences = sequences;
-    this.journal = journal;
+    this.commandLog = commandLog;
   }
 
   /**
-   * Asks for the numbers of commands, or of some of them.
-   *
-   * @param asked is done, or to be asked for once more, when they are answered
-   * @return null if they were answered; else writes the answers, on the connection's event loop
+   * Makes one attempt to issue the numbers of a batch.
+   * @param batch may still have commands afterwards, and then needs another attempt
+   * @return null if the responses are written; otherwise a stage whose result writes them and must run on the connection's event loop
    */
   @Nullable CompletionStage<Consumer<AnswerWriter>> answer(
-      Session session, Increase asked, AnswerWriter out) {
+      Session session, Increase batch, AnswerWriter out) {
     if (AccessLog.isOn()) {
-      entry(session, asked);
+      entry(session, batch);
     }
-    Answer<IdText> answer;
+    Answer<IdText> result;
     try {
-      answer = sequences.tryIssue(session.context(), asked.name(), asked.count(), begun());
+      result = sequences.tryIssue(session.context(), batch.name(), batch.count(), begun());
     } catch (RuntimeException e) {
-      fail(session, asked, e, out);
+      fail(session, batch, e, out);
       return null;
     }
-    if (answer != null) {
-      tell(session, asked, answer, out);
+    if (result != null) {
+      respond(session, batch, result, out);
       return null;
     }
     return sequences
         .issue(
-            session.context().named(entry(session, asked).requestId()),
+            session.context().named(entry(session, batch).requestId()),
             session.credential(),
-            asked.name(),
-            asked.count())
+            batch.name(),
+            batch.count())
         .handle(
             (later, failure) ->
                 late -> {
                   if (failure == null) {
-                    tell(session, asked, written(later), late);
+                    respond(session, batch, written(later), late);
                   } else {
-                    fail(session, asked, failure, late);
+                    fail(session, batch, failure, late);
                   }
                 });
   }
@@ -71,8 +72,8 @@ final class IncreaseCommands {
     return TEXTS.get().begin(IdText.Shape.LINES);
   }
 
-  private static Answer<IdText> written(Answer<Consumer<IdText>> answer) {
-    return switch (answer) {
+  private static Answer<IdText> written(Answer<Consumer<IdText>> result) {
+    return switch (result) {
       case Answer.Denied<Consumer<IdText>>(Problem problem) -> Answer.denied(problem);
       case Answer.Granted<Consumer<IdText>>(Consumer<IdText> ids) -> {
         IdText text = begun();
@@ -82,32 +83,32 @@ final class IncreaseCommands {
     };
   }
 
-  private void tell(Session session, Increase asked, Answer<IdText> answer, AnswerWriter out) {
-    int before = asked.commands();
-    Problem problem = asked.take(answer, out);
+  private void respond(Session session, Increase batch, Answer<IdText> result, AnswerWriter out) {
+    int before = batch.commands();
+    Problem problem = batch.take(result, out);
     if (problem != null) {
-      int refused = asked.refuse();
-      String error = journal.refused(entry(session, asked), session, refused, problem);
+      int refused = batch.refuse();
+      String error = commandLog.refused(entry(session, batch), session, refused, problem);
       for (int i = 0; i < refused; i++) {
         out.error(error);
       }
-    } else if (asked.commands() < before) {
-      journal.issued(asked.entry(), before - asked.commands());
+    } else if (batch.commands() < before) {
+      commandLog.issued(batch.entry(), before - batch.commands());
     }
   }
 
-  private void fail(Session session, Increase asked, Throwable cause, AnswerWriter out) {
-    String error = journal.failed(entry(session, asked), cause);
-    for (int i = asked.refuse(); i > 0; i--) {
+  private void fail(Session session, Increase batch, Throwable cause, AnswerWriter out) {
+    String error = commandLog.failed(entry(session, batch), cause);
+    for (int i = batch.refuse(); i > 0; i--) {
       out.error(error);
     }
   }
 
-  private Journal.Entry entry(Session session, Increase asked) {
-    Journal.Entry known = asked.entry();
+  private Journal.Entry entry(Session session, Increase batch) {
+    Journal.Entry known = batch.entry();
     if (known == null) {
-      known = journal.begin(session, asked.command(), asked.name());
-      asked.enter(known);
+      known = commandLog.begin(session, batch.command(), batch.name());
+      batch.enter(known);
     }
     return known;
   }

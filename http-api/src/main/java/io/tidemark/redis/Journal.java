@@ -18,8 +18,7 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells what became of commands, in the same logs and lists as for requests over HTTP. Safe for use
- * by many threads.
+ * Records the outcome of commands in metrics and in the same logs as HTTP requests. Thread-safe.
  */
 final class Journal {
 
@@ -30,29 +29,29 @@ final class Journal {
   private final Counter refused;
 
   /**
-   * @param connections how many there are
+   * Registers the metrics.
+   * @param connections supplies the number of open connections
    */
   Journal(MeterRegistry registry, Ticker ticker, IntSupplier connections) {
     this.ticker = ticker;
     this.granted = commands(registry, "granted");
     this.refused = commands(registry, "refused");
     Gauge.builder("tidemark.redis.connections", connections::getAsInt)
-        .description("Connections to the port for Redis clients")
+        .description("Open connections to the Redis port")
         .register(registry);
   }
 
   private static Counter commands(MeterRegistry registry, String result) {
     return Counter.builder("tidemark.redis.commands")
         .description(
-            "Commands of Redis clients that were about keys, or refused for want of access")
+            "Redis commands that operated on a key or were denied access")
         .tag("result", result)
         .register(registry);
   }
 
   /**
-   * Commands of one sort, for one key, that are under way.
-   *
-   * @param key told where HTTP tells a path
+   * A running command, or a batch of commands for one key.
+   * @param key logged in place of the HTTP path
    */
   record Entry(String command, String key, String requestId, long startNanos) {}
 
@@ -60,15 +59,16 @@ final class Journal {
     return new Entry(command, "redis:" + name, session.nextRequestId(), ticker.nanos());
   }
 
-  /** A command that is about no key. */
+  /**
+   * Starts an entry for a command that has no key.
+   */
   Entry begin(Session session, String command) {
     return new Entry(command, "redis", session.nextRequestId(), ticker.nanos());
   }
 
   /**
-   * Commands for numbers were granted. Only the access log tells of them.
-   *
-   * @param entry null if nobody reads that log
+   * Records successful increments, which are left out of the recent requests.
+   * @param entry may be null while the access log is off
    */
   void issued(@Nullable Entry entry, int commands) {
     granted.increment(commands);
@@ -77,16 +77,17 @@ final class Journal {
     }
   }
 
-  /** Another command, or those of a transaction, were granted. */
+  /**
+   * Records the success of any other command, or of a transaction's commands.
+   */
   void granted(Entry entry, Session session, int commands) {
     issued(entry, commands);
     note(entry, session, OK);
   }
 
   /**
-   * Commands were refused.
-   *
-   * @return what to tell the client
+   * Records failed commands.
+   * @return the error to send to the client
    */
   String refused(Entry entry, Session session, int commands, Problem problem) {
     refused.increment(commands);
@@ -98,15 +99,14 @@ final class Journal {
       log(entry, status);
     }
     if (problem.code() == Problem.Code.DRAINING) {
-      session.leave(); // Its client looks for a node then, and may find another one.
+      session.leave(); // The client will reconnect, and may reach another node.
     }
     return ErrorText.of(problem);
   }
 
   /**
-   * This node has failed.
-   *
-   * @return what to tell the client
+   * Records an internal error.
+   * @return the error to send to the client
    */
   String failed(Entry entry, Throwable cause) {
     refused.increment();

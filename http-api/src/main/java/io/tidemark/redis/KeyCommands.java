@@ -46,11 +46,11 @@ final class KeyCommands {
   private static final int NO_KEY = -2;
 
   private final Sequences sequences;
-  private final Journal journal;
+  private final Journal commandLog;
 
-  KeyCommands(Sequences sequences, Journal journal) {
+  KeyCommands(Sequences sequences, Journal commandLog) {
     this.sequences = sequences;
-    this.journal = journal;
+    this.commandLog = commandLog;
   }
 
   /** Writes the response to each command. Call it for each in order, on the event loop. */
@@ -102,7 +102,9 @@ final class KeyCommands {
 
     private OptionalLong value = OptionalLong.empty();
 
-    /** The number before the next one to return. */
+    /**
+     * The last number returned, or one less than the first to return.
+     */
     private long counter;
 
     Execution(Session session, Verb verb, List<KeyRequest> requests) {
@@ -110,7 +112,7 @@ final class KeyCommands {
       this.requests = requests;
       this.first = requests.getFirst().action();
       this.name = requests.getFirst().name();
-      this.entry = journal.begin(session, verb.name(), name);
+      this.entry = commandLog.begin(session, verb.name(), name);
       this.credential = session.credential();
       this.context = session.context().named(entry.requestId());
     }
@@ -120,14 +122,14 @@ final class KeyCommands {
       requests.forEach(request -> needed.add(permission(request.action())));
       boolean reads = needed.contains(Permission.READ);
       if (!reads && (first instanceof Create || first instanceof Increment)) {
-        return done(); // The later steps check the permission, and find all that is needed.
+        return done(); // The later steps check the permission and read what they need.
       }
-      // EXPIRE often follows every INCR, and is not worth a round trip to a majority.
+      // EXPIRE often follows every INCR, and is not worth a quorum round trip.
       Consistency consistency = reads ? Consistency.LINEARIZABLE : Consistency.LOCAL;
       return step(
           sequences.find(credential, entry.requestId(), needed, name, consistency),
           found -> {
-            found.ifPresent(this::see);
+            found.ifPresent(this::observe);
             return done();
           });
     }
@@ -139,7 +141,7 @@ final class KeyCommands {
       return step(
           sequences.begin(credential, entry.requestId(), name, create),
           result -> {
-            see(result.stored());
+            observe(result.stored());
             created = result.succeeded();
             if (created) {
               value = OptionalLong.of(create.last());
@@ -185,7 +187,7 @@ final class KeyCommands {
       return action instanceof Read ? Permission.READ : Permission.ISSUE;
     }
 
-    private void see(Listed listed) {
+    private void observe(Listed listed) {
       stored = listed;
       exists = true;
       if (requests.stream().anyMatch(request -> request.action() == Read.VALUE)) {
@@ -199,8 +201,8 @@ final class KeyCommands {
     private <T> CompletionStage<Void> step(
         CompletionStage<Answer<T>> call, Function<T, CompletionStage<Void>> granted) {
       return call.thenCompose(
-          answer ->
-              switch (answer) {
+          outcome ->
+              switch (outcome) {
                 case Answer.Granted<T>(T result) -> granted.apply(result);
                 case Answer.Denied<T>(Problem refusal) -> {
                   problem = refusal;
@@ -212,11 +214,11 @@ final class KeyCommands {
     Responses finish(@Nullable Throwable failure) {
       String error;
       if (failure != null) {
-        error = journal.failed(entry, failure);
+        error = commandLog.failed(entry, failure);
       } else if (problem != null) {
-        error = journal.refused(entry, session, requests.size(), problem);
+        error = commandLog.refused(entry, session, requests.size(), problem);
       } else {
-        journal.granted(entry, session, requests.size());
+        commandLog.granted(entry, session, requests.size());
         return this::write;
       }
       return (request, out) -> {

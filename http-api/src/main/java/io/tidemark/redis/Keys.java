@@ -5,9 +5,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which namespace a key names: the one of the same name, in small letters and with {@code .} for
- * {@code :}, which names of namespaces don't have. Two keys that name one namespace get numbers of
- * one sequence, so none comes twice.
+ * Maps Redis keys to namespace names by converting to lower case and replacing {@code :}, which names can't contain, with {@code .}. Keys that map to the same namespace share one sequence, so no number is issued twice.
  */
 final class Keys {
 
@@ -15,13 +13,17 @@ final class Keys {
 
   private Keys() {}
 
-  /** What to tell a client whose key can't be one. */
+  /**
+   * Returns the error for a key that is not a valid name.
+   */
   static String refusal(String key) {
     return "ERR '%s' can't name a sequence: a key has 1 to 63 characters of A-Z a-z 0-9 . _ - :, the first a letter or a digit"
         .formatted(key.substring(0, Math.min(key.length(), SHOWN_LENGTH_MAX)));
   }
 
-  /** The namespace's name; null if the key can't be one. */
+  /**
+   * Returns the namespace of a key, or null if the key is not a valid name.
+   */
   static @Nullable NamespaceName namespace(byte[] key) {
     byte[] name = key.clone();
     for (int i = 0; i < name.length; i++) {

@@ -1,6 +1,8 @@
 package io.tidemark.redis;
 
-/** What came is no command, and nobody can tell where the next one begins. */
+/**
+ * Signals a protocol error after which the start of the next command can't be found.
+ */
 final class MalformedCommandException extends Exception {
 
   private static final long serialVersionUID = 1;

@@ -3,7 +3,9 @@ package io.tidemark.redis;
 import io.tidemark.layout.DecimalText;
 import io.tidemark.node.service.IdText;
 
-/** IDs that should be numbers, as lines of text. */
+/**
+ * Parses issued IDs, one per line, as decimal numbers.
+ */
 final class Numbers {
 
   private static final int NONE = -1;
@@ -11,7 +13,7 @@ final class Numbers {
   private final byte[] lines;
   private final int end;
   private final boolean plain;
-  private boolean inARow = true;
+  private boolean consecutive = true;
   private long last = NONE;
 
   Numbers(IdText text) {
@@ -20,21 +22,27 @@ final class Numbers {
     this.plain = read();
   }
 
-  /** Whether they are decimal numbers below 2^63, written as usual. */
+  /**
+   * Returns whether all are decimal numbers below 2^63 without leading zeros.
+   */
   boolean arePlain() {
     return plain;
   }
 
-  /** Whether each is the one before and 1. */
+  /**
+   * Returns whether the numbers are consecutive.
+   */
   boolean areInARow() {
-    return inARow;
+    return consecutive;
   }
 
   long last() {
     return last;
   }
 
-  /** Writes each as an answer. */
+  /**
+   * Writes each number as a separate response.
+   */
   void writeEach(AnswerWriter out) {
     int begin = 0;
     for (int i = 0; i < end; i++) {
@@ -55,7 +63,7 @@ final class Numbers {
         if (length == 0 || length > DecimalText.LENGTH_MAX || value < 0) {
           return false;
         }
-        inARow &= last == NONE || value == last + 1;
+        consecutive &= last == NONE || value == last + 1;
         last = value;
         value = 0;
         begin = i + 1;

@@ -13,27 +13,30 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rule that a key needs: a sequence that prints 1, 2, 3 and so on. Callers reckon with such
- * numbers, as when they take the one that they got by {@code INCRBY key 10} for the last of ten.
+ * The rule that a Redis key requires: a sequence of plain decimal numbers with step 1. Clients do arithmetic on them, for example by treating the result of {@code INCRBY key 10} as the last of ten.
  */
 final class PlainRule {
 
   private PlainRule() {}
 
-  /** Of a key that a command makes: its numbers rise over the whole cluster, as with Redis. */
+  /**
+   * Returns the rule for a key that a command creates. It is monotonic across the cluster, like Redis.
+   */
   static NamespaceRule startingAt(long start) {
-    SequenceRule usual = SequenceRule.DEFAULT;
+    SequenceRule defaults = SequenceRule.DEFAULT;
     return NamespaceRule.of(
         new SequenceRule(
             SequenceMode.MONOTONIC,
             start,
-            usual.step(),
-            usual.max(),
-            usual.rangeSizeMin(),
-            usual.rangeSizeMax()));
+            defaults.step(),
+            defaults.max(),
+            defaults.rangeSizeMin(),
+            defaults.rangeSizeMax()));
   }
 
-  /** Why a namespace has another rule; null if it has such a one. */
+  /**
+   * Returns why a namespace can't serve as a key, or null if it can.
+   */
   static @Nullable Problem unfit(NamespaceRecord namespace) {
     NamespaceRule rule = namespace.rule();
     SequenceRule sequence = rule.sequence();
@@ -52,13 +55,12 @@ final class PlainRule {
   private static Problem unfit(NamespaceRecord namespace, String why) {
     return Problem.refused(
         Problem.Code.WRONG_KIND,
-        "namespace %s %s, and a key counts 1, 2, 3; get its IDs over HTTP, by POST /generate"
+        "namespace %s %s, but a key counts 1, 2, 3; get its IDs over HTTP with POST /generate"
             .formatted(namespace.name(), why));
   }
 
   /**
-   * The last number that was given away, if the cluster knows. Before the first one it is what
-   * {@code SET} made the key with, because clients read that back; empty if the key begins at 0.
+   * Returns the last number issued, or a failure if the mode does not track it. Before the first number, returns the value that {@code SET} created the key with, because clients read it back. Empty if the sequence starts at 0 and has issued nothing.
    */
   static Answer<OptionalLong> last(Listed listed) {
     Problem unfit = unfit(listed.namespace());
@@ -70,21 +72,27 @@ final class PlainRule {
       return Answer.denied(
           Problem.refused(
               Problem.Code.WRONG_KIND,
-              "nobody knows the last number of %s: in mode range each node issues numbers of its own; GET /v1/namespaces/%s over HTTP tells the first that no node has"
+              ("the last number of %s is unknown: in mode range each node issues from its"
+              + " own range; GET /v1/namespaces/%s over HTTP returns the first unreserved"
+              + " number")
                   .formatted(listed.namespace().name(), listed.namespace().name())));
     }
     long next = listed.highWaterMark().orElse(0);
     return Answer.of(next == 0 ? OptionalLong.empty() : OptionalLong.of(next - 1));
   }
 
-  /** Whether this number was the last one, and none came after it. */
+  /**
+   * Returns whether the next number to be issued is exactly {@code last + 1}.
+   */
   static boolean stoodAt(Listed listed, long last) {
     return unfit(listed.namespace()) == null
         && listed.highWaterMark().orElse(-1) == last + 1
         && issuesFromMark(listed);
   }
 
-  /** Whether the next number is the high-water mark. In mode range a node may hold lower ones. */
+  /**
+   * Returns whether the next number is the high-water mark. In mode range a node may hold lower ones.
+   */
   static boolean issuesFromMark(Listed listed) {
     return !listed.namespace().reserved() || isMonotonic(listed.namespace().rule().sequence());
   }

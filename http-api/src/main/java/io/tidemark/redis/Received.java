@@ -4,16 +4,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 
-/** A command as it came: its name, and its arguments behind that. */
+/**
+ * A parsed command: its name followed by its arguments.
+ */
 final class Received {
 
   private final List<byte[]> words;
   private final boolean inline;
 
   /**
+   * Creates a command.
    * @param words at least one
-   * @param inline whether it was typed as a line, by a person or by a program that means another
-   *     protocol
+   * @param inline whether it arrived as a plain line, from a person or a client of another protocol
    */
   Received(List<byte[]> words, boolean inline) {
     this.words = List.copyOf(words);
@@ -24,27 +26,37 @@ final class Received {
     return inline;
   }
 
-  /** In capitals, however it was written. */
+  /**
+   * Returns the command name in upper case.
+   */
   String name() {
     return text(0).toUpperCase(Locale.ROOT);
   }
 
-  /** How many words there are, the name included. */
+  /**
+   * Returns the number of words, including the name.
+   */
   int size() {
     return words.size();
   }
 
-  /** A word, the name being the first. */
+  /**
+   * Returns a word; the name is at index 0.
+   */
   byte[] bytes(int index) {
     return words.get(index);
   }
 
-  /** A word as text. */
+  /**
+   * Returns a word decoded as UTF-8.
+   */
   String text(int index) {
     return new String(bytes(index), StandardCharsets.UTF_8);
   }
 
-  /** Whether a word is this one, in whatever case; false if there are not so many. */
+  /**
+   * Returns whether a word exists and equals {@code word}, ignoring case.
+   */
   boolean says(int index, String word) {
     return index < size() && text(index).equalsIgnoreCase(word);
   }

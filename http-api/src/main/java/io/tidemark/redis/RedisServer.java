@@ -37,21 +37,27 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Serves a node to clients of Redis. {@link #start} and {@link #stop} are for one thread. */
+/**
+ * Serves the Redis protocol for a node. Call {@link #start} and {@link #stop} from one thread.
+ */
 public final class RedisServer {
 
-  /** As many as Redis serves by default. */
+  /**
+   * The same as Redis's default.
+   */
   static final int CONNECTIONS_MAX = 10_000;
 
-  /** How long a command may take to come whole, and answers to be read, without any progress. */
-  private static final int SILENT_SECONDS_MAX = 120;
+  /**
+   * How long an incomplete command or unread responses may make no progress.
+   */
+  private static final int IDLE_SECONDS_MAX = 120;
 
-  private static final long END_MILLIS_MAX = 500;
+  private static final long STOP_MILLIS_MAX = 500;
 
   private final Content content;
   private final @Nullable ServerCertificate certificate;
   private final RequestIds requestIds;
-  private final WaitingCalls waitingCalls;
+  private final WaitingCalls executor;
   private final IncreaseCommands increaseCommands;
   private final KeyCommands keyCommands;
   private final ConnectionCommands connectionCommands;
@@ -62,10 +68,9 @@ public final class RedisServer {
   private @Nullable Channel listener;
 
   /**
-   * What the server is about.
-   *
-   * @param random request ids start with what it draws
-   * @param ticker for the duration of commands
+   * The server's dependencies.
+   * @param random generates the prefix of request ids
+   * @param ticker measures the duration of commands
    * @param waiting how many commands may wait for the node at once
    */
   public record Content(
@@ -79,12 +84,12 @@ public final class RedisServer {
     this.content = content;
     this.certificate = certificate;
     this.requestIds = new RequestIds(content.random());
-    this.waitingCalls = new WaitingCalls(content.waiting());
-    Journal journal = new Journal(content.registry(), content.ticker(), connections::size);
-    Sequences sequences = new Sequences(content.node(), waitingCalls);
-    this.increaseCommands = new IncreaseCommands(sequences, journal);
-    this.keyCommands = new KeyCommands(sequences, journal);
-    this.connectionCommands = new ConnectionCommands(content.node(), waitingCalls, journal);
+    this.executor = new WaitingCalls(content.waiting());
+    Journal commandLog = new Journal(content.registry(), content.ticker(), connections::size);
+    Sequences sequences = new Sequences(content.node(), executor);
+    this.increaseCommands = new IncreaseCommands(sequences, commandLog);
+    this.keyCommands = new KeyCommands(sequences, commandLog);
+    this.connectionCommands = new ConnectionCommands(content.node(), executor, commandLog);
     this.eventLoops =
         new MultiThreadIoEventLoopGroup(
             Runtime.getRuntime().availableProcessors(),
@@ -93,11 +98,9 @@ public final class RedisServer {
   }
 
   /**
-   * Starts to serve.
-   *
-   * @param tls what the server proves itself by; null to serve in clear text
-   * @throws IOException if the address can't be served on, or the files of {@code tls} can't be
-   *     used
+   * Starts the server.
+   * @param tls the server's certificate and key; null to serve without TLS
+   * @throws IOException if the address can't be bound or the TLS files are unusable
    */
   public static RedisServer start(Content content, HostPort address, @Nullable TlsFiles tls)
       throws IOException {
@@ -115,18 +118,20 @@ public final class RedisServer {
     }
   }
 
-  /** Ends all connections, and serves no more. */
+  /**
+   * Stops listening and closes all connections.
+   */
   public void stop() {
     Channel listening = listener;
     if (listening != null) {
-      var _ = listening.close().awaitUninterruptibly(END_MILLIS_MAX);
+      var _ = listening.close().awaitUninterruptibly(STOP_MILLIS_MAX);
     }
-    waitingCalls.interrupt();
-    var _ = connections.close().awaitUninterruptibly(END_MILLIS_MAX);
+    executor.interrupt();
+    var _ = connections.close().awaitUninterruptibly(STOP_MILLIS_MAX);
     var _ =
         eventLoops
-            .shutdownGracefully(0, END_MILLIS_MAX, TimeUnit.MILLISECONDS)
-            .awaitUninterruptibly(END_MILLIS_MAX);
+            .shutdownGracefully(0, STOP_MILLIS_MAX, TimeUnit.MILLISECONDS)
+            .awaitUninterruptibly(STOP_MILLIS_MAX);
   }
 
   private void listen(HostPort address) throws IOException {
@@ -137,7 +142,7 @@ public final class RedisServer {
             .group(eventLoops)
             .channel(type)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
-            .childHandler(new Connecting())
+            .childHandler(new PipelineInitializer())
             .bind(new InetSocketAddress(address.host(), address.port()))
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
@@ -149,8 +154,10 @@ public final class RedisServer {
     listener = bound.channel();
   }
 
-  /** Makes the pipeline of each connection. */
-  private final class Connecting extends ChannelInitializer<Channel> {
+  /**
+   * Builds the pipeline of each connection.
+   */
+  private final class PipelineInitializer extends ChannelInitializer<Channel> {
 
     @Override
     protected void initChannel(Channel channel) {
@@ -170,7 +177,7 @@ public final class RedisServer {
       channel
           .pipeline()
           .addLast(
-              new IdleStateHandler(SILENT_SECONDS_MAX, 0, 0),
+              new IdleStateHandler(IDLE_SECONDS_MAX, 0, 0),
               new ConnectionHandler(
                   new Session(
                       content.node().admission(),

@@ -32,51 +32,45 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What keys stand for: namespaces that count 1, 2, 3, ... Safe for use by many threads.
- *
- * <ol>
- *   <li>A namespace is issued from only once its rule was seen to be {@linkplain PlainRule such a
- *       one}. Once it has issued, that never changes, and is remembered.
- *   <li>What a caller may not do is refused as over HTTP, by the same {@link Admission}: numbers
- *       need {@link Permission#ISSUE}, a look at a key {@link Permission#READ}, and a key that does
- *       not exist yet {@link Permission#MANAGE}.
- * </ol>
+ * Looks up, creates and issues from the sequences behind Redis keys. Thread-safe. <ol> <li>IDs are issued from a namespace only after its rule was checked to be a {@linkplain PlainRule plain sequence}. Once the rule is frozen, the result of the check is cached. <li>Access is checked by the same {@link Admission} as over HTTP: issuing requires {@link Permission#ISSUE}, reading a key {@link Permission#READ}, and creating one {@link Permission#MANAGE}. </ol>
  */
 final class Sequences {
 
-  /** How many are remembered; all are forgotten when there are more. */
+  /**
+   * The cache capacity. A full cache is cleared.
+   */
   private static final int KNOWN_MAX = 100_000;
 
   private final NodeServices node;
-  private final WaitingCalls waitingCalls;
+  private final WaitingCalls executor;
 
-  /** Those that are such, and whose rule is frozen. */
+  /**
+   * The namespaces known to be plain sequences with a frozen rule.
+   */
   private final Set<NamespaceKey> known = ConcurrentHashMap.newKeySet();
 
-  Sequences(NodeServices node, WaitingCalls waitingCalls) {
+  Sequences(NodeServices node, WaitingCalls executor) {
     this.node = node;
-    this.waitingCalls = waitingCalls;
+    this.executor = executor;
   }
 
   /**
    * Issues from memory.
-   *
-   * @param text begun; where the numbers go
-   * @return null if {@link #issue} must be asked
+   * @param text receives the numbers; already begun
+   * @return null if the caller must use {@link #issue} instead
    */
   @Nullable Answer<IdText> tryIssue(
       RequestContext context, NamespaceName name, int count, IdText text) {
     if (!known.contains(new NamespaceKey(context.tenant(), name))) {
       return null;
     }
-    Answer<IdText> answer = node.tryIssue(request(context, name, count), text);
-    return answer != null && isMissing(answer) ? null : answer;
+    Answer<IdText> result = node.tryIssue(request(context, name, count), text);
+    return result != null && isMissing(result) ? null : result;
   }
 
   /**
-   * Issues what has to be waited for, and makes the namespace if there is none.
-   *
-   * @param context of whoever shows the credential; names the request
+   * Issues asynchronously, and creates the namespace if it does not exist.
+   * @param context the credential's caller and the request id
    */
   CompletionStage<Answer<Consumer<IdText>>> issue(
       RequestContext context, Credential credential, NamespaceName name, int count) {
@@ -85,10 +79,10 @@ final class Sequences {
           node.issueLater(request(context, name, count));
       if (later != null) {
         return later.thenCompose(
-            answer ->
-                isMissing(answer)
+            result ->
+                isMissing(result)
                     ? issueOnThread(context, credential, name, count)
-                    : CompletableFuture.completedStage(answer));
+                    : CompletableFuture.completedStage(result));
       }
     }
     return issueOnThread(context, credential, name, count);
@@ -96,27 +90,28 @@ final class Sequences {
 
   private CompletionStage<Answer<Consumer<IdText>>> issueOnThread(
       RequestContext context, Credential credential, NamespaceName name, int count) {
-    return waitingCalls.run(
+    return executor.run(
         () ->
             IdIssuing.written(
-                admitted(
+                authorized(
                     credential,
                     context.requestId(),
                     Set.of(Permission.ISSUE),
                     name,
-                    admitted -> issueWaited(admitted, name, count))),
+                    authorized -> issueBlocking(authorized, name, count))),
         Answer::denied);
   }
 
-  /** Whether the namespace was deleted after it was seen, so that the key is a new one. */
-  private static boolean isMissing(Answer<?> answer) {
-    return answer instanceof Answer.Denied<?>(Problem problem)
+  /**
+   * Returns whether the namespace was deleted after it was cached, which makes the key a new one.
+   */
+  private static boolean isMissing(Answer<?> result) {
+    return result instanceof Answer.Denied<?>(Problem problem)
         && problem.code() == Problem.Code.NAMESPACE_NOT_FOUND;
   }
 
   /**
-   * Reads a namespace of any kind; empty if there is none, which a majority has confirmed.
-   *
+   * Reads a namespace of any kind. An empty result is always confirmed by a linearizable read.
    * @param permissions the caller needs all of them
    */
   CompletionStage<Answer<Optional<Listed>>> find(
@@ -125,9 +120,9 @@ final class Sequences {
       Set<Permission> permissions,
       NamespaceName name,
       Consistency consistency) {
-    return waitingCalls.run(
+    return executor.run(
         () ->
-            admitted(
+            authorized(
                 credential,
                 requestId,
                 permissions,
@@ -138,7 +133,7 @@ final class Sequences {
 
   private Answer<Optional<Listed>> find(
       RequestContext context, NamespaceName name, Consistency consistency) {
-    return found(
+    return withNamespace(
         context,
         name,
         consistency,
@@ -159,9 +154,9 @@ final class Sequences {
   /** Creates a namespace whose first number follows the given one, unless it exists. */
   CompletionStage<Answer<SetResult>> begin(
       Credential credential, String requestId, NamespaceName name, KeyRequest.Create create) {
-    return waitingCalls.run(
+    return executor.run(
         () ->
-            admitted(
+            authorized(
                 credential,
                 requestId,
                 Set.of(Permission.ISSUE),
@@ -172,24 +167,24 @@ final class Sequences {
 
   private Answer<SetResult> begin(
       RequestContext context, NamespaceName name, KeyRequest.Create create) {
-    Function<Listed, Answer<SetResult>> there =
+    Function<Listed, Answer<SetResult>> ifPresent =
         listed ->
             Answer.of(
                 new SetResult(
                     !create.ifAbsent() && PlainRule.stoodAt(listed, create.last()), listed));
     Function<Function<Listed, Answer<SetResult>>, Answer<SetResult>> readBack =
-        then -> found(context, name, Consistency.LINEARIZABLE, then, () -> deletedNow(name));
-    return found(
+        then -> withNamespace(context, name, Consistency.LINEARIZABLE, then, () -> deletedNow(name));
+    return withNamespace(
         context,
         name,
         Consistency.LINEARIZABLE,
-        there,
+        ifPresent,
         () ->
-            switch (make(context, name, create.last() + 1)) {
+            switch (createNamespace(context, name, create.last() + 1)) {
               case Answer.Granted<Change>(Change change) ->
-                  readBack.apply(listed -> begun(change, listed, create));
+                  readBack.apply(listed -> setResult(change, listed, create));
               case Answer.Denied<Change>(Problem problem) ->
-                  isOvertaken(problem) ? readBack.apply(there) : Answer.denied(problem);
+                  isConcurrentCreate(problem) ? readBack.apply(ifPresent) : Answer.denied(problem);
             });
   }
 
@@ -201,66 +196,69 @@ final class Sequences {
    * <p>A client may take the value of a successful {@code SET key 1} as its own number. So a dated
    * key that continues higher is reported as created only for the value 0.
    */
-  private static Answer<SetResult> begun(Change change, Listed made, KeyRequest.Create create) {
-    long mark = made.highWaterMark().orElse(0);
-    boolean usedSince = !change.namespace().reserved() && made.namespace().reserved();
+  private static Answer<SetResult> setResult(Change change, Listed created, KeyRequest.Create create) {
+    long mark = created.highWaterMark().orElse(0);
+    boolean usedSince = !change.namespace().reserved() && created.namespace().reserved();
     boolean higher = mark > create.last();
-    if (PlainRule.stoodAt(made, create.last())
+    if (PlainRule.stoodAt(created, create.last())
         || (higher && (usedSince || (create.expiring() && create.last() == 0)))) {
-      return Answer.of(new SetResult(true, made));
+      return Answer.of(new SetResult(true, created));
     }
     if (higher && create.expiring() && create.ifAbsent()) {
-      return Answer.of(new SetResult(false, made));
+      return Answer.of(new SetResult(false, created));
     }
     return Answer.denied(
         Problem.refused(
             Problem.Code.PRECONDITION_FAILED,
-            "namespace %s exists now, but goes on at %d: the numbers before may have been given away"
-                .formatted(made.namespace().name(), mark)));
+            ("namespace %s exists now, but continues at %d: lower numbers may already have"
+            + " been issued")
+                .formatted(created.namespace().name(), mark)));
   }
 
-  private Answer<List<String>> issueWaited(RequestContext context, NamespaceName name, int count) {
+  private Answer<List<String>> issueBlocking(RequestContext context, NamespaceName name, int count) {
     Problem unfit = prepare(context, name);
-    Answer<List<String>> answer =
+    Answer<List<String>> result =
         unfit == null ? node.issue(request(context, name, count)) : Answer.denied(unfit);
-    if (unfit == null && isMissing(answer)) {
+    if (unfit == null && isMissing(result)) {
       known.remove(new NamespaceKey(context.tenant(), name));
       unfit = prepare(context, name);
       return unfit == null ? node.issue(request(context, name, count)) : Answer.denied(unfit);
     }
-    return answer;
+    return result;
   }
 
-  /** Makes sure that the namespace is there, and counts 1, 2, 3; returns why it does not. */
+  /**
+   * Creates the namespace if needed and checks its rule. Returns the error, or null on success.
+   */
   private @Nullable Problem prepare(RequestContext context, NamespaceName name) {
     if (known.contains(new NamespaceKey(context.tenant(), name))) {
       return null;
     }
-    Answer<Boolean> taken =
-        found(
+    Answer<Boolean> checked =
+        withNamespace(
             context,
             name,
             Consistency.LOCAL,
-            this::take,
+            this::checkAndCache,
             () -> {
-              if (make(context, name, SequenceRule.DEFAULT.start())
+              if (createNamespace(context, name, SequenceRule.DEFAULT.start())
                       instanceof Answer.Denied<Change>(Problem problem)
-                  && !isOvertaken(problem)) {
+                  && !isConcurrentCreate(problem)) {
                 return Answer.denied(problem);
               }
-              return found(
-                  context, name, Consistency.LINEARIZABLE, this::take, () -> deletedNow(name));
+              return withNamespace(
+                  context, name, Consistency.LINEARIZABLE, this::checkAndCache, () -> deletedNow(name));
             });
-    return taken instanceof Answer.Denied<Boolean>(Problem problem) ? problem : null;
+    return checked instanceof Answer.Denied<Boolean>(Problem problem) ? problem : null;
   }
 
   private static <T> Answer<T> deletedNow(NamespaceName name) {
     return Answer.denied(
         Problem.unavailable(
-            Problem.Code.NO_QUORUM, "namespace %s was deleted at this moment".formatted(name)));
+            Problem.Code.NO_QUORUM, "namespace %s was deleted concurrently".formatted(name)));
   }
 
-  private Answer<Boolean> take(Listed listed) {
+  private Answer<Boolean> checkAndCache(Listed listed) {
     Problem unfit = PlainRule.unfit(listed.namespace());
     if (unfit != null) {
       return Answer.denied(unfit);
@@ -274,7 +272,7 @@ final class Sequences {
     return Answer.of(true);
   }
 
-  private Answer<Change> make(RequestContext context, NamespaceName name, long start) {
+  private Answer<Change> createNamespace(RequestContext context, NamespaceName name, long start) {
     NamespaceKey key = new NamespaceKey(context.tenant(), name);
     Problem refusal = node.admission().refusal(context.caller(), Permission.MANAGE, name);
     if (refusal != null) {
@@ -284,30 +282,34 @@ final class Sequences {
               "namespace %s does not exist, and %s; an administrator can create it with: %s"
                   .formatted(name, refusal.detail(), SetAdvice.create(key, start))));
     }
-    Answer<Change> made =
-        served(
+    Answer<Change> created =
+        whenServing(
             serving ->
                 serving
                     .namespaces()
                     .put(context, name, PlainRule.startingAt(start), new Precondition.Absent()));
-    if (made instanceof Answer.Denied<Change>(Problem problem)
+    if (created instanceof Answer.Denied<Change>(Problem problem)
         && problem.code() == Problem.Code.RULE_FROZEN) {
       return Answer.denied(
           Problem.refused(
               problem.code(),
-              "namespace %s was deleted, and comes back only by the rule that it had; %s"
+              "namespace %s was deleted, and can only be recreated with its previous rule; %s"
                   .formatted(name, SetAdvice.recreate(key, start))));
     }
-    return made;
+    return created;
   }
 
-  /** Whether somebody else has just made it. */
-  private static boolean isOvertaken(Problem problem) {
+  /**
+   * Returns whether another client created the namespace concurrently.
+   */
+  private static boolean isConcurrentCreate(Problem problem) {
     return problem.code() == Problem.Code.PRECONDITION_FAILED;
   }
 
-  /** Does something for a caller who may. Blocks. */
-  private <T> Answer<T> admitted(
+  /**
+   * Authenticates and authorizes the caller, then runs {@code call}. Blocks.
+   */
+  private <T> Answer<T> authorized(
       Credential credential,
       String requestId,
       Set<Permission> permissions,
@@ -334,23 +336,25 @@ final class Sequences {
     };
   }
 
-  /** Goes by what is stored of a namespace. Blocks. */
-  private <T> Answer<T> found(
+  /**
+   * Reads a namespace and continues with {@code ifPresent} or {@code ifMissing}. Blocks.
+   */
+  private <T> Answer<T> withNamespace(
       RequestContext context,
       NamespaceName name,
       Consistency consistency,
-      Function<Listed, Answer<T>> there,
-      Supplier<Answer<T>> missing) {
-    return switch (served(serving -> serving.namespaces().get(context, name, consistency))) {
-      case Answer.Granted<Listed>(Listed listed) -> there.apply(listed);
+      Function<Listed, Answer<T>> ifPresent,
+      Supplier<Answer<T>> ifMissing) {
+    return switch (whenServing(serving -> serving.namespaces().get(context, name, consistency))) {
+      case Answer.Granted<Listed>(Listed listed) -> ifPresent.apply(listed);
       case Answer.Denied<Listed>(Problem problem) ->
           problem.code() == Problem.Code.NAMESPACE_NOT_FOUND
-              ? missing.get()
+              ? ifMissing.get()
               : Answer.denied(problem);
     };
   }
 
-  private <T> Answer<T> served(Function<ServingNode, Answer<T>> call) {
+  private <T> Answer<T> whenServing(Function<ServingNode, Answer<T>> call) {
     return switch (node.serving()) {
       case Answer.Granted<ServingNode>(ServingNode serving) -> call.apply(serving);
       case Answer.Denied<ServingNode>(Problem problem) -> Answer.denied(problem);

@@ -12,8 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the port proves itself by: the same files as HTTPS, looked at again once in a minute if
- * connections come.
+ * The TLS certificate of the Redis port. It uses the same files as HTTPS, and new connections trigger a reload at most once a minute.
  */
 final class ServerCertificate {
 
@@ -23,16 +22,17 @@ final class ServerCertificate {
 
   private final TlsFiles files;
   private final Ticker ticker;
-  private final AtomicLong lookedNanos;
+  private final AtomicLong checkedNanos;
   private volatile SslContext served;
 
   /**
-   * @throws IOException if the files can't be used
+   * Loads the certificate.
+   * @throws IOException if the files are unusable
    */
   ServerCertificate(TlsFiles files, Ticker ticker) throws IOException {
     this.files = files;
     this.ticker = ticker;
-    this.lookedNanos = new AtomicLong(ticker.nanos());
+    this.checkedNanos = new AtomicLong(ticker.nanos());
     try {
       this.served = read();
     } catch (IllegalArgumentException | GeneralSecurityException e) {
@@ -40,11 +40,13 @@ final class ServerCertificate {
     }
   }
 
-  /** For the next connection. Never blocks: a new certificate is read beside it. */
+  /**
+   * Returns the context for a new connection. Never blocks: reloads run in the background.
+   */
   SslContext current() {
-    long before = lookedNanos.get();
+    long before = checkedNanos.get();
     long now = ticker.nanos();
-    if (now - before >= INTERVAL_NANOS && lookedNanos.compareAndSet(before, now)) {
+    if (now - before >= INTERVAL_NANOS && checkedNanos.compareAndSet(before, now)) {
       var _ = Thread.startVirtualThread(this::renew);
     }
     return served;

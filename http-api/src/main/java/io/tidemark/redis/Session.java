@@ -9,8 +9,7 @@ import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a connection has said of itself, and whose it is. Whoever it is, is judged anew whenever
- * access has changed. For the connection's event loop.
+ * The state of one connection: its credential, name and protocol version. The caller is identified again whenever the access rules change. Confined to the connection's event loop.
  */
 final class Session {
 
@@ -24,13 +23,12 @@ final class Session {
   private long generation = NEVER;
   private RequestContext context = new RequestContext(Caller.ANYONE, "");
   private String name = "";
-  private boolean latest;
-  private boolean leaving;
+  private boolean resp3;
+  private boolean closing;
 
   /**
-   * A connection that has said nothing yet.
-   *
-   * @param id no other connection of this process has it
+   * Creates the state of a new connection.
+   * @param id unique within this process
    */
   Session(Admission admission, RequestIds.Series requestIds, InetAddress from, long id) {
     this.admission = admission;
@@ -44,12 +42,16 @@ final class Session {
     return id;
   }
 
-  /** By which the next command is found in logs. */
+  /**
+   * Returns the id that identifies the next command in logs.
+   */
   String nextRequestId() {
     return requestIds.next();
   }
 
-  /** What the client calls itself; may be empty. */
+  /**
+   * Returns the name that the client set; may be empty.
+   */
   String name() {
     return name;
   }
@@ -58,38 +60,48 @@ final class Session {
     name = chosen;
   }
 
-  /** Whether it speaks version 3 of the protocol, not 2. */
+  /**
+   * Returns whether the connection uses RESP3 rather than RESP2.
+   */
   boolean isLatest() {
-    return latest;
+    return resp3;
   }
 
   void speak(boolean version3) {
-    latest = version3;
+    resp3 = version3;
   }
 
   Credential credential() {
     return credential;
   }
 
-  /** A credential of this connection, which does not show it yet. */
+  /**
+   * Builds a credential with this connection's address, without applying it.
+   */
   Credential credential(@Nullable String text) {
     return new Credential(text, from);
   }
 
-  /** From now on the connection shows this. */
-  void show(Credential shown) {
-    credential = shown;
+  /**
+   * Uses this credential for all further commands.
+   */
+  void show(Credential presented) {
+    credential = presented;
     generation = NEVER;
   }
 
-  /** As if it had just been made. */
+  /**
+   * Restores the state of a new connection.
+   */
   void reset() {
     show(credential(null));
     name = "";
-    latest = false;
+    resp3 = false;
   }
 
-  /** On whose behalf commands are made; names no request. */
+  /**
+   * Returns the caller's context, without a request id.
+   */
   RequestContext context() {
     long now = admission.generation();
     if (generation != now) {
@@ -100,16 +112,20 @@ final class Session {
     return context;
   }
 
-  /** Whether the connection ends with the last answer. */
+  /**
+   * Returns whether the connection closes after the pending responses.
+   */
   boolean isLeaving() {
-    return leaving;
+    return closing;
   }
 
   void leave() {
-    leaving = true;
+    closing = true;
   }
 
-  /** Whether it must show a key before anything else. */
+  /**
+   * Returns whether the connection must authenticate before it can run commands.
+   */
   boolean isShut() {
     Caller caller = context().caller();
     return caller.pending() == null && !caller.open() && caller.isAnonymous();

@@ -14,7 +14,9 @@ final class Transaction {
 
   static final int COMMANDS_MAX = 1_024;
 
-  /** Of all queued commands, as they were sent. */
+  /**
+   * The maximum total size of the queued commands, as sent.
+   */
   static final int BYTES_MAX = 128 << 10;
 
   private static final String WITHOUT =
@@ -25,7 +27,9 @@ final class Transaction {
 
   record OnKey(KeyRequest request) implements Queued {}
 
-  /** One that changes nothing in the cluster, such as {@code PING}. */
+  /**
+   * A command that changes nothing in the cluster, such as {@code PING}.
+   */
   record OnConnection(Verb verb, Received command) implements Queued {}
 
   private final boolean watching;
@@ -108,7 +112,9 @@ final class Transaction {
     }
   }
 
-  /** Why the first refused command was refused; null if none was. */
+  /**
+   * Returns the error of the first rejected command, or null.
+   */
   @Nullable String firstError() {
     return firstError;
   }
@@ -117,7 +123,9 @@ final class Transaction {
     return queued;
   }
 
-  /** The queued commands that are about the key. */
+  /**
+   * Returns the queued commands that operate on the key.
+   */
   List<KeyRequest> requests() {
     return requests;
   }

@@ -8,7 +8,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** {@code MULTI}, {@code EXEC} and their relatives, for one connection and its event loop. */
+/**
+ * Handles {@code MULTI}, {@code EXEC} and related commands for one connection, on its event loop.
+ */
 final class TransactionCommands {
 
   private final Session session;
@@ -29,7 +31,9 @@ final class TransactionCommands {
     this.connectionCommands = connectionCommands;
   }
 
-  /** Whether this class handles the command now. */
+  /**
+   * Returns whether this class handles the command in the current state.
+   */
   boolean handles(Verb verb) {
     return switch (verb) {
       case MULTI, EXEC, DISCARD, WATCH, UNWATCH -> true;
@@ -38,7 +42,9 @@ final class TransactionCommands {
     };
   }
 
-  /** Whether the command is accepted from a connection that has yet to authenticate. */
+  /**
+   * Returns whether the command is accepted from a connection that has yet to authenticate.
+   */
   boolean needsNoKey(Verb verb) {
     // A node can become ready at any moment. If it had refused MULTI, it would then run the
     // commands behind it one by one.

@@ -7,7 +7,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that there are, and how many words each may have, its name included. */
+/**
+ * The supported commands, with their minimum and maximum number of words, including the name.
+ */
 enum Verb {
   INCR(2, 2),
   INCRBY(3, 3),
@@ -48,18 +50,20 @@ enum Verb {
       Arrays.stream(values())
           .collect(Collectors.toUnmodifiableMap(Verb::name, Function.identity()));
 
-  private static final String NO_WAY_BACK = "numbers only rise: INCR and INCRBY give them";
+  private static final String NO_DECREMENT = "numbers only rise: INCR and INCRBY give them";
   private static final String NO_SCRIPTS =
       "scripts are not supported; send INCR and EXPIRE as commands, or between MULTI and EXEC";
   private static final String LIST = "run: tidemark namespace list";
   private static final String DELETE = "run: tidemark namespace delete NAME";
 
-  /** What to do in place of some that are not there. */
-  private static final Map<String, String> INSTEAD =
+  /**
+   * Advice for some unsupported commands.
+   */
+  private static final Map<String, String> ADVICE =
       Map.ofEntries(
-          Map.entry("DECR", NO_WAY_BACK),
-          Map.entry("DECRBY", NO_WAY_BACK),
-          Map.entry("GETSET", NO_WAY_BACK),
+          Map.entry("DECR", NO_DECREMENT),
+          Map.entry("DECRBY", NO_DECREMENT),
+          Map.entry("GETSET", NO_DECREMENT),
           Map.entry("GETDEL", DELETE),
           Map.entry("DEL", DELETE),
           Map.entry("UNLINK", DELETE),
@@ -81,7 +85,9 @@ enum Verb {
     this.wordsMax = wordsMax;
   }
 
-  /** The command of a name in capitals; null if there is none. */
+  /**
+   * Returns the command with an upper-case name, or null if it is not supported.
+   */
   static @Nullable Verb named(String name) {
     return BY_NAME.get(name);
   }
@@ -90,12 +96,16 @@ enum Verb {
     return words >= wordsMin && words <= wordsMax;
   }
 
-  /** Whether a connection may say it before it has shown a key that is needed. */
+  /**
+   * Returns whether the command is allowed before authentication.
+   */
   boolean isForAnyone() {
     return this == AUTH || this == HELLO || this == RESET || this == QUIT;
   }
 
-  /** Whether its first argument is a key that it reads or changes. */
+  /**
+   * Returns whether the first argument is a key that the command reads or changes.
+   */
   boolean isAboutKeys() {
     return switch (this) {
       case INCR, INCRBY, GET, SET, SETNX, SETEX, PSETEX, EXISTS, TYPE -> true;
@@ -105,16 +115,20 @@ enum Verb {
     };
   }
 
-  /** The refusal of a command that there is not. Clients look for its first words. */
+  /**
+   * Returns the error for an unsupported command. Clients match on its first words.
+   */
   static String unknown(String name) {
     String shown = name.substring(0, Math.min(name.length(), NAME_LENGTH_MAX));
-    String instead =
-        INSTEAD.getOrDefault(
+    String advice =
+        ADVICE.getOrDefault(
             name, "Tidemark only gives out numbers here: INCR, INCRBY, GET, and SET key value NX");
-    return "ERR unknown command '%s'; %s".formatted(shown, instead);
+    return "ERR unknown command '%s'; %s".formatted(shown, advice);
   }
 
-  /** The refusal of a command with too few or too many words. */
+  /**
+   * Returns the error for a wrong number of arguments.
+   */
   String miscounted() {
     return "ERR wrong number of arguments for '%s' command"
         .formatted(name().toLowerCase(Locale.ROOT));

@@ -1,6 +1,5 @@
 /**
- * The protocol of Redis, on a port of its own: programs that take numbers by {@code INCR} get them
- * from the cluster. Every command goes through the services that HTTP goes through.
+ * The Redis protocol, on its own port, so that applications that get numbers with {@code INCR} can get them from the cluster. Commands use the same services as HTTP requests.
  */
 @NullMarked
 package io.tidemark.redis;

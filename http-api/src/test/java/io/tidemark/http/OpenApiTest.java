@@ -96,8 +96,9 @@ final class OpenApiTest {
                               route.getHttpMethodName(),
                               route.getUriMatchTemplate().toPathString().replace("{+", "{")))
               .collect(Collectors.toCollection(TreeSet::new));
-      // It stands in front of the router.
+      // These routes are handled before the router.
       routes.add("POST /generate");
+      routes.add("POST /v1/generate");
       return routes;
     }
   }

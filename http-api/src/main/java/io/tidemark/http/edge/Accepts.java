@@ -11,11 +11,10 @@ public final class Accepts {
   private Accepts() {}
 
   /**
-   * The offer that the caller likes best.
-   *
-   * @param header null if there is none; parts that are malformed don't count
-   * @param offers media types without parameters, the server's favourite first
-   * @return empty if the caller accepts none
+   * Returns the offered media type that the client prefers.
+   * @param header null if absent; malformed elements are ignored
+   * @param offers media types without parameters, in the server's order of preference
+   * @return empty if the client accepts none
    */
   static Optional<String> choose(@Nullable String header, List<String> offers) {
     if (header == null || header.equals("*/*")) {
@@ -42,10 +41,9 @@ public final class Accepts {
   }
 
   /**
-   * The media type that the caller accepts and likes best.
-   *
-   * @param lines of the header
-   * @param offers the server's favourite first
+   * Returns the offered media type that the client prefers, or fails with 406.
+   * @param lines the values of the {@code Accept} header
+   * @param offers in the server's order of preference
    */
   public static String negotiated(List<String> lines, List<String> offers) throws RefusedException {
     String header = lines.isEmpty() ? null : String.join(",", lines);
@@ -54,7 +52,7 @@ public final class Accepts {
             () ->
                 Refusal.of(
                         EdgeProblem.NOT_ACCEPTABLE,
-                        "Accept: %s rules out all that can be answered here: %s"
+                        "Accept: %s excludes every media type available here: %s"
                             .formatted(header, String.join(", ", offers)))
                     .asException());
   }

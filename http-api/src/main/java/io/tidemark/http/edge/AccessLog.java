@@ -4,7 +4,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A line for every answer, and a span for every traced one; both only where they are asked for. */
+/**
+ * Logs a line for every response and records a span for every traced request. Both are optional.
+ */
 public final class AccessLog {
 
   private static final Logger LOG = LoggerFactory.getLogger("io.tidemark.http.access");
@@ -13,33 +15,37 @@ public final class AccessLog {
 
   private AccessLog() {}
 
-  /** Hears of answers to requests that are part of a trace. Called by the threads that answer. */
+  /**
+   * Receives the responses to traced requests, on the thread that sends them.
+   */
   @FunctionalInterface
   public interface Tracing {
 
     /**
-     * Takes note of an answer; never waits.
-     *
-     * @param nanos from the request to the answer
-     * @param traceparent well-formed
+     * Records a response. Must not block.
+     * @param nanos the time from request to response
+     * @param traceparent a well-formed header value
      */
     void answered(String method, String uri, int status, long nanos, String traceparent);
   }
 
-  /** Has this process trace what it answers; null ends that. */
-  public static void trace(@Nullable Tracing wanted) {
-    tracing = wanted;
+  /**
+   * Sets the tracer for this process; null turns tracing off.
+   */
+  public static void trace(@Nullable Tracing tracer) {
+    tracing = tracer;
   }
 
-  /** Whether anybody wants to know of answers. */
+  /**
+   * Returns whether access logging or tracing is enabled.
+   */
   public static boolean isOn() {
     return LOG.isDebugEnabled() || tracing != null;
   }
 
   /**
-   * Writes the line of an answer.
-   *
-   * @param nanos from the request to the answer
+   * Logs and traces one response.
+   * @param nanos the time from request to response
    */
   public static void write(
       String method,
@@ -53,9 +59,9 @@ public final class AccessLog {
         LOG.debug("{} {} {} in {} us", method, uri, status, nanos / 1_000);
       }
     }
-    Tracing wanted = tracing;
-    if (wanted != null && traceparent != null) {
-      wanted.answered(method, uri.toString(), status, nanos, traceparent);
+    Tracing tracer = tracing;
+    if (tracer != null && traceparent != null) {
+      tracer.answered(method, uri.toString(), status, nanos, traceparent);
     }
   }
 }

@@ -18,14 +18,18 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/** Writes answers: the one place that every answer passes, the framework's own errors included. */
+/**
+ * Builds responses. Every routed response passes through here, including Micronaut's own errors.
+ */
 @Singleton
 public final class Answers {
 
   public static final String JSON = "application/json";
   public static final String PLAIN = "text/plain";
 
-  /** The header that tells the request id. */
+  /**
+   * The header that carries the request id.
+   */
   public static final String REQUEST_ID = "X-Request-Id";
 
   private static final int OBJECT_LENGTH_GUESS = 512;
@@ -38,36 +42,43 @@ public final class Answers {
     this.crossOrigin = crossOrigin;
   }
 
-  /** A JSON object with status 200. */
+  /**
+   * Returns a JSON object with status 200.
+   */
   public MutableHttpResponse<byte[]> json(Exchange exchange, Content content) {
     return json(exchange, HttpStatus.OK, content);
   }
 
-  /** A JSON object. */
+  /**
+   * Returns a JSON object with the given status.
+   */
   public MutableHttpResponse<byte[]> json(Exchange exchange, HttpStatus status, Content content) {
     return bytes(exchange, status, JSON, JsonWriting.object(OBJECT_LENGTH_GUESS, content));
   }
 
-  /** Text with status 200. */
+  /**
+   * Returns text with status 200.
+   */
   public MutableHttpResponse<byte[]> text(Exchange exchange, String contentType, String text) {
     return bytes(exchange, HttpStatus.OK, contentType, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Bytes as they are. */
+  /**
+   * Returns a response with the given body.
+   */
   public MutableHttpResponse<byte[]> bytes(
       Exchange exchange, HttpStatus status, String contentType, byte[] body) {
     return finished(exchange, HttpResponse.status(status), contentType, body);
   }
 
   /**
-   * A file, streamed.
-   *
-   * @param content closed when it was sent, or when the caller has gone
+   * Returns a response that streams a file.
+   * @param content closed once it is sent or the client disconnects
    */
   public MutableHttpResponse<StreamedFile> file(
       Exchange exchange, String name, long sizeBytes, InputStream content) {
     if (exchange.request() instanceof NettyHttpRequest<?> request) {
-      // Micronaut closes what it sends, and leaves open what it can't send any more.
+      // Micronaut closes the stream after sending it, but leaks it if the client disconnects first.
       request
           .getChannelHandlerContext()
           .channel()
@@ -77,20 +88,21 @@ public final class Answers {
     StreamedFile file =
         new StreamedFile(content, MediaType.APPLICATION_OCTET_STREAM_TYPE, 0, sizeBytes);
     MutableHttpResponse<StreamedFile> response = HttpResponse.ok(file.attach(name));
-    addUsualHeaders(exchange, response);
+    addCommonHeaders(exchange, response);
     return response;
   }
 
-  /** A refusal. */
+  /**
+   * Returns an error response.
+   */
   MutableHttpResponse<byte[]> problem(Exchange exchange, Refusal refusal) {
     return problem(
         exchange, refusal, HttpResponse.status(HttpStatus.valueOf(refusal.type().status())));
   }
 
   /**
-   * A refusal on a response that has a status and perhaps headers already.
-   *
-   * @param response gets the status of the refusal
+   * Turns a response that may already have headers into an error response.
+   * @param response its status is replaced by the error's
    */
   MutableHttpResponse<byte[]> problem(
       Exchange exchange, Refusal refusal, MutableHttpResponse<?> response) {
@@ -111,18 +123,19 @@ public final class Answers {
     return finished(exchange, response, Refusal.MEDIA_TYPE, body);
   }
 
-  /** What the node granted. */
-  public <T> T granted(Answer<T> answer) throws RefusedException {
-    return switch (answer) {
+  /**
+   * Returns the value of a successful result, or throws its failure.
+   */
+  public <T> T granted(Answer<T> result) throws RefusedException {
+    return switch (result) {
       case Answer.Granted<T>(T value) -> value;
       case Answer.Denied<T>(var problem) -> throw Refusal.of(problem).asException();
     };
   }
 
   /**
-   * The media type that the caller accepts and likes best.
-   *
-   * @param offers the server's favourite first
+   * Returns the offered media type that the client prefers, or fails with 406.
+   * @param offers in the server's order of preference
    */
   public String negotiated(Exchange exchange, List<String> offers) throws RefusedException {
     return Accepts.negotiated(exchange.request().getHeaders().getAll(HttpHeaders.ACCEPT), offers);
@@ -131,13 +144,14 @@ public final class Answers {
   private MutableHttpResponse<byte[]> finished(
       Exchange exchange, MutableHttpResponse<?> response, String contentType, byte[] body) {
     response.header(HttpHeaders.CONTENT_TYPE, contentType);
-    // The framework says it of bodies only, and without it ends the connection after a HEAD.
+    // Micronaut sets this only when it sends a body, and without it closes the connection after a
+    // HEAD.
     response.header(HttpHeaders.CONTENT_LENGTH, String.valueOf(body.length));
-    addUsualHeaders(exchange, response);
+    addCommonHeaders(exchange, response);
     return response.body(body);
   }
 
-  private void addUsualHeaders(Exchange exchange, MutableHttpResponse<?> response) {
+  private void addCommonHeaders(Exchange exchange, MutableHttpResponse<?> response) {
     response.header(REQUEST_ID, exchange.id());
     response.header("X-Content-Type-Options", "nosniff");
     response.header(HttpHeaders.CACHE_CONTROL, "no-store");
@@ -149,17 +163,16 @@ public final class Answers {
   }
 
   /**
-   * The last word on an answer, to be asked once: a caller that has it already is told only that
-   * (RFC 9110 section 13.1.2), and the access log gets its line.
+   * Completes a response; call exactly once per request. Changes it to 304 if the client's cached copy is current (RFC 9110 section 13.1.2), and logs the request.
    */
   <R extends HttpResponse<?>> R told(Exchange exchange, R response) {
     HttpRequest<?> request = exchange.request();
-    if (response instanceof MutableHttpResponse<?> answer
-        && answer.code() == HttpStatus.OK.getCode()
-        && Preconditions.isKnown(request, answer.getHeaders().get(HttpHeaders.ETAG))) {
-      answer.status(HttpStatus.NOT_MODIFIED).body(null);
-      answer.getHeaders().remove(HttpHeaders.CONTENT_TYPE);
-      answer.getHeaders().remove(HttpHeaders.CONTENT_LENGTH);
+    if (response instanceof MutableHttpResponse<?> mutable
+        && mutable.code() == HttpStatus.OK.getCode()
+        && Preconditions.isKnown(request, mutable.getHeaders().get(HttpHeaders.ETAG))) {
+      mutable.status(HttpStatus.NOT_MODIFIED).body(null);
+      mutable.getHeaders().remove(HttpHeaders.CONTENT_TYPE);
+      mutable.getHeaders().remove(HttpHeaders.CONTENT_LENGTH);
     }
     long nanos = ticker.nanos() - exchange.startNanos();
     RecentRequests.PROCESS.note(

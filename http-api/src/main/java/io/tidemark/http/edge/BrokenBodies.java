@@ -7,15 +7,15 @@ import io.netty.handler.codec.http.HttpRequest;
 import java.io.IOException;
 
 /**
- * Fails a request to the framework whose body can't be decoded. Netty ends such a body with a last
- * part that is marked as failed; the framework doesn't look at the mark, and would take what came
- * so far, or nothing, for the whole body.
- *
- * <p>For one connection of HTTP/1, right before the framework's own handler.
+ * Fails a routed request whose body can't be decoded. Netty ends such a body with a final chunk that is marked as failed. Micronaut ignores the mark and would treat the partial or empty body as complete.
+ * 
+ * <p>One instance per HTTP/1 connection, placed directly before Micronaut's handler.
  */
 public final class BrokenBodies extends ChannelInboundHandlerAdapter {
 
-  /** A body that breaks off or is not in the form that its headers say. */
+  /**
+   * Signals a body that is truncated or does not match the framing in its headers.
+   */
   static final class BrokenBodyException extends IOException {
 
     private static final long serialVersionUID = 1L;
@@ -27,7 +27,7 @@ public final class BrokenBodies extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    // A request whose head is broken is failed already, and told as such.
+    // A request with a malformed head has already failed and is reported separately.
     if (message instanceof HttpContent content
         && !(message instanceof HttpRequest)
         && content.decoderResult().isFailure()) {

@@ -18,22 +18,23 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fails requests that Netty decodes although RFC 9112 has a server refuse them: where the body ends
- * can't be told (section 6.3), or whom the request is for (section 3.2). A proxy in front may have
- * read such a request otherwise, so nothing that follows on the connection is taken for a request.
- *
- * <p>For one connection, whose codec it stands behind. Passes on what the codec does for a request
- * that it can't decode.
+ * Fails requests that Netty decodes but RFC 9112 requires a server to reject: those with an undeterminable body length (section 6.3) or an invalid {@code Host} (section 3.2). A proxy may have parsed such a request differently, so the rest of the connection's input is discarded.
+ * 
+ * <p>One instance per connection, placed after the codec. It emits the same message as the codec does for an undecodable request.
  */
 public final class BrokenHeads extends ChannelInboundHandlerAdapter {
 
   private static final String CHUNKED = "chunked";
 
-  /** RFC 9110 section 7.2; an empty one is of a target without an authority. */
+  /**
+   * RFC 9110 section 7.2. The value is empty if the target URI has no authority component.
+   */
   private static final Pattern HOST =
       Pattern.compile("(?:\\[[0-9A-Za-z:.%_~-]+]|[A-Za-z0-9._~!$&'()*+,;=%-]*)(?::[0-9]*)?");
 
-  /** Most connections name one host all the time. */
+  /**
+   * The last valid host. Most connections always send the same one.
+   */
   private String knownHost = "";
 
   private boolean broken;
@@ -91,20 +92,22 @@ public final class BrokenHeads extends ChannelInboundHandlerAdapter {
     }
     if (!host.equals(knownHost)) {
       if (!HOST.matcher(host).matches()) {
-        return "Host: %s is not a host, with a port or without".formatted(host);
+        return "Host: %s is not a valid host or host:port".formatted(host);
       }
       knownHost = host;
     }
     return null;
   }
 
-  /** Chunks alone tell where a body ends that has no length, and they must come last. */
+  /**
+   * Checks that {@code chunked} is the final coding, since only it delimits a body without a length.
+   */
   private static @Nullable String codingFault(List<String> lines) {
     String value = String.join(", ", lines);
     List<String> codings =
         List.of(value.toLowerCase(Locale.ROOT).split(",", -1)).stream().map(String::strip).toList();
     if (!codings.getLast().equals(CHUNKED)) {
-      return "Transfer-Encoding: %s does not end in chunked, so where the body ends is not known"
+      return "Transfer-Encoding: %s does not end in chunked, so the body length is unknown"
           .formatted(value);
     }
     return codings.indexOf(CHUNKED) == codings.size() - 1

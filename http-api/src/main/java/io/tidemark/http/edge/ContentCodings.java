@@ -6,10 +6,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Bodies are read as they come: one that was compressed is refused, by the name of its coding. */
+/**
+ * Rejects compressed request bodies with an error that names the coding.
+ */
 public final class ContentCodings {
 
-  /** The coding that callers are told to use. */
+  /**
+   * The only accepted coding, advertised in {@code Accept-Encoding}.
+   */
   public static final String NONE = "identity";
 
   private static final String CHUNKED = "chunked";
@@ -17,10 +21,9 @@ public final class ContentCodings {
   private ContentCodings() {}
 
   /**
-   * Why a body can't be read; null if it can.
-   *
-   * @param contentEncoding lines of the header
-   * @param transferEncoding lines of the header
+   * Returns the error for an unsupported coding, or null if the body is readable.
+   * @param contentEncoding the values of that header
+   * @param transferEncoding the values of that header
    */
   public static @Nullable Refusal refusal(
       List<String> contentEncoding, List<String> transferEncoding) {
@@ -34,6 +37,6 @@ public final class ContentCodings {
         ? null
         : Refusal.of(
             EdgeProblem.ENCODING_NOT_SUPPORTED,
-            "the body is encoded with %s; send it as it is".formatted(codings));
+            "the body is encoded with %s; send it uncompressed".formatted(codings));
   }
 }

@@ -6,22 +6,27 @@ import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the credential of a request: {@code Authorization: Bearer ...} or {@code X-API-Key}. Other
- * schemes are for a proxy in front, and count as nothing.
+ * Reads the credential of a request: {@code Authorization: Bearer ...} or {@code X-API-Key}. Other schemes are assumed to be meant for a proxy and are ignored.
  */
 public final class Credentials {
 
-  /** The header for programs that can't set {@code Authorization}. */
+  /**
+   * The header for clients that can't set {@code Authorization}.
+   */
   public static final String API_KEY = "X-API-Key";
 
-  /** The scheme of keys. */
+  /**
+   * The authentication scheme for API keys and tokens.
+   */
   public static final String BEARER = "Bearer";
 
   static final String AUTHORIZATION = "Authorization";
 
   private Credentials() {}
 
-  /** The credential of a request. */
+  /**
+   * Returns the credential of a request.
+   */
   public static Credential of(HttpRequest<?> request) {
     return of(
         request.getHeaders().get(AUTHORIZATION),
@@ -30,18 +35,15 @@ public final class Credentials {
   }
 
   /**
-   * The credential that two headers make.
-   *
-   * @param authorization null if there is none
-   * @param apiKey null if there is none
+   * Returns the credential given by the two headers, either of which may be null. A bearer token takes precedence.
    */
   public static Credential of(
       @Nullable String authorization, @Nullable String apiKey, InetAddress from) {
-    String borne = authorization == null ? null : borne(authorization);
-    return new Credential(borne != null ? borne : apiKey == null ? null : apiKey.strip(), from);
+    String bearerToken = authorization == null ? null : bearerToken(authorization);
+    return new Credential(bearerToken != null ? bearerToken : apiKey == null ? null : apiKey.strip(), from);
   }
 
-  private static @Nullable String borne(String authorization) {
+  private static @Nullable String bearerToken(String authorization) {
     int length = BEARER.length();
     return authorization.regionMatches(true, 0, BEARER, 0, length)
             && authorization.length() > length

@@ -14,9 +14,7 @@ import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a call in or refuses it, before anything of it is done: the one place where the routes of
- * the framework are judged. Asks for nothing that a route does not need, and refuses a route that
- * says nothing about it.
+ * Authenticates and authorizes every routed request before it runs. Public routes skip the check. A route that declares neither a permission nor public access always fails.
  */
 @Singleton
 final class Doorkeeper {
@@ -29,11 +27,13 @@ final class Doorkeeper {
     this.admission = admission;
   }
 
-  /** The exchange of a caller who may make it. Blocks if the caller is not known here yet. */
+  /**
+   * Checks the request and returns its exchange with the authenticated caller. Blocks if this node does not know the credential yet.
+   */
   Exchange admit(Exchange exchange) throws RefusedException {
     RouteMatch<?> route =
         RouteAttributes.getRouteMatch(exchange.request())
-            .orElseThrow(() -> new IllegalStateException("a call without a route"));
+            .orElseThrow(() -> new IllegalStateException("the request has no route"));
     if (route.getAnnotationMetadata().hasAnnotation(ForAnyone.class)) {
       return exchange;
     }
@@ -41,15 +41,15 @@ final class Doorkeeper {
         route
             .getAnnotationMetadata()
             .enumValue(Needs.class, Permission.class)
-            .orElseThrow(() -> new IllegalStateException(route + " says nothing about access"));
+            .orElseThrow(() -> new IllegalStateException(route + " declares no access requirement"));
     Problem stale = admission.confirm(permission);
     if (stale != null) {
       throw Refusal.of(stale).asException();
     }
-    Caller caller = granted(admission.identify(Credentials.of(exchange.request())));
+    Caller caller = valueOrThrow(admission.identify(Credentials.of(exchange.request())));
     TenantId tenant = tenant(exchange);
     if (tenant != null) {
-      caller = granted(admission.into(caller, tenant));
+      caller = valueOrThrow(admission.into(caller, tenant));
     }
     NamespaceName namespace = namespace(route, permission);
     for (Permission other :
@@ -81,8 +81,8 @@ final class Doorkeeper {
         : null;
   }
 
-  private static <T> T granted(Answer<T> answer) throws RefusedException {
-    return switch (answer) {
+  private static <T> T valueOrThrow(Answer<T> result) throws RefusedException {
+    return switch (result) {
       case Answer.Granted<T>(T value) -> value;
       case Answer.Denied<T>(Problem problem) -> throw Refusal.of(problem).asException();
     };

@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the framework's own errors, and faults that no call expects, as problems. */
+/**
+ * Converts Micronaut's own errors and unexpected exceptions into problem responses.
+ */
 @Singleton
 public final class Errors
     implements ErrorResponseProcessor<byte[]>, ExceptionHandler<Throwable, MutableHttpResponse<?>> {
@@ -30,11 +32,11 @@ public final class Errors
   private static final int REASON_LENGTH_MAX = 200;
 
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  Errors(Exchanges exchanges, Answers answers) {
+  Errors(Exchanges exchanges, Answers responses) {
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Override
@@ -44,11 +46,11 @@ public final class Errors
     EdgeProblem problem = problemOf(request, response.code());
     Exchange exchange = exchanges.of(request);
     if (problem == EdgeProblem.INTERNAL_ERROR) {
-      return answers.told(exchange, answers.problem(exchange, fault(exchange), response));
+      return responses.told(exchange, responses.problem(exchange, internalError(exchange), response));
     }
     String detail =
         switch (problem) {
-          case PATH_NOT_FOUND -> nothingAt(request.getPath());
+          case PATH_NOT_FOUND -> notFoundDetail(request.getPath());
           case METHOD_NOT_ALLOWED ->
               Refusal.methodNotAllowed(
                       request.getMethodName(), request.getPath(), allowed(response))
@@ -64,9 +66,9 @@ public final class Errors
               NOT_ACCEPTABLE,
               ENCODING_NOT_SUPPORTED,
               INTERNAL_ERROR ->
-              malformation(error);
+              malformedDetail(error);
         };
-    return answers.told(exchange, answers.problem(exchange, Refusal.of(problem, detail), response));
+    return responses.told(exchange, responses.problem(exchange, Refusal.of(problem, detail), response));
   }
 
   @Override
@@ -75,55 +77,63 @@ public final class Errors
     Exchange exchange = exchanges.of(request);
     try (var _ = new LoggedAs(exchange)) {
       if (cause instanceof IOException) {
-        LOG.debug("the body of request {} did not come", exchange.id(), cause);
+        LOG.debug("the body of request {} was not received", exchange.id(), cause);
         Refusal refusal =
             cause instanceof BrokenBodyException
                 ? Refusal.brokenBody()
                 : Refusal.of(
-                    EdgeProblem.REQUEST_MALFORMED, "the connection ended before the body did");
-        return answers
-            .told(exchange, answers.problem(exchange, refusal))
+                    EdgeProblem.REQUEST_MALFORMED, "the connection closed before the body was complete");
+        return responses
+            .told(exchange, responses.problem(exchange, refusal))
             .header(HttpHeaders.CONNECTION, "close");
       }
       report(exchange.id(), request.getMethodName(), request.getPath(), cause);
     }
-    return answers.told(exchange, answers.problem(exchange, fault(exchange)));
+    return responses.told(exchange, responses.problem(exchange, internalError(exchange)));
   }
 
-  /** The framework's routes take these characters in a name only if they are encoded. */
-  private static String nothingAt(String path) {
+  /**
+   * Builds the 404 detail. Micronaut's routes match +, &amp; and ; only if they are percent-encoded.
+   */
+  private static String notFoundDetail(String path) {
     String detail = "there is nothing at " + path;
     return path.matches(".*[+&;].*")
         ? detail + "; write +, & and ; in a name as %2B, %26 and %3B"
         : detail;
   }
 
-  private static Refusal fault(Exchange exchange) {
+  private static Refusal internalError(Exchange exchange) {
     HttpMethod method = exchange.request().getMethod();
     return Refusal.fault(exchange.id(), method == HttpMethod.GET || method == HttpMethod.HEAD);
   }
 
-  /** Writes into the log what went wrong in this node. */
+  /**
+   * Logs an internal error.
+   */
   public static void report(String requestId, String method, String path, Throwable cause) {
-    LOG.error("request {} ({} {}) failed by a fault of this node", requestId, method, path, cause);
+    LOG.error("request {} ({} {}) failed with an internal error", requestId, method, path, cause);
   }
 
   private static EdgeProblem problemOf(HttpRequest<?> request, int status) {
-    return switch (undecodable(request)) {
+    return switch (decodeFailure(request)) {
       case TooLongHttpLineException _ -> EdgeProblem.URI_TOO_LONG;
       case TooLongHttpHeaderException _ -> EdgeProblem.HEADERS_TOO_LARGE;
       case null, default -> EdgeProblem.ofStatus(status);
     };
   }
 
-  /** Why the request line or the headers could not be read; null if they could. */
-  private static @Nullable Throwable undecodable(HttpRequest<?> request) {
+  /**
+   * Returns why the request line or headers could not be decoded, or null if they could.
+   */
+  private static @Nullable Throwable decodeFailure(HttpRequest<?> request) {
     return request instanceof NettyHttpRequest<?> netty
         ? netty.getNativeRequest().decoderResult().cause()
         : null;
   }
 
-  /** The framework gives one header a method, in no order. */
+  /**
+   * Merges Micronaut's {@code Allow} headers, one per method and unordered, into one sorted list.
+   */
   private static String allowed(MutableHttpResponse<?> response) {
     String methods =
         response.getHeaders().getAll(HttpHeaders.ALLOW).stream()
@@ -136,11 +146,11 @@ public final class Errors
     return methods;
   }
 
-  private static String malformation(ErrorContext error) {
-    Throwable undecodable = undecodable(error.getRequest());
+  private static String malformedDetail(ErrorContext error) {
+    Throwable decodeFailure = decodeFailure(error.getRequest());
     String reason =
-        undecodable != null
-            ? String.valueOf(undecodable.getMessage())
+        decodeFailure != null
+            ? String.valueOf(decodeFailure.getMessage())
             : error.getErrors().stream().map(Error::getMessage).collect(Collectors.joining("; "));
     return "the request is not valid HTTP/1.1: "
         + reason.substring(0, Math.min(reason.length(), REASON_LENGTH_MAX));

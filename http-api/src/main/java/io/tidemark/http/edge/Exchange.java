@@ -6,25 +6,30 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request, and on whose behalf it is made.
- *
- * @param traceparent W3C Trace Context; null if there was none, or none that is well-formed
- * @param startNanos of the ticker
+ * An HTTP request together with its caller and request id.
+ * @param traceparent the W3C Trace Context header; null if absent or malformed
+ * @param startNanos the {@link Ticker} reading when the request arrived
  */
 public record Exchange(
     HttpRequest<?> request, RequestContext context, @Nullable String traceparent, long startNanos) {
 
-  /** Taken from the caller or made; in the answer and in the logs. */
+  /**
+   * Returns the request id, supplied by the client or generated. It appears in the response and logs.
+   */
   public String id() {
     return context.requestId();
   }
 
-  /** The same request, now that it is known who makes it. */
-  Exchange by(RequestContext known) {
-    return new Exchange(request, known, traceparent, startNanos);
+  /**
+   * Returns a copy with the authenticated caller.
+   */
+  Exchange by(RequestContext authenticated) {
+    return new Exchange(request, authenticated, traceparent, startNanos);
   }
 
-  /** A query parameter. */
+  /**
+   * Returns a query parameter, and rejects the request if it is repeated.
+   */
   public Optional<String> parameter(String name) throws RefusedException {
     var values = request.getParameters().getAll(name);
     if (values.size() > 1) {

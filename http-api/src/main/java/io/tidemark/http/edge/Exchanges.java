@@ -15,128 +15,145 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs calls: on the event loop, or on a virtual thread if they may block; with the request's
- * identity in the logging context, and a refusal turned into its answer.
+ * Runs request handlers, on the event loop or, if they may block, on a virtual thread. Puts the request id into the logging context, checks access, and converts a {@link RefusedException} into an error response.
  */
 @Singleton
 public final class Exchanges {
 
   private static final byte[] NO_BODY = new byte[0];
 
-  /** Under which a request keeps what is known of it. */
+  /**
+   * The request attribute that holds the {@link Exchange}.
+   */
   static final String ATTRIBUTE = Exchange.class.getName();
 
   private final RequestIds requestIds;
-  private final Doorkeeper doorkeeper;
+  private final Doorkeeper authentication;
   private final QueryCheck queryCheck;
-  private final Answers answers;
+  private final Answers responses;
   private final Ticker ticker;
-  private final WaitingCalls waitingCalls;
+  private final WaitingCalls executor;
 
   Exchanges(
       RequestIds requestIds,
-      Doorkeeper doorkeeper,
+      Doorkeeper authentication,
       QueryCheck queryCheck,
-      Answers answers,
+      Answers responses,
       Ticker ticker,
-      WaitingCalls waitingCalls) {
-    this.waitingCalls = waitingCalls;
+      WaitingCalls executor) {
+    this.executor = executor;
     this.requestIds = requestIds;
-    this.doorkeeper = doorkeeper;
+    this.authentication = authentication;
     this.queryCheck = queryCheck;
-    this.answers = answers;
+    this.responses = responses;
     this.ticker = ticker;
   }
 
-  /** A call that is answered at once. */
+  /**
+   * A handler that returns a complete response.
+   */
   @FunctionalInterface
   public interface Call {
-    /** Answers. */
+    /**
+     * Handles the request.
+     */
     HttpResponse<byte[]> answer(Exchange exchange) throws RefusedException;
   }
 
-  /** A call whose answer is streamed. */
+  /**
+   * A handler that returns a streamed response.
+   */
   @FunctionalInterface
   public interface StreamCall {
-    /** Answers. */
+    /**
+     * Handles the request.
+     */
     HttpResponse<?> answer(Exchange exchange) throws RefusedException;
   }
 
-  /** A call that has a body. */
+  /**
+   * A handler for a request with a body.
+   */
   @FunctionalInterface
   public interface BodyCall {
     /**
-     * Answers. May block.
-     *
-     * @param body all of it; empty if there was none
+     * Handles the request. May block.
+     * @param body the whole body; empty if there was none
      */
     HttpResponse<byte[]> answer(Exchange exchange, byte[] body) throws RefusedException;
   }
 
-  /** Runs a call that doesn't block, and that anybody may make, on the calling thread. */
-  public HttpResponse<byte[]> now(HttpRequest<?> request, Call call) {
-    return answered(of(request), call);
+  /**
+   * Runs a non-blocking handler of a public route on the calling thread.
+   */
+  public HttpResponse<byte[]> now(HttpRequest<?> request, Call handler) {
+    return respond(of(request), handler);
   }
 
-  /** Runs a call on a virtual thread. */
-  public CompletionStage<HttpResponse<byte[]>> blocking(HttpRequest<?> request, Call call) {
-    return blocking(of(request), call);
+  /**
+   * Runs a handler on a virtual thread.
+   */
+  public CompletionStage<HttpResponse<byte[]>> blocking(HttpRequest<?> request, Call handler) {
+    return blocking(of(request), handler);
   }
 
-  private CompletionStage<HttpResponse<byte[]>> blocking(Exchange exchange, Call call) {
-    return waitingCalls.run(
-        () -> answered(exchange, call),
-        problem -> answers.told(exchange, answers.problem(exchange, Refusal.of(problem))));
+  private CompletionStage<HttpResponse<byte[]>> blocking(Exchange exchange, Call handler) {
+    return executor.run(
+        () -> respond(exchange, handler),
+        problem -> responses.told(exchange, responses.problem(exchange, Refusal.of(problem))));
   }
 
-  /** Runs a call whose answer is streamed, on a virtual thread. */
-  public CompletionStage<HttpResponse<?>> streamed(HttpRequest<?> request, StreamCall call) {
+  /**
+   * Runs a streaming handler on a virtual thread.
+   */
+  public CompletionStage<HttpResponse<?>> streamed(HttpRequest<?> request, StreamCall handler) {
     AtomicReference<@Nullable HttpResponse<?>> stream = new AtomicReference<>();
     Exchange exchange = of(request);
     return blocking(
             exchange,
             e -> {
-              stream.set(call.answer(e));
+              stream.set(handler.answer(e));
               return HttpResponse.ok();
             })
-        .thenApply(answer -> Objects.requireNonNullElse(stream.get(), answer));
+        .thenApply(response -> Objects.requireNonNullElse(stream.get(), response));
   }
 
   /**
-   * Runs a call on a virtual thread when all of its body is there. The server bounds the size of
-   * the body.
+   * Runs a handler on a virtual thread once the whole body has arrived. The server limits the size of the body.
    */
-  public CompletionStage<HttpResponse<byte[]>> withBody(HttpRequest<?> request, BodyCall call) {
+  public CompletionStage<HttpResponse<byte[]>> withBody(HttpRequest<?> request, BodyCall handler) {
     Exchange exchange = of(request);
     ByteBody body = ((ServerHttpRequest<?>) request).byteBody();
     if (body.expectedLength().orElse(-1) == 0) {
-      return blocking(exchange, NO_BODY, call);
+      return blocking(exchange, NO_BODY, handler);
     }
     return body.split(ByteBody.SplitBackpressureMode.FASTEST)
         .buffer()
         .thenCompose(
             available -> {
               try (available) {
-                return blocking(exchange, available.toByteArray(), call);
+                return blocking(exchange, available.toByteArray(), handler);
               }
             });
   }
 
-  /** The identity of a request; made when first asked for. */
+  /**
+   * Returns the exchange of a request, creating it on first use.
+   */
   Exchange of(HttpRequest<?> request) {
     return request
         .getAttribute(ATTRIBUTE, Exchange.class)
         .orElseGet(
             () -> {
               String id = requestIds.of(request.getHeaders().get(Answers.REQUEST_ID));
-              Exchange made =
+              Exchange created =
                   new Exchange(
                       request,
                       RequestContexts.ANYONE.named(id),
                       TraceContext.wellFormed(request.getHeaders().get(TraceContext.HEADER)),
                       ticker.nanos());
-              request.setAttribute(ATTRIBUTE, made);
-              return made;
+              request.setAttribute(ATTRIBUTE, created);
+              return created;
             });
   }
 
@@ -153,20 +170,20 @@ public final class Exchanges {
     }
   }
 
-  private HttpResponse<byte[]> answered(Exchange exchange, Call call) {
+  private HttpResponse<byte[]> respond(Exchange exchange, Call handler) {
     try (var _ = new LoggedAs(exchange)) {
-      return answers.told(exchange, granted(exchange, call));
+      return responses.told(exchange, authorizeAndRun(exchange, handler));
     }
   }
 
-  private HttpResponse<byte[]> granted(Exchange exchange, Call call) {
+  private HttpResponse<byte[]> authorizeAndRun(Exchange exchange, Call handler) {
     try {
-      Exchange admitted = doorkeeper.admit(exchange);
+      Exchange admitted = authentication.admit(exchange);
       exchange.request().setAttribute(ATTRIBUTE, admitted);
       checkQuery(exchange.request());
-      return call.answer(admitted);
+      return handler.answer(admitted);
     } catch (RefusedException e) {
-      return answers.problem(exchange, e.refusal());
+      return responses.problem(exchange, e.refusal());
     }
   }
 
@@ -183,12 +200,12 @@ public final class Exchanges {
   }
 
   private CompletionStage<HttpResponse<byte[]>> blocking(
-      Exchange exchange, byte[] body, BodyCall call) {
+      Exchange exchange, byte[] body, BodyCall handler) {
     return blocking(
         exchange,
         e -> {
           requireReadable(e, body);
-          return call.answer(e, body);
+          return handler.answer(e, body);
         });
   }
 }

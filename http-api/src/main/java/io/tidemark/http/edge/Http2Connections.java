@@ -17,8 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends connections that speak HTTP/2, or may yet. The framework leaves silent ones open for good,
- * and when the server stops it tells their clients to go away and waits until they do.
+ * Closes connections that use HTTP/2 or may still negotiate it. Micronaut leaves idle ones open indefinitely, and on shutdown it sends GOAWAY and waits for the clients to disconnect.
  */
 public final class Http2Connections implements NettyServerCustomizer {
 
@@ -27,7 +26,9 @@ public final class Http2Connections implements NettyServerCustomizer {
   private final ChannelGroup open;
   private final @Nullable Channel connection;
 
-  /** For a server. */
+  /**
+   * Creates the instance for one server.
+   */
   public Http2Connections() {
     this(new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true), null);
   }
@@ -37,46 +38,56 @@ public final class Http2Connections implements NettyServerCustomizer {
     this.connection = connection;
   }
 
-  /** Closes each as soon as its requests are answered; returns at once. */
+  /**
+   * Closes each connection once its requests have completed. Returns immediately.
+   */
   public void close() {
     var _ = open.close();
   }
 
-  /** A stream is its connection's. */
+  /**
+   * A stream shares the instance of its connection.
+   */
   @Override
   public NettyServerCustomizer specializeForChannel(Channel channel, ChannelRole role) {
     return role == ChannelRole.CONNECTION ? new Http2Connections(open, channel) : this;
   }
 
-  /** Over TLS it is known by now what the connection speaks. */
+  /**
+   * With TLS, the protocol has been negotiated by now.
+   */
   @Override
   public void onInitialPipelineBuilt() {
     if (connection != null) {
       connection
           .pipeline()
-          .addAfter(ChannelPipelineCustomizer.HANDLER_IDLE_STATE, "ending", new Ending());
-      keep(connection);
+          .addAfter(ChannelPipelineCustomizer.HANDLER_IDLE_STATE, "ending", new IdleCloser());
+      track(connection);
     }
   }
 
-  /** In clear text it is known with the first request. */
+  /**
+   * Without TLS, the protocol is known only after the first request.
+   */
   @Override
   public void onStreamPipelineBuilt() {
     if (connection != null) {
-      keep(connection);
+      track(connection);
     }
   }
 
-  private void keep(Channel channel) {
+  private void track(Channel channel) {
     Http2ConnectionHandler http2 = channel.pipeline().get(Http2ConnectionHandler.class);
     if (http2 != null && open.add(channel)) {
-      // How long a close waits for answers; by default it does not.
+      // How long a close waits for pending responses. By default it does not wait.
       http2.gracefulShutdownTimeoutMillis(ServerBounds.IDLE_MILLIS_MAX);
     }
   }
 
-  /** Closes a connection that is silent or broken, unless the framework does: it sees to HTTP/1. */
-  private static final class Ending extends ChannelInboundHandlerAdapter {
+  /**
+   * Closes idle or broken connections, except HTTP/1 connections, which Micronaut handles.
+   */
+  private static final class IdleCloser extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
@@ -89,7 +100,9 @@ public final class Http2Connections implements NettyServerCustomizer {
       }
     }
 
-    /** Clients go as they like, and nobody behind this would say so but as a warning. */
+    /**
+     * Client disconnects are normal, but later handlers would log them as warnings.
+     */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
       if (cause instanceof IOException && !isHttp1(context)) {

@@ -5,24 +5,29 @@ import io.tidemark.node.service.Repetition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the header by which a request is known if it is made again: quoted or bare. */
+/**
+ * Parses the {@code Idempotency-Key} header, whose value may be quoted or bare.
+ */
 public final class IdempotencyKey {
 
   public static final AsciiString NAME = AsciiString.cached("Idempotency-Key");
 
-  /** Tells that the IDs were issued before. */
+  /**
+   * Marks a response as the replayed result of an earlier request.
+   */
   public static final AsciiString REPLAYED = AsciiString.cached("Idempotent-Replayed");
 
-  /** Tells until when the same request gets the same IDs. */
+  /**
+   * Reports until when a retry returns the same IDs.
+   */
   public static final AsciiString EXPIRES = AsciiString.cached("Idempotency-Expires");
 
   private IdempotencyKey() {}
 
   /**
-   * Reads the key of a request.
-   *
-   * @param values of the header
-   * @return null if there are none
+   * Parses the idempotency key of a request.
+   * @param values the values of the header
+   * @return null if the header is absent
    */
   public static Repetition.@Nullable ByKey of(List<String> values) throws RefusedException {
     if (values.isEmpty()) {
@@ -37,7 +42,7 @@ public final class IdempotencyKey {
         || !key.chars().allMatch(c -> c > ' ' && c < 0x7F)) {
       throw Refusal.invalid(
               NAME.toString(),
-              "must be one text of 1 to %d visible ASCII characters"
+              "must be a single value of 1 to %d visible ASCII characters"
                   .formatted(Repetition.LENGTH_MAX))
           .asException();
     }

@@ -13,8 +13,7 @@ import jakarta.inject.Inject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps web pages from a node that runs on the machine of whoever looks at them, as the framework
- * does; but lets those through that the node's operator allows.
+ * Keeps Micronaut's protection against web pages that call a node on localhost, but exempts the origins that the operator allows.
  */
 @Replaces(CorsFilter.class)
 @ServerFilter(Filter.MATCH_ALL_PATTERN)
@@ -22,7 +21,9 @@ public class LocalNodeFilter extends CorsFilter {
 
   private final CrossOrigin crossOrigin;
 
-  /** As the framework makes its own. */
+  /**
+   * Takes the dependencies of the filter that it replaces, and the CORS policy.
+   */
   @Inject
   public LocalNodeFilter(
       HttpServerConfiguration.CorsConfiguration configuration,

@@ -3,14 +3,16 @@ package io.tidemark.http.edge;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
-/** Puts a request's identity into every log line of this thread until closed. */
+/**
+ * Adds the request id and trace context to this thread's log lines until closed.
+ */
 public final class LoggedAs implements AutoCloseable {
 
   private final boolean traced;
 
   /**
-   * @param requestId as the answer tells it
-   * @param traceparent null if there was none
+   * Enters the logging context.
+   * @param traceparent null if the request has none
    */
   public LoggedAs(String requestId, @Nullable String traceparent) {
     traced = traceparent != null;

@@ -7,9 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * What a caller needs for a route. Every route has this or {@link ForAnyone}; one with neither is
- * refused to everybody. If the permission is about namespaces and the path has a {@code name}, it
- * is needed for that one.
+ * Declares the permission that a route requires. Every route must have this or {@link ForAnyone}; a route with neither rejects all requests. For a namespace permission, the path variable {@code name}, if present, is the namespace checked.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

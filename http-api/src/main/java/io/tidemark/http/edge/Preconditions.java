@@ -13,25 +13,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code If-Match} and {@code If-None-Match} (RFC 9110 section 13.1), mostly of a change. An entity
- * tag is a namespace's generation.
+ * The {@code If-Match} and {@code If-None-Match} conditions of a request (RFC 9110 section 13.1). The entity tag is a namespace's generation.
  */
 public sealed interface Preconditions {
 
   /** The most entity tags that one request may list. */
   int TAGS_MAX = 16;
 
-  /** A condition that can be checked where the change is decided. */
+  /**
+   * A single condition, which the state machine checks atomically with the change.
+   */
   record One(Precondition precondition) implements Preconditions {}
 
   /** The namespace must be at one of these generations. */
   record OneOf(NavigableSet<Long> generations) implements Preconditions {}
 
   /**
-   * Reads the headers.
-   *
-   * @param ifMatch the header's lines
-   * @param ifNoneMatch the header's lines
+   * Parses the values of the two headers.
    */
   static Preconditions parse(List<String> ifMatch, List<String> ifNoneMatch)
       throws RefusedException {
@@ -49,7 +47,7 @@ public sealed interface Preconditions {
     if (generations.isEmpty()) {
       // A weak tag never matches in If-Match, which compares strongly.
       throw unmet(
-          "If-Match: %s can match no generation; give the ETag of the last answer as it was"
+          "If-Match: %s can match no generation; send the ETag of the last response unchanged"
               .formatted(header));
     }
     return generations.size() == 1
@@ -58,9 +56,8 @@ public sealed interface Preconditions {
   }
 
   /**
-   * Whether the caller of a read has this answer already, by its {@code If-None-Match}.
-   *
-   * @param tag of the answer; null if it has none
+   * Returns whether a GET or HEAD request's {@code If-None-Match} matches the response.
+   * @param tag the response's entity tag, or null
    */
   static boolean isKnown(HttpRequest<?> request, @Nullable String tag) {
     if (tag == null
@@ -70,12 +67,14 @@ public sealed interface Preconditions {
     return request.getHeaders().getAll(HttpHeaders.IF_NONE_MATCH).stream()
         .flatMap(line -> Stream.of(line.split(",", -1)))
         .map(String::strip)
-        // A weak tag, such as a proxy makes of ours, is good enough here.
+        // Weak comparison applies here, and a proxy may have weakened our tag.
         .map(known -> known.startsWith("W/") ? known.substring(2) : known)
         .anyMatch(known -> known.equals("*") || known.equals(tag));
   }
 
-  /** The refusal of a change whose condition does not hold. */
+  /**
+   * Returns the exception for a failed precondition.
+   */
   static RefusedException unmet(String detail) {
     return Refusal.of(Problem.refused(Problem.Code.PRECONDITION_FAILED, detail)).asException();
   }
@@ -93,7 +92,9 @@ public sealed interface Preconditions {
     return new One(new Precondition.Absent());
   }
 
-  /** The strong tags of a list that are generations; others match nothing. */
+  /**
+   * Returns the generations among the strong tags of a list. Other tags match nothing.
+   */
   private static NavigableSet<Long> generations(String header) throws RefusedException {
     NavigableSet<Long> generations = new TreeSet<>();
     int tags = 0;

@@ -4,15 +4,16 @@ import io.tidemark.node.service.Problem;
 import java.util.Locale;
 
 /**
- * A kind of problem, as RFC 9457 tells it.
- *
+ * An RFC 9457 problem type.
  * @param code stable, in snake_case
- * @param status of the answer
+ * @param status the HTTP status
  * @param title the same for every problem of this type
  */
 public record ProblemType(String code, int status, String title) {
 
-  /** The problem type of a code of the node: the one place that gives codes a status. */
+  /**
+   * Returns the problem type for a node's error code. This is the only mapping to HTTP statuses.
+   */
   static ProblemType of(Problem.Code code) {
     return switch (code) {
       case NAMESPACE_NOT_FOUND -> named(code.name(), 404, "Namespace not found");
@@ -67,8 +68,8 @@ public record ProblemType(String code, int status, String title) {
       case NOT_READY -> named(code.name(), 503, "Not ready");
       case SNAPSHOT_FAILED -> named(code.name(), 503, "Snapshot failed");
       case BACKUP_FAILED -> named(code.name(), 503, "Backup failed");
-      // Not 429: it is this node that is busy, not this caller that asks too often, and another
-      // node may well answer.
+      // Not 429: the node is busy, the client has not exceeded a limit, and another node may
+      // succeed.
       case OVERLOADED -> named(code.name(), 503, "Overloaded");
       case SEQUENCE_EXHAUSTED -> named(code.name(), 507, "Sequence exhausted");
       case LAYOUT_EXHAUSTED -> named(code.name(), 507, "Layout exhausted");
@@ -81,7 +82,7 @@ public record ProblemType(String code, int status, String title) {
   }
 
   /**
-   * The {@code type} member: the same from every node and every version, to compare, not to open.
+   * Returns the {@code type} member: an identifier, not a link, that is stable across nodes and versions.
    */
   String uri() {
     return "urn:tidemark:problem:" + code;

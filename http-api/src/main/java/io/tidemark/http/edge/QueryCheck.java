@@ -2,7 +2,9 @@ package io.tidemark.http.edge;
 
 import java.util.Set;
 
-/** Refuses query parameters that a caller expects to have an effect which they wouldn't have. */
+/**
+ * Rejects query parameters that a client would expect to have an effect but the route ignores.
+ */
 public interface QueryCheck {
 
   /**

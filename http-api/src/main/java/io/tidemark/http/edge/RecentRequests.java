@@ -9,25 +9,27 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Predicate;
 
 /**
- * The latest answers of this process, in memory: all but those to {@code POST /generate}, of which
- * it keeps the refusals. Safe for use by many threads.
+ * An in-memory ring buffer of the latest requests. For {@code POST /generate} it records only failures. Thread-safe.
  */
 public final class RecentRequests {
 
-  /** How many are kept. */
+  /**
+   * The capacity of the buffer.
+   */
   static final int SIZE = 10_000;
 
-  /** Those of the process. */
+  /**
+   * The process-wide instance.
+   */
   public static final RecentRequests PROCESS = new RecentRequests();
 
-  private final AtomicReferenceArray<Request> kept = new AtomicReferenceArray<>(SIZE);
+  private final AtomicReferenceArray<Request> buffer = new AtomicReferenceArray<>(SIZE);
   private final AtomicLong count = new AtomicLong();
 
   /**
-   * An answered request.
-   *
-   * @param micros from the request to the answer; -1 if nobody measured it
-   * @param principal who asked; may be empty
+   * A completed request.
+   * @param micros the time from request to response; -1 if not measured
+   * @param principal the caller; may be empty
    */
   public record Request(
       Instant time,
@@ -38,25 +40,31 @@ public final class RecentRequests {
       int status,
       long micros) {
 
-    /** Redacts when it is read, which is rare: a caller may have put a key where its id belongs. */
+    /**
+     * Returns the path with secrets redacted, since a client may have sent a key in place of its id. Redacting here is cheaper than on write, because reads are rare.
+     */
     @Override
     public String path() {
       return Redaction.apply(path);
     }
   }
 
-  /** Takes note of an answer. */
+  /**
+   * Records a request.
+   */
   public void note(Request request) {
-    kept.set((int) (count.getAndIncrement() % SIZE), request);
+    buffer.set((int) (count.getAndIncrement() % SIZE), request);
   }
 
-  /** Some of them, the latest first. */
-  public List<Request> latest(Predicate<Request> wanted, int limit) {
+  /**
+   * Returns up to {@code limit} matching requests, newest first.
+   */
+  public List<Request> latest(Predicate<Request> filter, int limit) {
     List<Request> latest = new ArrayList<>();
     long end = count.get();
     for (long i = end - 1; i >= Math.max(0, end - SIZE) && latest.size() < limit; i--) {
-      Request request = kept.get((int) (i % SIZE));
-      if (request != null && wanted.test(request)) {
+      Request request = buffer.get((int) (i % SIZE));
+      if (request != null && filter.test(request)) {
         latest.add(request);
       }
     }

@@ -9,11 +9,10 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Why a call is not granted, as it will be told.
- *
- * @param effect whether anything may have happened
- * @param retryable whether the same call may simply be made again, and can succeed then
- * @param retryAfterSeconds 0 if that can't be said
+ * An error as it is reported to an HTTP client.
+ * @param effect whether the request may have taken effect
+ * @param retryable whether the same request can safely be retried and may then succeed
+ * @param retryAfterSeconds 0 if unknown
  */
 public record Refusal(
     ProblemType type,
@@ -23,7 +22,9 @@ public record Refusal(
     int retryAfterSeconds,
     List<FieldFault> faults) {
 
-  /** What a refusal is told as. */
+  /**
+   * The media type of error responses.
+   */
   public static final String MEDIA_TYPE = "application/problem+json";
 
   private static final int LENGTH_GUESS = 512;
@@ -32,7 +33,9 @@ public record Refusal(
     faults = List.copyOf(faults);
   }
 
-  /** A refusal by the node. */
+  /**
+   * Converts an error from the node's services.
+   */
   public static Refusal of(Problem problem) {
     return new Refusal(
         ProblemType.of(problem.code()),
@@ -43,73 +46,87 @@ public record Refusal(
         problem.faults());
   }
 
-  /** A refusal by this module; nothing happened, and the same call will be refused again. */
+  /**
+   * Returns an error of the HTTP layer. The request had no effect, and a retry would fail too.
+   */
   public static Refusal of(EdgeProblem problem, String detail) {
     return new Refusal(problem.type(), detail, Effect.REFUSED, false, 0, List.of());
   }
 
-  /** A refusal because of fields or parameters. */
+  /**
+   * Returns the error for invalid fields or parameters.
+   */
   public static Refusal invalid(List<FieldFault> faults) {
     return new Refusal(
         EdgeProblem.REQUEST_INVALID.type(), sentence(faults), Effect.REFUSED, false, 0, faults);
   }
 
   /**
-   * A fault of this node. Whether it left something behind is not known, unless the call changes
-   * nothing.
+   * Returns an internal error. Its effect is unknown, unless the request is a read.
    */
   public static Refusal fault(String requestId, boolean reads) {
     return new Refusal(
         EdgeProblem.INTERNAL_ERROR.type(),
-        "this node failed; its log says more about request " + requestId,
+        "internal error; see this node's log for request " + requestId,
         reads ? Effect.REFUSED : Effect.UNKNOWN,
         reads,
         0,
         List.of());
   }
 
-  /** A method that a path has not. */
+  /**
+   * Returns the error for a method that the path does not support.
+   */
   public static Refusal methodNotAllowed(String method, String path, String allowed) {
     return of(
         EdgeProblem.METHOD_NOT_ALLOWED,
-        "%s is not possible at %s, only %s".formatted(method, path, allowed));
+        "%s is not allowed for %s; use %s".formatted(method, path, allowed));
   }
 
-  /** A body over the bound. */
+  /**
+   * Returns the error for a body over the size limit.
+   */
   public static Refusal bodyTooLarge() {
     return of(
         EdgeProblem.BODY_TOO_LARGE,
         "the body is larger than %d bytes".formatted(ServerBounds.BODY_BYTES_MAX));
   }
 
-  /** A body that is not in the form that its headers say. */
+  /**
+   * Returns the error for a body that does not match the framing in its headers.
+   */
   public static Refusal brokenBody() {
     return of(
         EdgeProblem.REQUEST_MALFORMED,
         "the body is not valid HTTP/1.1: its transfer coding is broken");
   }
 
-  /** Faults for people. */
+  /**
+   * Joins field errors into one human-readable message.
+   */
   public static String sentence(List<FieldFault> faults) {
     return faults.stream()
         .map(fault -> fault.field() + " " + fault.detail())
         .collect(Collectors.joining("; "));
   }
 
-  /** A refusal because of one field or parameter. */
+  /**
+   * Returns the error for one invalid field or parameter.
+   */
   public static Refusal invalid(String field, String detail) {
     return invalid(List.of(new FieldFault(field, detail)));
   }
 
-  /** The {@code Retry-After} header of a refusal that has one: in seconds. */
+  /**
+   * Returns the {@code Retry-After} value in seconds, at least 1.
+   */
   public String retryAfter() {
     return String.valueOf(Math.max(1, retryAfterSeconds));
   }
 
   /**
-   * The body of the answer (RFC 9457).
-   *
-   * @param repeatable whether the call does no harm if it takes effect twice
+   * Returns the response body (RFC 9457).
+   * @param repeatable whether it is harmless if the request takes effect twice
    */
   public byte[] json(String requestId, boolean repeatable) {
     return JsonWriting.object(
@@ -137,7 +154,9 @@ public record Refusal(
         });
   }
 
-  /** The exception that ends the call with this refusal. */
+  /**
+   * Returns an exception that fails the request with this error.
+   */
   public RefusedException asException() {
     return new RefusedException(this);
   }

@@ -11,35 +11,43 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A line for each refusal that is no fault of the caller's: the first few of each kind in a second,
- * and then how many more there were. Safe for use by many threads.
+ * Logs server-side errors, with a rate limit: the first few per code and second, then a count of the rest. Thread-safe.
  */
 public final class RefusalLog {
 
-  /** Lines of one kind in a second; what comes on top is only counted. */
+  /**
+   * Lines per code and second. Further errors are only counted.
+   */
   static final int LINES_MAX = 3;
 
   private static final Logger LOG = LoggerFactory.getLogger(RefusalLog.class);
 
   private static final int SERVER_FAULT = 500;
 
-  /** Of the status 5xx all the same, but about what was asked for. */
-  private static final Set<String> OF_THE_RULE = Set.of("sequence_exhausted", "layout_exhausted");
+  /**
+   * Codes that have a 5xx status but are caused by the namespace's rule.
+   */
+  private static final Set<String> CAUSED_BY_RULE = Set.of("sequence_exhausted", "layout_exhausted");
 
-  /** What is told of at length, with its cause, where it is caught. */
-  private static final String TOLD_ELSEWHERE = EdgeProblem.INTERNAL_ERROR.type().code();
+  /**
+   * Internal errors are logged with their cause where they are caught.
+   */
+  private static final String LOGGED_ELSEWHERE = EdgeProblem.INTERNAL_ERROR.type().code();
 
   private static final RefusalLog PROCESS =
       new RefusalLog(CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS), LOG::warn);
 
-  /** Refusals of each kind since the first one of the last second. */
-  private final ConcurrentHashMap<String, Integer> running = new ConcurrentHashMap<>();
+  /**
+   * The number of errors per code in its current one-second interval.
+   */
+  private final ConcurrentHashMap<String, Integer> counts = new ConcurrentHashMap<>();
 
   private final Executor afterASecond;
   private final Consumer<String> lines;
 
   /**
-   * @param afterASecond runs what it is given a second later
+   * Creates a log.
+   * @param afterASecond runs each task one second later
    */
   RefusalLog(Executor afterASecond, Consumer<String> lines) {
     this.afterASecond = afterASecond;
@@ -47,9 +55,8 @@ public final class RefusalLog {
   }
 
   /**
-   * Writes the line of a refusal, if it is to have one.
-   *
-   * @param traceparent null if there was none
+   * Logs an error if it is server-side and within the rate limit.
+   * @param traceparent null if the request has none
    */
   public static void write(
       Refusal refusal, String method, String path, String requestId, @Nullable String traceparent) {
@@ -58,17 +65,19 @@ public final class RefusalLog {
     }
   }
 
-  /** Whether the same request might have been granted by a cluster that is well. */
+  /**
+   * Returns whether a healthy cluster might have served the same request.
+   */
   static boolean isServersFault(ProblemType type) {
     return type.status() >= SERVER_FAULT
-        && !OF_THE_RULE.contains(type.code())
-        && !type.code().equals(TOLD_ELSEWHERE);
+        && !CAUSED_BY_RULE.contains(type.code())
+        && !type.code().equals(LOGGED_ELSEWHERE);
   }
 
   void note(
       Refusal refusal, String method, String path, String requestId, @Nullable String traceparent) {
     String code = refusal.type().code();
-    int number = running.merge(code, 1, Integer::sum);
+    int number = counts.merge(code, 1, Integer::sum);
     if (number == 1) {
       afterASecond.execute(() -> end(code));
     }
@@ -82,7 +91,7 @@ public final class RefusalLog {
   }
 
   private void end(String code) {
-    Integer refusals = running.remove(code);
+    Integer refusals = counts.remove(code);
     if (refusals != null && refusals > LINES_MAX) {
       lines.accept(
           "refused %d more requests with %s within a second".formatted(refusals - LINES_MAX, code));

@@ -1,9 +1,7 @@
 package io.tidemark.http.edge;
 
 /**
- * Ends a call with a refusal. Checked, so that the compiler knows who answers it, and without a
- * stack trace: it is an expected result that travels as an exception only because a framework calls
- * us.
+ * Fails a request with an error response. It is checked so that the compiler enforces handling. It has no stack trace, because it is an expected result that is only thrown to get out of a framework callback.
  */
 public final class RefusedException extends Exception {
 
@@ -16,7 +14,9 @@ public final class RefusedException extends Exception {
     this.refusal = refusal;
   }
 
-  /** Why. */
+  /**
+   * Returns the error to report.
+   */
   public Refusal refusal() {
     return refusal;
   }

@@ -17,50 +17,55 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says on whose behalf requests are made that are answered before the framework's router, from
- * memory. Safe for use by many threads.
+ * Identifies the caller, from memory, for requests that are handled before Micronaut's router. Thread-safe.
  */
 @Singleton
 public final class RequestContexts {
 
-  /** Whoever asks while access is open, and shows nothing. */
+  /**
+   * The context of an anonymous request while access is open.
+   */
   public static final RequestContext ANYONE = new RequestContext(Caller.ANYONE, "");
 
   private final Admission admission;
 
-  /** Asks who somebody is. */
+  /**
+   * Creates an instance that identifies callers through {@code admission}.
+   */
   public RequestContexts(Admission admission) {
     this.admission = admission;
   }
 
   /**
-   * Grows whenever an equal request may be judged otherwise than before. What is remembered of a
-   * request holds only for the generation that was read before it was judged.
+   * Returns a counter that increases whenever an access decision may have changed. A cached decision is valid only for the generation that was read before making it.
    */
   public long generation() {
     return admission.generation();
   }
 
-  /** The same about what another tenant has, which only a root key reaches. */
+  /**
+   * Returns the context for acting on another tenant, which requires a root key.
+   */
   public RequestContext into(RequestContext context, TenantId tenant) throws RefusedException {
     Caller caller = context.caller();
     if (caller.pending() != null) {
       return new RequestContext(caller.in(tenant), context.requestId());
     }
     return switch (admission.into(caller, tenant)) {
-      case Answer.Granted<Caller>(Caller there) -> new RequestContext(there, context.requestId());
+      case Answer.Granted<Caller>(Caller switched) -> new RequestContext(switched, context.requestId());
       case Answer.Denied<Caller>(Problem problem) -> throw Refusal.of(problem).asException();
     };
   }
 
-  /** For one connection. */
+  /**
+   * Returns a new cache for one connection.
+   */
   public OfConnection connection() {
     return new OfConnection(admission);
   }
 
   /**
-   * Who makes the requests of one connection. Most show the same credential every time, so that the
-   * same object stands for them. For one thread.
+   * Caches the caller of one connection. Most connections present the same credential every time, and then get the same context instance. Not thread-safe.
    */
   public static final class OfConnection {
 
@@ -76,26 +81,30 @@ public final class RequestContexts {
       this.admission = admission;
     }
 
-    /** Who makes a request; names no request. */
+    /**
+     * Returns the caller's context, without a request id.
+     */
     public RequestContext of(HttpRequest head, SocketAddress from) {
       HttpHeaders headers = head.headers();
-      String shown = headers.get(Credentials.AUTHORIZATION);
-      String shownKey = headers.get(Credentials.API_KEY);
+      String presented = headers.get(Credentials.AUTHORIZATION);
+      String presentedKey = headers.get(Credentials.API_KEY);
       long now = admission.generation();
       if (generation != now
-          || !Objects.equals(shown, authorization)
-          || !Objects.equals(shownKey, apiKey)) {
-        Credential credential = Credentials.of(shown, shownKey, address(from));
+          || !Objects.equals(presented, authorization)
+          || !Objects.equals(presentedKey, apiKey)) {
+        Credential credential = Credentials.of(presented, presentedKey, address(from));
         Caller caller = admission.known(credential);
         last = new RequestContext(caller == null ? Caller.pending(credential) : caller, "");
-        authorization = shown;
-        apiKey = shownKey;
+        authorization = presented;
+        apiKey = presentedKey;
         generation = caller == null ? NEVER : now;
       }
       return last;
     }
 
-    /** Whether the answer of the last {@link #of} still holds: a body may take long to come. */
+    /**
+     * Returns whether the last result of {@link #of} is still valid; a body can take long to arrive.
+     */
     public boolean isCurrent() {
       return generation == admission.generation();
     }

@@ -6,39 +6,50 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the request id that a caller gives, or makes one. Safe for use by many threads. */
+/**
+ * Accepts the client's request id or generates one. Thread-safe.
+ */
 @Singleton
 public final class RequestIds {
 
-  /** The most characters of a caller's request id. */
+  /**
+   * The maximum length of a client's request id.
+   */
   public static final int LENGTH_MAX = 128;
 
-  /** How many numbers a {@link Series} takes at once. */
+  /**
+   * How many numbers a {@link Series} reserves at once.
+   */
   private static final int SERIES_LENGTH = 256;
 
-  /** Which characters of ASCII can stand in a header, a log line and a shell without harm. */
+  /**
+   * The ASCII characters that are safe in a header, a log line and a shell.
+   */
   private static final boolean[] SAFE = safeCharacters();
 
   private final String prefix;
-  private final AtomicLong made = new AtomicLong();
+  private final AtomicLong counter = new AtomicLong();
 
-  /** Ids that start with what is drawn now. */
+  /**
+   * Creates a generator whose ids share a random prefix.
+   */
   public RequestIds(RandomGenerator random) {
     this.prefix = HexFormat.of().toHexDigits(random.nextLong()) + "-";
   }
 
   /**
-   * The id of a request.
-   *
-   * @param given of the caller; one that is too long or holds other characters is replaced
+   * Returns the id of a request.
+   * @param given the client's id; replaced if it is too long or has unsafe characters
    */
   String of(@Nullable String given) {
     return given != null && isSafe(given)
         ? given
-        : prefix + Long.toHexString(made.incrementAndGet());
+        : prefix + Long.toHexString(counter.incrementAndGet());
   }
 
-  /** Whether a caller's request id is taken as it is. */
+  /**
+   * Returns whether a client's request id can be used unchanged.
+   */
   public static boolean isSafe(String given) {
     for (int i = 0; i < given.length(); i++) {
       if (!isSafeCharacter(given.charAt(i))) {
@@ -48,7 +59,9 @@ public final class RequestIds {
     return !given.isEmpty() && given.length() <= LENGTH_MAX;
   }
 
-  /** Whether a request id may have the character. */
+  /**
+   * Returns whether a request id may contain the character.
+   */
   public static boolean isSafeCharacter(int c) {
     return c >= 0 && c < SAFE.length && SAFE[c];
   }
@@ -61,12 +74,16 @@ public final class RequestIds {
     return safe;
   }
 
-  /** Request ids for one thread at a time, such as those of a connection. */
+  /**
+   * Returns a generator for use by one thread at a time, such as a connection's.
+   */
   public Series series() {
     return new Series();
   }
 
-  /** Takes its numbers many at once, so that connections seldom meet. */
+  /**
+   * Reserves numbers in blocks, so that connections rarely contend on the counter.
+   */
   public final class Series {
 
     private long last;
@@ -74,15 +91,19 @@ public final class RequestIds {
 
     private Series() {}
 
-    /** As {@link RequestIds#of}. */
+    /**
+     * Works like {@link RequestIds#of}.
+     */
     public String of(@Nullable String given) {
       return given != null && isSafe(given) ? given : next();
     }
 
-    /** The id of a request that came without one. */
+    /**
+     * Generates a request id.
+     */
     public String next() {
       if (last == end) {
-        end = made.addAndGet(SERIES_LENGTH);
+        end = counter.addAndGet(SERIES_LENGTH);
         last = end - SERIES_LENGTH;
       }
       return prefix + Long.toHexString(++last);

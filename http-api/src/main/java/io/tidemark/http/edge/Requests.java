@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** Reads what several calls take. */
+/**
+ * Parses the fields and parameters that several routes share.
+ */
 public final class Requests {
 
   private static final String NAME_GRAMMAR =
@@ -24,7 +26,9 @@ public final class Requests {
 
   private Requests() {}
 
-  /** The fields of a body. */
+  /**
+   * Parses a JSON body.
+   */
   public static JsonFields fields(byte[] body) throws RefusedException {
     try {
       return JsonFields.parse(body);
@@ -33,7 +37,9 @@ public final class Requests {
     }
   }
 
-  /** Refuses a body if anything is wrong with it; to be called when every field was taken. */
+  /**
+   * Rejects the request if any field is invalid or unknown. Call it after reading all fields.
+   */
   public static void check(JsonFields fields) throws RefusedException {
     var faults = fields.faults();
     if (!faults.isEmpty()) {
@@ -41,7 +47,9 @@ public final class Requests {
     }
   }
 
-  /** The namespace that a path names. */
+  /**
+   * Parses a namespace name from a path.
+   */
   public static NamespaceName namespace(String text) throws RefusedException {
     if (!NamespaceName.isValid(text)) {
       throw Refusal.invalid("name", NAME_GRAMMAR).asException();
@@ -49,7 +57,9 @@ public final class Requests {
     return new NamespaceName(text);
   }
 
-  /** The node that a path names. */
+  /**
+   * Parses a node name from a path.
+   */
   public static NodeName member(String text) throws RefusedException {
     if (!NodeName.isValid(text)) {
       throw Refusal.invalid("name", "is not the name of a node").asException();
@@ -57,7 +67,9 @@ public final class Requests {
     return new NodeName(text);
   }
 
-  /** The namespace that the parameter {@code namespace} names. */
+  /**
+   * Parses the query parameter {@code namespace}.
+   */
   public static Optional<NamespaceName> namespaceParameter(Exchange exchange)
       throws RefusedException {
     Optional<String> text = exchange.parameter("namespace");
@@ -67,7 +79,9 @@ public final class Requests {
     return text.map(NamespaceName::new);
   }
 
-  /** The namespace that the field {@code namespace} names; notes a fault if none can have it. */
+  /**
+   * Parses the field {@code namespace}, and records a field error if it is invalid.
+   */
   public static Optional<NamespaceName> namespaceField(JsonFields fields) {
     Optional<String> text = fields.text("namespace");
     if (text.isPresent() && !NamespaceName.isValid(text.get())) {
@@ -77,16 +91,20 @@ public final class Requests {
     return text.map(NamespaceName::new);
   }
 
-  /** The tenant that a path or a parameter names. */
+  /**
+   * Parses a tenant name from a path or a parameter.
+   */
   public static TenantId tenant(String field, String text) throws RefusedException {
-    // A tenant's name has the grammar of a namespace's.
+    // Tenant names have the same syntax as namespace names.
     if (!NamespaceName.isValid(text)) {
       throw Refusal.invalid(field, NAME_GRAMMAR.replace("namespace", "tenant")).asException();
     }
     return new TenantId(text);
   }
 
-  /** The tenant that the field {@code tenant} names; notes a fault if none can have it. */
+  /**
+   * Parses the field {@code tenant}, and records a field error if it is invalid.
+   */
   public static Optional<TenantId> tenantField(JsonFields fields) {
     Optional<String> text = fields.text("tenant");
     if (text.isPresent() && !NamespaceName.isValid(text.get())) {
@@ -96,7 +114,9 @@ public final class Requests {
     return text.map(TenantId::new);
   }
 
-  /** A duration, such as {@code 90d}; notes a fault if the field is anything else. */
+  /**
+   * Parses a duration such as {@code 90d}, and records a field error if it is invalid.
+   */
   public static Optional<Duration> duration(JsonFields fields, String name) {
     Optional<String> given = fields.document(name);
     OptionalLong millis = given.map(DurationText::parse).orElse(OptionalLong.empty());
@@ -106,7 +126,9 @@ public final class Requests {
     return millis.isEmpty() ? Optional.empty() : Optional.of(Duration.ofMillis(millis.getAsLong()));
   }
 
-  /** A limit; 0 if the field is left out, which means none. */
+  /**
+   * Parses a limit. Returns 0, meaning unlimited, if the field is omitted.
+   */
   public static long limit(JsonFields fields, String name) {
     boolean given = fields.has(name);
     long limit = fields.wideInteger(name, given ? 1 : 0);
@@ -116,33 +138,39 @@ public final class Requests {
     return limit;
   }
 
-  /** How many items a page shall have. */
-  public static int pageSize(Exchange exchange, int otherwise, int most) throws RefusedException {
-    String text = exchange.parameter("limit").orElse(String.valueOf(otherwise));
+  /**
+   * Parses the page size from the query parameter {@code limit}.
+   */
+  public static int pageSize(Exchange exchange, int defaultSize, int max) throws RefusedException {
+    String text = exchange.parameter("limit").orElse(String.valueOf(defaultSize));
     int limit = text.matches("[0-9]{1,4}") ? Integer.parseInt(text) : 0;
-    if (limit < 1 || limit > most) {
-      throw Refusal.invalid("limit", "must be an integer from 1 to %d".formatted(most))
+    if (limit < 1 || limit > max) {
+      throw Refusal.invalid("limit", "must be an integer from 1 to %d".formatted(max))
           .asException();
     }
     return limit;
   }
 
-  /** How long to wait for something, as the parameter {@code wait} says. */
-  public static Optional<Duration> wait(Exchange exchange, Duration most) throws RefusedException {
+  /**
+   * Parses the long-poll timeout from the query parameter {@code wait}.
+   */
+  public static Optional<Duration> wait(Exchange exchange, Duration max) throws RefusedException {
     Optional<String> text = exchange.parameter("wait");
     if (text.isEmpty()) {
       return Optional.empty();
     }
     OptionalLong millis = DurationText.parse(text.get());
-    if (millis.isEmpty() || millis.getAsLong() > most.toMillis()) {
+    if (millis.isEmpty() || millis.getAsLong() > max.toMillis()) {
       throw Refusal.invalid(
-              "wait", "must be a duration of %d s at most".formatted(most.toSeconds()))
+              "wait", "must be a duration of %d s at most".formatted(max.toSeconds()))
           .asException();
     }
     return Optional.of(Duration.ofMillis(millis.getAsLong()));
   }
 
-  /** How fresh a read must be: as the parameter {@code consistency} says, or linearizable. */
+  /**
+   * Parses the query parameter {@code consistency}, which defaults to linearizable.
+   */
   public static Consistency consistency(Exchange exchange) throws RefusedException {
     Optional<String> text = exchange.parameter("consistency");
     if (text.isEmpty()) {
@@ -155,21 +183,27 @@ public final class Requests {
                     .asException());
   }
 
-  /** The constant that a word stands for: its name in lower case. */
+  /**
+   * Returns the enum constant with the given {@link #word}.
+   */
   public static <E extends Enum<E>> Optional<E> constant(Class<E> type, String word) {
     return Arrays.stream(type.getEnumConstants())
         .filter(constant -> word(constant).equals(word))
         .findFirst();
   }
 
-  /** All words of a type, for people. */
+  /**
+   * Lists the API names of an enum's constants, for messages.
+   */
   public static <E extends Enum<E>> String words(Class<E> type) {
     return Arrays.stream(type.getEnumConstants())
         .map(Requests::word)
         .collect(Collectors.joining(", "));
   }
 
-  /** How a constant is written. */
+  /**
+   * Returns the API name of a constant, normally its name in lower case.
+   */
   public static String word(Enum<?> constant) {
     return constant instanceof Role role ? role.word() : constant.name().toLowerCase(Locale.ROOT);
   }

@@ -1,9 +1,13 @@
 package io.tidemark.http.edge;
 
-/** Elapsed time. */
+/**
+ * A monotonic clock.
+ */
 @FunctionalInterface
 public interface Ticker {
 
-  /** Nanoseconds since some moment; never goes back. */
+  /**
+   * Returns nanoseconds since an arbitrary origin.
+   */
   long nanos();
 }

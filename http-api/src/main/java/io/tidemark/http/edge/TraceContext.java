@@ -15,7 +15,9 @@ public final class TraceContext {
 
   private TraceContext() {}
 
-  /** The header's value, or null if there is none that is well-formed. */
+  /**
+   * Returns the header value if it is well-formed, otherwise null.
+   */
   public static @Nullable String wellFormed(@Nullable String header) {
     return header != null && TRACEPARENT.matcher(header).matches() ? header : null;
   }

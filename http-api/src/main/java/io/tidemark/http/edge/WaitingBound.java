@@ -1,8 +1,7 @@
 package io.tidemark.http.edge;
 
 /**
- * How much may wait.
- *
- * @param callsMax the most calls that may wait for the node at once; more are refused
+ * The limit on concurrent blocking requests.
+ * @param callsMax how many requests may wait for the node at once; further ones are rejected
  */
 public record WaitingBound(int callsMax) {}

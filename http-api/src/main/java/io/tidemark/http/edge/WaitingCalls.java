@@ -12,37 +12,40 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Runs calls that may block, each on a virtual thread of its own, up to a bound. */
+/**
+ * Runs blocking requests, each on its own virtual thread, up to a concurrency limit.
+ */
 @Singleton
 public final class WaitingCalls {
 
   private final ExecutorService virtualThreads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("http-", 0).factory());
   private final WaitingBound bound;
-  private final Semaphore places;
+  private final Semaphore permits;
 
-  /** Calls up to a bound. */
+  /**
+   * Creates an executor with the given limit.
+   */
   public WaitingCalls(WaitingBound bound) {
     this.bound = bound;
-    this.places = new Semaphore(bound.callsMax());
+    this.permits = new Semaphore(bound.callsMax());
   }
 
   /**
-   * Runs a call.
-   *
-   * @param refused what it yields instead if it can't run: too many wait, or this node stops
-   * @return completed when the call's place is free again
+   * Runs a task.
+   * @param refused produces the result instead if the limit is reached or the node is stopping
+   * @return a stage that completes after the task's permit is released
    */
-  public <T> CompletionStage<T> run(Supplier<T> call, Function<Problem, T> refused) {
-    if (!places.tryAcquire()) {
-      String detail = "%d calls wait on this node already".formatted(bound.callsMax());
+  public <T> CompletionStage<T> run(Supplier<T> task, Function<Problem, T> refused) {
+    if (!permits.tryAcquire()) {
+      String detail = "%d requests are already waiting on this node".formatted(bound.callsMax());
       return refused(refused, Problem.Code.OVERLOADED, detail);
     }
     try {
-      return CompletableFuture.supplyAsync(call, virtualThreads)
-          .whenComplete((answer, failure) -> places.release());
+      return CompletableFuture.supplyAsync(task, virtualThreads)
+          .whenComplete((result, failure) -> permits.release());
     } catch (RejectedExecutionException e) {
-      places.release();
+      permits.release();
       return refused(refused, Problem.Code.DRAINING, "this node is stopping");
     }
   }
@@ -52,7 +55,9 @@ public final class WaitingCalls {
     return CompletableFuture.completedFuture(refused.apply(Problem.unavailable(code, detail)));
   }
 
-  /** Interrupts the calls that wait; no call can wait any more. */
+  /**
+   * Interrupts the running tasks and rejects new ones.
+   */
   @PreDestroy
   public void interrupt() {
     virtualThreads.shutdownNow();

@@ -1,6 +1,5 @@
 /**
- * What every call has in common: its identity, its thread, what it accepts, its preconditions, and
- * how a refusal is told.
+ * What all HTTP requests share: request ids, authentication, threading, content negotiation, preconditions and error responses.
  */
 @NullMarked
 package io.tidemark.http.edge;

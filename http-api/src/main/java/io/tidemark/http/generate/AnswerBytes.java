@@ -9,12 +9,13 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes answers with IDs as the codec of HTTP/1.1 would write those of {@link HttpReply}. For one
- * connection.
+ * Encodes successful responses directly, producing the same bytes as the HTTP/1.1 codec would for an {@link HttpReply}. One instance per connection.
  */
 final class AnswerBytes {
 
-  /** No head is longer. */
+  /**
+   * An upper bound on the size of the status line and headers.
+   */
   static final int HEAD_BYTES_MAX = 384;
 
   private static final byte[] TO_REQUEST_ID =
@@ -41,15 +42,14 @@ final class AnswerBytes {
   }
 
   /**
-   * Writes an answer whose body is the text, to the end of a buffer that grows with it.
-   *
-   * @param requestId the caller's, known to be safe; null to make one
+   * Appends a response to a buffer, which grows as needed.
+   * @param requestId the client's id, already validated; null to generate one
    */
-  void write(ByteBuf out, Ask ask, @Nullable String requestId, IdText body) {
+  void write(ByteBuf out, Ask request, @Nullable String requestId, IdText body) {
     out.ensureWritable(HEAD_BYTES_MAX + body.length());
     out.writeBytes(TO_REQUEST_ID);
     ByteBufUtil.writeAscii(out, requestId == null ? requestIds.next() : requestId);
-    out.writeBytes(ask.plain() ? TO_PLAIN_LENGTH : TO_JSON_LENGTH);
+    out.writeBytes(request.plain() ? TO_PLAIN_LENGTH : TO_JSON_LENGTH);
     ByteBufUtil.writeAscii(out, HttpReply.length(body.length()));
     out.writeBytes(TO_DATE);
     AsciiString date = dates.now();

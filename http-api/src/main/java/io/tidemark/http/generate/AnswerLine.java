@@ -10,29 +10,23 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answers of one connection, sent in the order of their requests (RFC 9112 section 9.3.2): one
- * that is ready early waits for those before it.
- *
- * <ol>
- *   <li>Answers leave in the order in which their requests came.
- *   <li>At most {@link #ANSWERS_MAX} answers are in line, and not many more IDs than one request
- *       may ask for.
- *   <li>After an answer that ends the connection nothing is sent.
- * </ol>
- *
- * <p>For the connection's event loop alone.
+ * Queues the responses of one connection and sends them in request order (RFC 9112 section 9.3.2). <ol> <li>A response that is ready early waits for those before it. <li>The queue holds at most {@link #ANSWERS_MAX} responses, and not many more IDs than one request may ask for. <li>Nothing is sent after a response that closes the connection. </ol>
+ * 
+ * <p>Confined to the connection's event loop.
  */
 final class AnswerLine {
 
-  /** How many requests of one connection may be under way. */
+  /**
+   * The maximum number of in-flight requests per connection.
+   */
   static final int ANSWERS_MAX = 64;
 
   private static final int IDS_MAX = IssueRequest.COUNT_MAX;
 
   private final Dates dates;
   private final Ticker ticker;
-  private final ArrayDeque<Turn> turns = new ArrayDeque<>(0);
-  private long idsInLine;
+  private final ArrayDeque<Turn> slots = new ArrayDeque<>(0);
+  private long queuedIds;
   private boolean flushNeeded;
   private boolean ended;
 
@@ -41,7 +35,9 @@ final class AnswerLine {
     this.ticker = ticker;
   }
 
-  /** The place of an answer that is not known yet, or can't be sent yet. */
+  /**
+   * The queue position of a response that is not ready or can't be sent yet.
+   */
   static final class Turn {
 
     private final HttpCall call;
@@ -57,78 +53,83 @@ final class AnswerLine {
   }
 
   boolean isEmpty() {
-    return turns.isEmpty();
+    return slots.isEmpty();
   }
 
-  /** Whether no other request should be begun. */
+  /**
+   * Returns whether further requests must wait.
+   */
   boolean isFull() {
-    return turns.size() >= ANSWERS_MAX || idsInLine >= IDS_MAX;
+    return slots.size() >= ANSWERS_MAX || queuedIds >= IDS_MAX;
   }
 
-  /** Whether the connection ends, and nothing will be sent any more. */
+  /**
+   * Returns whether the connection is closing, so that nothing more will be sent.
+   */
   boolean hasEnded() {
     return ended;
   }
 
   /**
-   * Sends an answer, or lets it wait for those before it.
-   *
-   * @param last whether the connection ends with it
+   * Sends a response, or queues it behind earlier ones.
+   * @param last whether to close the connection after it
    */
   void add(ChannelHandlerContext context, HttpCall call, HttpReply reply, boolean last) {
-    if (turns.isEmpty()) {
+    if (slots.isEmpty()) {
       send(context, call, reply, last);
     } else {
-      // Its IDs are text by now; what counts is that it takes room.
+      // The IDs are already encoded, so estimate their count from the body size.
       keep(call, Math.max(1, reply.body().readableBytes() / Byte.SIZE), last).reply = reply;
     }
   }
 
   /**
-   * Keeps a place for an answer that is not known yet.
-   *
-   * @param count how many IDs it will have
-   * @param last whether the connection ends with it
+   * Reserves a position for a response that is not ready yet.
+   * @param count how many IDs it will contain
+   * @param last whether to close the connection after it
    */
   Turn keep(HttpCall call, int count, boolean last) {
-    Turn turn = new Turn(call, count, last);
-    turns.add(turn);
-    idsInLine += count;
-    return turn;
+    Turn slot = new Turn(call, count, last);
+    slots.add(slot);
+    queuedIds += count;
+    return slot;
   }
 
-  /** The answer of a turn is known; it leaves with {@link #sendReady}. */
-  void fill(Turn turn, HttpReply reply) {
+  /**
+   * Supplies the response for a reserved position. {@link #sendReady} sends it.
+   */
+  void fill(Turn slot, HttpReply reply) {
     if (ended) {
       reply.body().release();
     } else {
-      turn.reply = reply;
+      slot.reply = reply;
     }
   }
 
   /**
-   * Sends the answers whose turn it is.
-   *
-   * @param lastIfEmpty whether the connection ends with the one that leaves nothing in line
-   * @return whether there were any
+   * Sends the ready responses at the head of the queue.
+   * @param lastIfEmpty whether to close the connection after the response that empties the queue
+   * @return whether any were sent
    */
   boolean sendReady(ChannelHandlerContext context, boolean lastIfEmpty) {
     boolean sent = false;
     while (!ended) {
-      Turn turn = turns.peek();
-      HttpReply reply = turn == null ? null : turn.reply;
-      if (turn == null || reply == null) {
+      Turn slot = slots.peek();
+      HttpReply reply = slot == null ? null : slot.reply;
+      if (slot == null || reply == null) {
         break;
       }
-      turns.remove();
-      idsInLine -= turn.count;
-      send(context, turn.call, reply, turn.last || (lastIfEmpty && turns.isEmpty()));
+      slots.remove();
+      queuedIds -= slot.count;
+      send(context, slot.call, reply, slot.last || (lastIfEmpty && slots.isEmpty()));
       sent = true;
     }
     return sent;
   }
 
-  /** Hands what was sent to the socket. */
+  /**
+   * Flushes the written responses to the socket.
+   */
   void flush(ChannelHandlerContext context) {
     if (flushNeeded) {
       flushNeeded = false;
@@ -136,17 +137,19 @@ final class AnswerLine {
     }
   }
 
-  /** The connection ends: forgets what was not sent. */
+  /**
+   * Discards unsent responses because the connection is closing.
+   */
   void end() {
     ended = true;
-    for (Turn turn : turns) {
-      HttpReply reply = turn.reply;
+    for (Turn slot : slots) {
+      HttpReply reply = slot.reply;
       if (reply != null) {
         reply.body().release();
       }
     }
-    turns.clear();
-    idsInLine = 0;
+    slots.clear();
+    queuedIds = 0;
   }
 
   private void send(ChannelHandlerContext context, HttpCall call, HttpReply reply, boolean last) {

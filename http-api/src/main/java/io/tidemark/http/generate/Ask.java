@@ -25,49 +25,54 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is asked for, and how it shall be told.
- *
- * @param counted whether a count was given, be it 1
- * @param plain whether the IDs are wanted as lines of text
+ * A parsed {@code /generate} request, with the response format that it selects.
+ * @param counted whether a count was given, even a count of 1
+ * @param plain whether to return the IDs as lines of text
  */
 record Ask(IssueRequest request, boolean counted, boolean plain) {
 
-  private static final IssueRequest USUAL =
+  private static final IssueRequest DEFAULT =
       new IssueRequest(RequestContexts.ANYONE, new Source.OfNamespace(NamespaceName.DEFAULT), 1);
 
-  private static final Ask NOTHING = new Ask(USUAL, false, false);
-  private static final Ask NOTHING_PLAIN = new Ask(USUAL, false, true);
+  private static final Ask EMPTY = new Ask(DEFAULT, false, false);
+  private static final Ask EMPTY_PLAIN = new Ask(DEFAULT, false, true);
 
   private static final String TENANT = "tenant";
 
   private static final List<String> FIELDS = List.of("namespace", "format", "date", "ref", "count");
   private static final QueryParameters QUERY_CHECK = new QueryParameters();
 
-  /** Another name for the default kind. */
+  /**
+   * An alias for the default kind.
+   */
   private static final String ALIAS_OF_UUID7 = "uuid";
 
   int count() {
     return request.count();
   }
 
-  /** What an empty body asks for. */
+  /**
+   * Returns the request that an empty body stands for.
+   */
   static Ask ofNothing(RequestContext context, boolean plain) {
-    Ask usual = plain ? NOTHING_PLAIN : NOTHING;
-    return usual.isOf(context)
-        ? usual
-        : new Ask(new IssueRequest(context, USUAL.source(), 1), false, plain);
+    Ask shared = plain ? EMPTY_PLAIN : EMPTY;
+    return shared.isOf(context)
+        ? shared
+        : new Ask(new IssueRequest(context, DEFAULT.source(), 1), false, plain);
   }
 
-  /** Whether this caller asks, who has one context for all requests. */
-  @SuppressWarnings("ReferenceEquality") // An equal one would do as well, and is read anew.
+  /**
+   * Returns whether the request has this context instance, which a connection reuses.
+   */
+  @SuppressWarnings("ReferenceEquality") // An equal context would be valid too; it only costs
+                                         // another parse.
   boolean isOf(RequestContext context) {
     return request.context() == context;
   }
 
   /**
-   * Reads a body, and what the query says of its fields.
-   *
-   * @param query encoded; empty if there is none
+   * Parses the body and the query parameters that stand for body fields.
+   * @param query still URL-encoded; empty if there is none
    */
   static Ask read(RequestContext context, String query, byte[] body, boolean plain)
       throws RefusedException {
@@ -95,7 +100,9 @@ record Ask(IssueRequest request, boolean counted, boolean plain) {
         plain);
   }
 
-  /** What the document is called that the ID is for; null if it is for none. */
+  /**
+   * Parses the document reference, or returns null if there is none.
+   */
   private static @Nullable Repetition ref(JsonFields fields, boolean ofKind, OptionalLong count) {
     Optional<String> given = fields.text("ref");
     if (given.isEmpty()) {
@@ -111,12 +118,16 @@ record Ask(IssueRequest request, boolean counted, boolean plain) {
     return new Repetition.ByRef(given.get());
   }
 
-  /** The same, known by this name if it is made again. */
+  /**
+   * Returns a copy with the given idempotency key.
+   */
   Ask repeatedBy(Repetition name) {
     return new Ask(request.repeatedBy(name), counted, plain);
   }
 
-  /** The tenant that a query names, for whoever may look after another's things; null if none. */
+  /**
+   * Returns the tenant named in the query, or null if there is none.
+   */
   static @Nullable TenantId tenant(String query) throws RefusedException {
     if (!query.contains(TENANT)) {
       return null;
@@ -128,7 +139,9 @@ record Ask(IssueRequest request, boolean counted, boolean plain) {
     return values.isEmpty() ? null : Requests.tenant(TENANT, values.getFirst());
   }
 
-  /** The same by somebody else. */
+  /**
+   * Returns a copy with another caller.
+   */
   Ask by(RequestContext context) {
     return new Ask(
         new IssueRequest(
@@ -137,19 +150,23 @@ record Ask(IssueRequest request, boolean counted, boolean plain) {
         plain);
   }
 
-  /** The date of the document that the IDs are for; null if none is given. */
+  /**
+   * Parses the document date, or returns null if there is none.
+   */
   private static @Nullable DocumentDate date(JsonFields fields, boolean ofKind) {
     Optional<String> given = fields.text("date");
     Optional<DocumentDate> date = given.flatMap(DocumentDate::parse);
     if (given.isPresent() && date.isEmpty()) {
       fields.fault("date", "must be a day, such as 2026-11-30");
     } else if (given.isPresent() && ofKind) {
-      fields.fault("date", "is only for a namespace whose values start again, not for a format");
+      fields.fault("date", "is only for a namespace whose sequence resets, not for a format");
     }
     return date.orElse(null);
   }
 
-  /** Adds the parameters that stand for fields, and refuses those of related routes. */
+  /**
+   * Adds the query parameters that stand for body fields, and rejects those of related routes.
+   */
   private static void addParameters(JsonFields fields, String query) throws RefusedException {
     Map<String, List<String>> parameters = parameters(query);
     if (!FIELDS.containsAll(parameters.keySet())) {

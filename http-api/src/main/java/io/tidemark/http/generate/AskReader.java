@@ -10,21 +10,23 @@ import io.tidemark.http.edge.ServerBounds;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the body of the request that a connection sends, and reads it together with the query. A
- * connection mostly asks for the same again, so what equals the request before is not parsed again.
- * For the connection's event loop alone.
+ * Collects a request's body and parses it together with the query. Connections usually repeat the same request, so the last parse result is cached. Confined to the connection's event loop.
  */
 final class AskReader {
 
-  /** Longer bodies are not remembered. */
-  private static final int REMEMBERED_BYTES_MAX = 256;
+  /**
+   * Requests with a longer query and body are not cached.
+   */
+  private static final int CACHED_BYTES_MAX = 256;
 
   private @Nullable ByteBuf collected;
   private String lastQuery = "";
   private ByteBuf lastBody = Unpooled.EMPTY_BUFFER;
-  private Ask lastAsk = Ask.ofNothing(RequestContexts.ANYONE, false);
+  private Ask lastRequest = Ask.ofNothing(RequestContexts.ANYONE, false);
 
-  /** Whether a part of the body is here. */
+  /**
+   * Returns whether part of the body has arrived.
+   */
   boolean hasBegun() {
     return collected != null;
   }
@@ -51,9 +53,8 @@ final class AskReader {
   }
 
   /**
-   * Reads what is asked for, when the last part of the body comes.
-   *
-   * @param part the last one, not added
+   * Parses the request when the last part of its body arrives.
+   * @param part the last part, not yet added
    */
   Ask read(ByteBuf part, HttpCall call, ByteBufAllocator allocator) throws RefusedException {
     ByteBuf body = collected;
@@ -68,14 +69,18 @@ final class AskReader {
     }
   }
 
-  /** Whether a last part makes the body too large. */
+  /**
+   * Returns whether this part would take the body over the size limit.
+   */
   boolean isTooMuch(ByteBuf part) {
     ByteBuf body = collected;
     int length = body == null ? 0 : body.readableBytes();
     return part.readableBytes() > ServerBounds.BODY_BYTES_MAX - length;
   }
 
-  /** Forgets what was collected. */
+  /**
+   * Discards the collected body.
+   */
   void clear() {
     ByteBuf body = collected;
     collected = null;
@@ -92,19 +97,19 @@ final class AskReader {
     } else if (query.isEmpty()) {
       return Ask.ofNothing(call.context(), plain);
     }
-    if (plain == lastAsk.plain()
-        && lastAsk.isOf(call.context())
+    if (plain == lastRequest.plain()
+        && lastRequest.isOf(call.context())
         && query.equals(lastQuery)
         && ByteBufUtil.equals(body, lastBody)) {
-      return lastAsk;
+      return lastRequest;
     }
     byte[] bytes = ByteBufUtil.getBytes(body);
-    Ask ask = Ask.read(call.context(), query, bytes, plain);
-    if (query.length() + bytes.length <= REMEMBERED_BYTES_MAX) {
+    Ask request = Ask.read(call.context(), query, bytes, plain);
+    if (query.length() + bytes.length <= CACHED_BYTES_MAX) {
       lastQuery = query;
       lastBody = Unpooled.wrappedBuffer(bytes);
-      lastAsk = ask;
+      lastRequest = request;
     }
-    return ask;
+    return request;
   }
 }

@@ -11,10 +11,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The {@code Date} header (RFC 9110 section 6.6.1), written once a second. For many threads. */
+/**
+ * Provides the {@code Date} header (RFC 9110 section 6.6.1), formatted once per second. Thread-safe.
+ */
 final class Dates {
 
-  /** With names of its own: Netty's has Java look at all its locales, at each start of a node. */
+  /**
+   * Spells out the names, because Netty's formatter makes the JDK load all locales at startup.
+   */
   private static final DateTimeFormatter FORMAT =
       new DateTimeFormatterBuilder()
           .appendText(

@@ -7,22 +7,31 @@ import io.netty.handler.codec.http.LastHttpContent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the codec has made of the bytes that it was given last: {@link GenerateHandler} takes notes,
- * {@link RepeatedRequests} reads them. For the connection's event loop alone.
+ * Records what the codec decoded from the bytes that it last received. {@link GenerateHandler} writes it and {@link RepeatedRequests} reads it. Confined to the connection's event loop.
  */
 final class DecodedRequests {
 
-  /** How the bytes that were given last ended. */
+  /**
+   * Where the bytes passed to the codec ended.
+   */
   enum End {
-    /** With one request, whole. */
+    /**
+     * After exactly one complete request.
+     */
     OF_REQUEST,
-    /** With one request whose body is still to come, as long as its head says. */
+    /**
+     * After the headers of one request whose body, of known length, is still to come.
+     */
     OF_HEAD,
-    /** Otherwise, or nobody can tell. */
+    /**
+     * Anywhere else, or at an unknown position.
+     */
     UNKNOWN
   }
 
-  /** A request that may be answered again without being decoded. */
+  /**
+   * A request whose repeats can be served without decoding.
+   */
   record Repeatable(HttpRequest head, Ask ask) {}
 
   private int heads;
@@ -31,7 +40,9 @@ final class DecodedRequests {
   private @Nullable HttpRequest head;
   private @Nullable Repeatable repeatable;
 
-  /** The next bytes begin a request. */
+  /**
+   * Resets the state, because the next bytes start a request.
+   */
   void begin() {
     heads = 0;
     parts = 0;
@@ -40,7 +51,9 @@ final class DecodedRequests {
     repeatable = null;
   }
 
-  /** The codec has passed something on. */
+  /**
+   * Records a message from the codec.
+   */
   void note(Object message) {
     if (message instanceof HttpRequest request) {
       heads++;
@@ -55,23 +68,26 @@ final class DecodedRequests {
   }
 
   /**
-   * A request was answered from memory, and would be again if it came with the same bytes.
-   *
-   * @param answered another one than the last, if it was held until now
+   * Marks a request as served from memory, so that identical bytes can be served the same way.
+   * @param served ignored unless it is the latest decoded request, which a held one may not be
    */
-  @SuppressWarnings("ReferenceEquality") // This very one, not one like it.
-  void markRepeatable(HttpRequest answered, Ask ask) {
-    if (answered == head) {
-      repeatable = new Repeatable(answered, ask);
+  @SuppressWarnings("ReferenceEquality") // The same instance, not an equal one.
+  void markRepeatable(HttpRequest served, Ask ask) {
+    if (served == head) {
+      repeatable = new Repeatable(served, ask);
     }
   }
 
-  /** The request, if the same bytes may be answered without decoding them. */
+  /**
+   * Returns the request if identical bytes can be served without decoding, otherwise null.
+   */
   @Nullable Repeatable repeatable() {
     return repeatable;
   }
 
-  /** Where the bytes since {@link #begin} have ended. */
+  /**
+   * Returns where the bytes since {@link #begin} ended.
+   */
   End end() {
     HttpRequest only = head;
     if (heads != 1 || only == null || only.decoderResult().isFailure() || ends > 1) {
@@ -83,7 +99,9 @@ final class DecodedRequests {
     return parts == 0 && !HttpUtil.isTransferEncodingChunked(only) ? End.OF_HEAD : End.UNKNOWN;
   }
 
-  /** How long the body is that is still to come. */
+  /**
+   * Returns the length of the body that is still to come.
+   */
   long bodyBytes() {
     HttpRequest only = head;
     return only == null ? 0 : HttpUtil.getContentLength(only, 0L);

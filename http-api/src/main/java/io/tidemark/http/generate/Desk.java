@@ -36,7 +36,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the node, and writes what it grants. What all connections share. */
+/**
+ * Gets IDs from the node and encodes the response bodies. Shared by all connections.
+ */
 final class Desk {
 
   private static final Logger LOG = LoggerFactory.getLogger(Desk.class);
@@ -49,13 +51,15 @@ final class Desk {
   private static final byte[] LAST_END = ascii("\"");
   private static final byte[] OBJECT_END = ascii("}");
 
-  /** Larger bodies are kept outside of the heap, where the socket takes them from. */
+  /**
+   * Larger bodies go into direct buffers, which the socket reads without a copy.
+   */
   private static final int HEAP_BYTES_MAX = 512;
 
   private final IdIssuing issuing;
   private final RequestContexts contexts;
   private final RequestIds requestIds;
-  private final WaitingCalls waitingCalls;
+  private final WaitingCalls executor;
   private final CrossOrigin crossOrigin;
   private final SecondText expiries = new SecondText(DateTimeFormatter.ISO_INSTANT);
   private final FastThreadLocal<IdText> texts =
@@ -70,33 +74,39 @@ final class Desk {
       IdIssuing issuing,
       RequestContexts contexts,
       RequestIds requestIds,
-      WaitingCalls waitingCalls,
+      WaitingCalls executor,
       CrossOrigin crossOrigin) {
     this.issuing = issuing;
     this.contexts = contexts;
     this.requestIds = requestIds;
-    this.waitingCalls = waitingCalls;
+    this.executor = executor;
     this.crossOrigin = crossOrigin;
   }
 
-  /** For one connection. */
+  /**
+   * Returns a request factory for one connection.
+   */
   HttpCalls calls(Ticker ticker) {
     return new HttpCalls(contexts.connection(), requestIds.series(), crossOrigin, ticker);
   }
 
-  /** What was asked for, of the tenant that the query names if it names one. */
-  Ask addressed(HttpCall call, Ask ask) throws RefusedException {
+  /**
+   * Applies the query's tenant and the idempotency key, if any, to a request.
+   */
+  Ask addressed(HttpCall call, Ask parsed) throws RefusedException {
     TenantId tenant = Ask.tenant(call.query());
-    Ask addressed = tenant == null ? ask : ask.by(contexts.into(call.context(), tenant));
-    // What belongs to a document needs no other name.
+    Ask addressed = tenant == null ? parsed : parsed.by(contexts.into(call.context(), tenant));
+    // A document reference already makes the request idempotent.
     Repetition name =
-        ask.request().repetition() == null
+        parsed.request().repetition() == null
             ? IdempotencyKey.of(call.head().headers().getAll(IdempotencyKey.NAME))
             : null;
     return name == null ? addressed : addressed.repeatedBy(name);
   }
 
-  /** Of what is remembered of requests: see {@link RequestContexts#generation}. */
+  /**
+   * Returns the generation for cached requests; see {@link RequestContexts#generation}.
+   */
   long generation() {
     return contexts.generation();
   }
@@ -105,86 +115,87 @@ final class Desk {
     return requestIds.series();
   }
 
-  /** Answers from memory; null if that is not possible right now and the request must wait. */
-  @Nullable HttpReply tryIssue(HttpCall call, Ask ask, ByteBufAllocator allocator) {
-    if (ask.request().repetition() != null) {
+  /**
+   * Serves a request from memory, or returns null if it has to wait.
+   */
+  @Nullable HttpReply tryIssue(HttpCall call, Ask parsed, ByteBufAllocator allocator) {
+    if (parsed.request().repetition() != null) {
       return null;
     }
-    IdText text = begun(ask);
-    Answer<IdText> answer;
+    IdText text = beginBody(parsed);
+    Answer<IdText> result;
     try {
-      answer = issuing.tryIssue(ask.request(), text);
+      result = issuing.tryIssue(parsed.request(), text);
     } catch (RuntimeException e) {
       return fault(call, e);
     }
-    return switch (answer) {
+    return switch (result) {
       case null -> null;
-      case Answer.Granted<IdText> _ -> ended(ask, text, allocator);
+      case Answer.Granted<IdText> _ -> finishReply(parsed, text, allocator);
       case Answer.Denied<IdText>(var problem) -> HttpReply.problem(call, Refusal.of(problem));
     };
   }
 
   /**
-   * Answers from memory what was asked for in the same words before.
-   *
-   * @return the body; null if the request is to be asked the usual way, for which nothing was
-   *     issued that anybody was told of
+   * Serves a repeat of an earlier request from memory.
+   * @return the body, or null if the request must take the normal path; no IDs reach the client in that case
    */
-  @Nullable IdText tryIssueAgain(Ask ask) {
-    IdText text = begun(ask);
+  @Nullable IdText tryIssueAgain(Ask parsed) {
+    IdText text = beginBody(parsed);
     try {
-      if (issuing.tryIssue(ask.request(), text) instanceof Answer.Granted) {
-        end(ask, text);
+      if (issuing.tryIssue(parsed.request(), text) instanceof Answer.Granted) {
+        end(parsed, text);
         return text;
       }
     } catch (RuntimeException e) {
-      LOG.warn("could not issue {} from memory; asking once more", ask.request(), e);
+      LOG.warn("could not issue {} from memory; retrying on the normal path", parsed.request(), e);
     }
     return null;
   }
 
   /**
-   * Asks for what has to be waited for.
-   *
-   * @param answered gets what came of it, on the connection's event loop
+   * Serves a request that has to wait.
+   * @param callback receives the response, on the connection's event loop
    */
-  void issue(ChannelHandlerContext context, HttpCall call, Ask ask, Consumer<HttpReply> answered) {
-    if (ask.request().repetition() == null) {
-      tell(context, call, asked(call, ask), ids -> told(call, ask, ids, context.alloc()), answered);
+  void issue(ChannelHandlerContext context, HttpCall call, Ask parsed, Consumer<HttpReply> callback) {
+    if (parsed.request().repetition() == null) {
+      replyWhenDone(context, call, issueAsync(call, parsed), ids -> reply(call, parsed, ids, context.alloc()), callback);
     } else {
-      CompletionStage<Answer<OnceIds>> once = askedOnce(call, ask.request().named(call.id()));
-      tell(context, call, once, ids -> toldOnce(call, ask, ids, context.alloc()), answered);
+      CompletionStage<Answer<OnceIds>> idempotent = issueIdempotent(call, parsed.request().named(call.id()));
+      replyWhenDone(context, call, idempotent, ids -> idempotentReply(call, parsed, ids, context.alloc()), callback);
     }
   }
 
-  private <T> void tell(
+  private <T> void replyWhenDone(
       ChannelHandlerContext context,
       HttpCall call,
-      CompletionStage<T> asked,
+      CompletionStage<T> pending,
       Function<T, HttpReply> writing,
-      Consumer<HttpReply> answered) {
+      Consumer<HttpReply> callback) {
     var _ =
-        asked
+        pending
             .handleAsync(
-                (answer, failure) -> {
-                  answered.accept(
-                      failure == null ? writing.apply(answer) : fault(call, causeOf(failure)));
+                (result, failure) -> {
+                  callback.accept(
+                      failure == null ? writing.apply(result) : fault(call, causeOf(failure)));
                   return true;
                 },
                 context.executor())
             .exceptionally(thrown -> abandon(context, call, thrown));
   }
 
-  /** Without memory, say: an answer is missing, and those behind it would wait for ever. */
+  /**
+   * Closes the connection after a failure such as running out of memory. Later responses would otherwise wait forever for the missing one.
+   */
   private static boolean abandon(ChannelHandlerContext context, HttpCall call, Throwable thrown) {
     if (context.channel().isOpen()) {
-      LOG.warn("request {} got no answer; its connection is closed", call.id(), causeOf(thrown));
+      LOG.warn("request {} got no response; closing its connection", call.id(), causeOf(thrown));
       var _ = context.close();
     }
     return false;
   }
 
-  private CompletionStage<Answer<OnceIds>> askedOnce(HttpCall call, IssueRequest request) {
+  private CompletionStage<Answer<OnceIds>> issueIdempotent(HttpCall call, IssueRequest request) {
     try {
       CompletionStage<Answer<OnceIds>> later = issuing.issueOnceLater(request);
       if (later != null) {
@@ -193,7 +204,7 @@ final class Desk {
     } catch (RuntimeException e) {
       return CompletableFuture.failedStage(e);
     }
-    return waitingCalls.run(
+    return executor.run(
         () -> {
           try (var _ = call.logged()) {
             return issuing.issueOnce(request);
@@ -202,25 +213,27 @@ final class Desk {
         Answer::denied);
   }
 
-  private HttpReply toldOnce(
-      HttpCall call, Ask ask, Answer<OnceIds> answer, ByteBufAllocator allocator) {
-    return switch (answer) {
+  private HttpReply idempotentReply(
+      HttpCall call, Ask parsed, Answer<OnceIds> result, ByteBufAllocator allocator) {
+    return switch (result) {
       case Answer.Denied<OnceIds>(var problem) -> HttpReply.problem(call, Refusal.of(problem));
-      case Answer.Granted<OnceIds>(OnceIds once) -> {
+      case Answer.Granted<OnceIds>(OnceIds idempotent) -> {
         Map<AsciiString, CharSequence> headers = new HashMap<>();
-        if (once.again()) {
+        if (idempotent.again()) {
           headers.put(IdempotencyKey.REPLAYED, "true");
         }
-        once.until()
+        idempotent.until()
             .ifPresent(end -> headers.put(IdempotencyKey.EXPIRES, expiries.of(end.toEpochMilli())));
-        yield told(call, ask, Answer.of(text -> text.addAll(once.ids())), allocator).with(headers);
+        yield reply(call, parsed, Answer.of(text -> text.addAll(idempotent.ids())), allocator).with(headers);
       }
     };
   }
 
-  /** Asks on a virtual thread, which may wait, only if the node can't answer without one. */
-  private CompletionStage<Answer<Consumer<IdText>>> asked(HttpCall call, Ask ask) {
-    IssueRequest request = ask.request().named(call.id());
+  /**
+   * Issues asynchronously, and uses a virtual thread only if the node has to block.
+   */
+  private CompletionStage<Answer<Consumer<IdText>>> issueAsync(HttpCall call, Ask parsed) {
+    IssueRequest request = parsed.request().named(call.id());
     try {
       CompletionStage<Answer<Consumer<IdText>>> later = issuing.issueLater(request);
       if (later != null) {
@@ -229,7 +242,7 @@ final class Desk {
     } catch (RuntimeException e) {
       return CompletableFuture.failedStage(e);
     }
-    return waitingCalls.run(
+    return executor.run(
         () -> {
           try (var _ = call.logged()) {
             return IdIssuing.written(issuing.issue(request));
@@ -244,24 +257,26 @@ final class Desk {
         : failure;
   }
 
-  private HttpReply told(
-      HttpCall call, Ask ask, Answer<Consumer<IdText>> answer, ByteBufAllocator allocator) {
-    return switch (answer) {
+  private HttpReply reply(
+      HttpCall call, Ask parsed, Answer<Consumer<IdText>> result, ByteBufAllocator allocator) {
+    return switch (result) {
       case Answer.Granted<Consumer<IdText>>(var ids) -> {
-        IdText text = begun(ask);
+        IdText text = beginBody(parsed);
         try {
           ids.accept(text);
         } catch (RuntimeException e) {
           yield fault(call, e);
         }
-        yield ended(ask, text, allocator);
+        yield finishReply(parsed, text, allocator);
       }
       case Answer.Denied<Consumer<IdText>>(var problem) ->
           HttpReply.problem(call, Refusal.of(problem));
     };
   }
 
-  /** A fault of this node; it goes into the log. */
+  /**
+   * Logs an internal error and returns its response.
+   */
   private HttpReply fault(HttpCall call, Throwable cause) {
     try (var _ = call.logged()) {
       Errors.report(call.id(), call.method(), call.path(), cause);
@@ -269,24 +284,24 @@ final class Desk {
     return HttpReply.problem(call, Refusal.fault(call.id(), false));
   }
 
-  private IdText begun(Ask ask) {
+  private IdText beginBody(Ask parsed) {
     IdText text = texts.get();
-    if (ask.plain()) {
+    if (parsed.plain()) {
       return text.begin(IdText.Shape.LINES);
     }
     text.begin(IdText.Shape.JSON_STRINGS);
-    text.append(ask.counted() ? IDS_BEGIN : ID_BEGIN);
+    text.append(parsed.counted() ? IDS_BEGIN : ID_BEGIN);
     return text;
   }
 
-  private static HttpReply ended(Ask ask, IdText text, ByteBufAllocator allocator) {
-    end(ask, text);
-    return HttpReply.ids(ask.plain() ? HttpReply.PLAIN : HttpReply.JSON, copied(text, allocator));
+  private static HttpReply finishReply(Ask parsed, IdText text, ByteBufAllocator allocator) {
+    end(parsed, text);
+    return HttpReply.ids(parsed.plain() ? HttpReply.PLAIN : HttpReply.JSON, copied(text, allocator));
   }
 
-  private static void end(Ask ask, IdText text) {
-    if (!ask.plain()) {
-      if (ask.counted()) {
+  private static void end(Ask parsed, IdText text) {
+    if (!parsed.plain()) {
+      if (parsed.counted()) {
         endList(text);
       }
       text.append(OBJECT_END);

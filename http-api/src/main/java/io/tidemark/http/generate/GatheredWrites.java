@@ -9,35 +9,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes one message of the small ones between two flushes, so that sixteen answers that leave
- * together pass the rest of the pipeline, and the socket's queue, as one.
- *
- * <ol>
- *   <li>Bytes leave in the order in which they were written.
- *   <li>A message that somebody waits for (by its promise) leaves by itself, behind what was before
- *       it.
- *   <li>At most {@link #GATHERED_BYTES_MAX} are kept back, and until the next flush at the latest.
- *   <li>A message is never lost: if there is no memory to gather it, it leaves by itself.
- * </ol>
- *
- * <p>For the connection's event loop alone.
+ * Coalesces the small writes between two flushes, so that a batch of pipelined responses passes through the rest of the pipeline and the socket's queue as one buffer. <ol> <li>Bytes are sent in the order in which they were written. <li>A message with a non-void promise is sent separately, after those before it. <li>At most {@link #GATHERED_BYTES_MAX} are buffered, and only until the next flush. <li>No message is lost: if there is no memory to coalesce it, it is sent separately. </ol>
+ * 
+ * <p>Confined to the connection's event loop.
  */
 final class GatheredWrites extends ChannelDuplexHandler {
 
   private static final Logger LOG = LoggerFactory.getLogger(GatheredWrites.class);
 
-  /** Larger messages are worth their own way. */
+  /**
+   * Larger messages are not worth copying.
+   */
   static final int SMALL_BYTES_MAX = 1_024;
 
   static final int GATHERED_BYTES_MAX = 16 << 10;
 
   /**
-   * What a gathered message takes at first. Little, because a client that does not read has Netty
-   * keep many, and count what is in them only.
+   * The initial capacity of a coalescing buffer. It is small because Netty queues many of them for a client that does not read, and counts only their content, not their capacity.
    */
   private static final int GATHERED_BYTES_MIN = 1_024;
 
-  /** Those that were written since the last flush; the only one itself, or a copy of several. */
+  /**
+   * The writes since the last flush: the original buffer if there was one, otherwise a copy.
+   */
   private @Nullable ByteBuf gathered;
 
   private boolean copied;
@@ -73,8 +67,7 @@ final class GatheredWrites extends ChannelDuplexHandler {
   }
 
   /**
-   * Where nobody waits for a message, it is told here if it could not be sent: an answer is
-   * missing.
+   * Closes the connection. Failed writes with a void promise are reported here, so a response is missing.
    */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
@@ -108,7 +101,9 @@ final class GatheredWrites extends ChannelDuplexHandler {
     gather(context, small);
   }
 
-  /** Whether there was memory for it; else nothing has changed. */
+  /**
+   * Appends a message to the buffer. Returns false, changing nothing, if memory runs out.
+   */
   private boolean join(ChannelHandlerContext context, ByteBuf before, ByteBuf small) {
     int bytes = before.readableBytes() + small.readableBytes();
     ByteBuf room;
@@ -120,7 +115,7 @@ final class GatheredWrites extends ChannelDuplexHandler {
                   .alloc()
                   .directBuffer(Math.max(bytes, GATHERED_BYTES_MIN), GATHERED_BYTES_MAX);
     } catch (OutOfMemoryError e) {
-      LOG.debug("no memory to gather {} bytes of answers: they leave one by one", bytes, e);
+      LOG.debug("no memory to coalesce {} bytes of responses; sending them separately", bytes, e);
       return false;
     }
     if (!copied) {
@@ -133,7 +128,9 @@ final class GatheredWrites extends ChannelDuplexHandler {
     return true;
   }
 
-  /** What is kept back is forgotten first: a write may call this handler again. */
+  /**
+   * Writes the buffered bytes. Clears the field first, because the write may re-enter this handler.
+   */
   private void pass(ChannelHandlerContext context) {
     ByteBuf message = gathered;
     if (message != null) {

@@ -23,35 +23,27 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers the route's requests of one connection, and browsers that ask whether a page may call any
- * route; passes the others on to the framework.
- *
- * <ol>
- *   <li>Answers leave in the order of their requests, the framework's included: a request of the
- *       one sort is held while requests of the other are under way.
- *   <li>Nothing blocks: what can't be answered from memory is waited for elsewhere, and the
- *       requests behind it are answered meanwhile, up to what {@link AnswerLine} keeps.
- *   <li>While a request is held, the line of answers is full, or the peer doesn't read, nothing
- *       more is read; what is held was read at once.
- *   <li>What one read brought is answered with one flush.
- *   <li>A close that the server asks for comes after the answers to what was read.
- * </ol>
+ * Serves the {@code /generate} requests and all CORS preflights of one connection, and passes other requests on to Micronaut. <ol> <li>Responses are sent in request order, including Micronaut's. A request for this handler is held while Micronaut has requests in flight, and vice versa. <li>Nothing blocks. A request that can't be served from memory waits asynchronously, and later requests are processed meanwhile, up to the capacity of {@link AnswerLine}. <li>Reading pauses while a request is held, the response queue is full or the client is not reading. Held messages therefore come from a single read. <li>The responses to one read are sent with one flush. <li>A server-initiated close waits for the responses to the requests already read. </ol>
  */
 final class GenerateHandler extends ChannelDuplexHandler {
 
-  private final Desk desk;
-  private final AnswerLine answers;
+  private final Desk service;
+  private final AnswerLine responses;
   private final DecodedRequests decoded;
   private final HttpCalls calls;
-  private final AskReader asks = new AskReader();
+  private final AskReader requestReader = new AskReader();
   private final ArrayDeque<Object> held = new ArrayDeque<>(0);
 
-  /** Whose request the next message belongs to. */
+  /**
+   * What the next inbound message is part of.
+   */
   private Reading reading = Reading.HEAD;
 
   private @Nullable HttpCall call;
 
-  /** How many requests the framework has not answered yet. */
+  /**
+   * The number of requests in flight in Micronaut.
+   */
   private int passed;
 
   private boolean inBatch;
@@ -64,21 +56,29 @@ final class GenerateHandler extends ChannelDuplexHandler {
   private @Nullable ChannelPromise closeWanted;
 
   private enum Reading {
-    /** None: a request begins. */
+    /**
+     * The start of a new request.
+     */
     HEAD,
-    /** The body of one that will be answered here. */
+    /**
+     * The body of a request that this handler will serve.
+     */
     OWN_BODY,
-    /** The body of one that has been answered here. */
+    /**
+     * The body of a request that this handler has already responded to.
+     */
     UNWANTED_BODY,
-    /** The body of one that the framework answers. */
+    /**
+     * The body of a request that Micronaut serves.
+     */
     PASSED_BODY
   }
 
-  GenerateHandler(Desk desk, AnswerLine answers, DecodedRequests decoded, Ticker ticker) {
-    this.desk = desk;
-    this.answers = answers;
+  GenerateHandler(Desk service, AnswerLine responses, DecodedRequests decoded, Ticker ticker) {
+    this.service = service;
+    this.responses = responses;
     this.decoded = decoded;
-    this.calls = desk.calls(ticker);
+    this.calls = service.calls(ticker);
   }
 
   @Override
@@ -99,7 +99,8 @@ final class GenerateHandler extends ChannelDuplexHandler {
       done = true;
     } finally {
       if (!done) {
-        // Without memory, say: an answer is missing, and the next one would pass for it.
+        // After a failure such as running out of memory, a response is missing, and the client
+        // would mistake the next one for it.
         var _ = context.close();
       }
     }
@@ -110,12 +111,14 @@ final class GenerateHandler extends ChannelDuplexHandler {
     inBatch = false;
     passedOn = false;
     sendContinue(context);
-    answers.flush(context);
+    responses.flush(context);
     context.fireChannelReadComplete();
     closeIfQuiet(context);
   }
 
-  /** The framework wants more; it gets nothing while something is held. */
+  /**
+   * Defers Micronaut's read while reading is paused.
+   */
   @Override
   public void read(ChannelHandlerContext context) {
     if (mayRead(context)) {
@@ -125,7 +128,9 @@ final class GenerateHandler extends ChannelDuplexHandler {
     }
   }
 
-  /** An answer of the framework. */
+  /**
+   * Tracks the responses that Micronaut writes.
+   */
   @Override
   public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
     boolean interim = false;
@@ -136,22 +141,22 @@ final class GenerateHandler extends ChannelDuplexHandler {
               .headers()
               .containsValue(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE, true);
       if (response.status().code() == HttpResponseStatus.NOT_MODIFIED.code()) {
-        // The framework says 0, and it would be the length of what the caller has already.
+        // Micronaut sends 0, but in a 304 the header means the length of the cached body.
         response.headers().remove(HttpHeaderNames.CONTENT_LENGTH);
       }
     }
     boolean whole = message instanceof LastHttpContent && !interim;
     var _ = context.write(message, promise);
     if (whole && --passed == 0 && !held.isEmpty()) {
-      // Not from within the framework's own writing.
+      // Deferred, to avoid re-entering Micronaut during its write.
       context.executor().execute(() -> proceed(context));
     }
   }
 
   @Override
   public void close(ChannelHandlerContext context, ChannelPromise promise) {
-    if (closesAtOnce || answers.hasEnded() || lastRequestRead) {
-      answers.flush(context);
+    if (closesAtOnce || responses.hasEnded() || lastRequestRead) {
+      responses.flush(context);
       var _ = context.close(promise);
     } else {
       closeWanted = promise;
@@ -170,25 +175,25 @@ final class GenerateHandler extends ChannelDuplexHandler {
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     if (event instanceof IdleStateEvent idle && idle.state() == IdleState.ALL_IDLE) {
-      closesAtOnce = true; // Who begins a body and doesn't go on is not waited for.
+      closesAtOnce = true; // Don't wait for a stalled body.
     }
     context.fireUserEventTriggered(event);
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    forget();
+    releaseAll();
     context.fireChannelInactive();
   }
 
   @Override
   public void handlerRemoved(ChannelHandlerContext context) {
-    forget();
+    releaseAll();
   }
 
-  private void forget() {
-    answers.end();
-    asks.clear();
+  private void releaseAll() {
+    responses.end();
+    requestReader.clear();
     held.forEach(ReferenceCountUtil::release);
     held.clear();
     ChannelPromise promise = closeWanted;
@@ -198,14 +203,16 @@ final class GenerateHandler extends ChannelDuplexHandler {
     }
   }
 
-  /** Bodies follow their heads; a head must not overtake the answers of the other sort. */
+  /**
+   * Returns whether a message can be processed now. A body always can; a new request waits until the other side (this handler or Micronaut) has sent its responses.
+   */
   private boolean canTake(ChannelHandlerContext context, Object message) {
     if (reading != Reading.HEAD || lastRequestRead || !(message instanceof HttpRequest head)) {
       return true;
     }
     return calls.isOwn(head)
-        ? passed == 0 && !answers.isFull() && context.channel().isWritable()
-        : answers.isEmpty();
+        ? passed == 0 && !responses.isFull() && context.channel().isWritable()
+        : responses.isEmpty();
   }
 
   private void take(ChannelHandlerContext context, Object message) {
@@ -258,103 +265,107 @@ final class GenerateHandler extends ChannelDuplexHandler {
       return;
     }
     reading = Reading.UNWANTED_BODY;
-    // The caller may or may not send the body that was not asked for (RFC 9110 section 10.1.1).
+    // Without a 100 Continue, the client may or may not send the body (RFC 9110 section 10.1.1).
     lastRequestRead |= continues;
-    answer(context, begun, reply);
+    respond(context, begun, reply);
   }
 
   private void takeBody(ChannelHandlerContext context, HttpContent part) {
-    HttpCall asking = asking();
+    HttpCall current = current();
     try {
       boolean last = part instanceof LastHttpContent;
       if (part.decoderResult().isFailure()) {
         lastRequestRead = true;
-        refuse(context, asking, Refusal.brokenBody(), last);
-      } else if (asks.isTooMuch(part.content())) {
-        refuse(context, asking, Refusal.bodyTooLarge(), last);
+        refuse(context, current, Refusal.brokenBody(), last);
+      } else if (requestReader.isTooMuch(part.content())) {
+        refuse(context, current, Refusal.bodyTooLarge(), last);
       } else if (last) {
         reading = Reading.HEAD;
-        answer(context, asking, part);
+        respond(context, current, part);
       } else {
-        asks.add(part.content(), context.alloc());
+        requestReader.add(part.content(), context.alloc());
       }
     } finally {
       part.release();
     }
   }
 
-  private HttpCall asking() {
-    HttpCall asking = call;
-    if (asking == null) {
+  private HttpCall current() {
+    HttpCall current = call;
+    if (current == null) {
       throw new IllegalStateException("a body came without its head");
     }
-    return asking;
+    return current;
   }
 
   private void refuse(
-      ChannelHandlerContext context, HttpCall asking, Refusal refusal, boolean last) {
+      ChannelHandlerContext context, HttpCall current, Refusal refusal, boolean last) {
     reading = last ? Reading.HEAD : Reading.UNWANTED_BODY;
-    asks.clear();
-    answer(context, asking, HttpReply.problem(asking, refusal));
+    requestReader.clear();
+    respond(context, current, HttpReply.problem(current, refusal));
   }
 
-  private void answer(ChannelHandlerContext context, HttpCall begun, HttpContent lastPart) {
-    HttpCall asking = calls.again(context.channel(), begun);
-    Ask ask;
+  private void respond(ChannelHandlerContext context, HttpCall begun, HttpContent lastPart) {
+    HttpCall current = calls.again(context.channel(), begun);
+    Ask request;
     try {
-      ask = desk.addressed(asking, asks.read(lastPart.content(), asking, context.alloc()));
+      request = service.addressed(current, requestReader.read(lastPart.content(), current, context.alloc()));
     } catch (RefusedException e) {
-      asks.clear();
-      answer(context, asking, HttpReply.problem(asking, e.refusal()));
+      requestReader.clear();
+      respond(context, current, HttpReply.problem(current, e.refusal()));
       return;
     }
-    HttpReply reply = desk.tryIssue(asking, ask, context.alloc());
+    HttpReply reply = service.tryIssue(current, request, context.alloc());
     if (reply != null) {
-      if (reply.isOfIds() && asking.isRepeatable()) {
-        decoded.markRepeatable(asking.head(), ask);
+      if (reply.isOfIds() && current.isRepeatable()) {
+        decoded.markRepeatable(current.head(), request);
       }
-      answer(context, asking, reply);
+      respond(context, current, reply);
     } else {
-      await(context, asking, ask);
+      await(context, current, request);
     }
   }
 
-  private void answer(ChannelHandlerContext context, HttpCall asking, HttpReply reply) {
-    answers.add(context, asking, reply, isLast());
+  private void respond(ChannelHandlerContext context, HttpCall current, HttpReply reply) {
+    responses.add(context, current, reply, isLast());
   }
 
-  /** Whether the connection ends with the answer to the request that was just read. */
+  /**
+   * Returns whether the connection closes after the response to the request just read.
+   */
   private boolean isLast() {
-    return lastRequestRead || (closeWanted != null && answers.isEmpty() && held.isEmpty());
+    return lastRequestRead || (closeWanted != null && responses.isEmpty() && held.isEmpty());
   }
 
-  private void await(ChannelHandlerContext context, HttpCall asking, Ask ask) {
-    AnswerLine.Turn turn = answers.keep(asking, ask.count(), lastRequestRead);
-    desk.issue(
+  private void await(ChannelHandlerContext context, HttpCall current, Ask request) {
+    AnswerLine.Turn slot = responses.keep(current, request.count(), lastRequestRead);
+    service.issue(
         context,
-        asking,
-        ask,
+        current,
+        request,
         reply -> {
-          answers.fill(turn, reply);
+          responses.fill(slot, reply);
           proceed(context);
         });
   }
 
-  /** Goes on after something that held up others has ended. */
+  /**
+   * Resumes sending and reading after whatever blocked them has cleared.
+   */
   private void proceed(ChannelHandlerContext context) {
     if (proceeding) {
       return;
     }
     proceeding = true;
     try {
-      while (answers.sendReady(context, closeWanted != null && nothingComes())
+      while (responses.sendReady(context, closeWanted != null && noInputPending())
           || takeHeld(context)) {}
     } finally {
       proceeding = false;
     }
     if (!inBatch) {
       sendContinue(context);
-      answers.flush(context);
+      responses.flush(context);
       if (passedOn) {
         passedOn = false;
         context.fireChannelReadComplete();
@@ -379,46 +390,48 @@ final class GenerateHandler extends ChannelDuplexHandler {
 
   private boolean mayRead(ChannelHandlerContext context) {
     return held.isEmpty()
-        && !answers.isFull()
+        && !responses.isFull()
         && context.channel().isWritable()
         && (closeWanted == null || reading == Reading.OWN_BODY);
   }
 
   private void sendContinue(ChannelHandlerContext context) {
-    if (continueWanted && reading == Reading.OWN_BODY && answers.isEmpty()) {
+    if (continueWanted && reading == Reading.OWN_BODY && responses.isEmpty()) {
       continueWanted = false;
-      if (!asks.hasBegun()) {
+      if (!requestReader.hasBegun()) {
         InterimAnswer.send(context);
       }
     }
   }
 
-  /** Whether a request that came now would be answered at once, if it can be from memory. */
+  /**
+   * Returns whether the connection is idle, so that a new request could be served immediately.
+   */
   boolean isAtRest() {
     return reading == Reading.HEAD
         && passed == 0
         && held.isEmpty()
-        && answers.isEmpty()
-        && !answers.hasEnded()
+        && responses.isEmpty()
+        && !responses.hasEnded()
         && !lastRequestRead
         && closeWanted == null;
   }
 
-  private boolean nothingComes() {
+  private boolean noInputPending() {
     return held.isEmpty() && reading != Reading.OWN_BODY;
   }
 
   private boolean isQuiet() {
-    return answers.isEmpty() && nothingComes();
+    return responses.isEmpty() && noInputPending();
   }
 
   private void closeIfQuiet(ChannelHandlerContext context) {
     ChannelPromise promise = closeWanted;
-    if (promise != null && !answers.hasEnded() && isQuiet()) {
+    if (promise != null && !responses.hasEnded() && isQuiet()) {
       closeWanted = null;
       lastRequestRead = true;
-      answers.flush(context);
-      // Behind what the socket has not taken yet.
+      responses.flush(context);
+      // Close only after the pending writes have reached the socket.
       var _ =
           context
               .writeAndFlush(Unpooled.EMPTY_BUFFER)

@@ -18,10 +18,7 @@ import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts a {@link GenerateHandler} before the framework's own handler of every connection, or of
- * every stream of one that speaks HTTP/2. With HTTP/1 it stands between {@link BrokenHeads} and
- * {@link BrokenBodies}, and {@link GatheredWrites} and {@link RepeatedRequests} stand below the
- * codec.
+ * Installs a {@link GenerateHandler} before Micronaut's handler on every HTTP/1 connection and every HTTP/2 stream. With HTTP/1 it sits between {@link BrokenHeads} and {@link BrokenBodies}, and {@link GatheredWrites} and {@link RepeatedRequests} sit between the socket and the codec.
  */
 public final class GenerateRoute implements NettyServerCustomizer {
 
@@ -31,7 +28,7 @@ public final class GenerateRoute implements NettyServerCustomizer {
   private static final String GATHERING = "gathered-writes";
   private static final String REPEATED = "repeated-requests";
 
-  private final Desk desk;
+  private final Desk service;
   private final Dates dates;
   private final Ticker ticker;
   private final @Nullable Channel channel;
@@ -39,59 +36,57 @@ public final class GenerateRoute implements NettyServerCustomizer {
   private final GenerateHandler handler;
 
   /**
-   * For a server.
-   *
-   * @param crossOrigin which web pages may make calls
-   * @param wall for the date of the answers
-   * @param ticker for the duration in the access log
+   * Creates the instance for one server.
+   * @param crossOrigin the CORS policy
+   * @param wall the clock for the {@code Date} header
+   * @param ticker the clock for durations in the access log
    */
   public GenerateRoute(
       IdIssuing issuing,
       RequestContexts contexts,
       RequestIds requestIds,
-      WaitingCalls waitingCalls,
+      WaitingCalls executor,
       CrossOrigin crossOrigin,
       InstantSource wall,
       Ticker ticker) {
     this(
-        new Desk(issuing, contexts, requestIds, waitingCalls, crossOrigin),
+        new Desk(issuing, contexts, requestIds, executor, crossOrigin),
         new Dates(wall),
         ticker,
         null);
   }
 
-  private GenerateRoute(Desk desk, Dates dates, Ticker ticker, @Nullable Channel channel) {
-    this.desk = desk;
+  private GenerateRoute(Desk service, Dates dates, Ticker ticker, @Nullable Channel channel) {
+    this.service = service;
     this.dates = dates;
     this.ticker = ticker;
     this.channel = channel;
-    this.handler = new GenerateHandler(desk, new AnswerLine(dates, ticker), decoded, ticker);
+    this.handler = new GenerateHandler(service, new AnswerLine(dates, ticker), decoded, ticker);
   }
 
   @Override
   public NettyServerCustomizer specializeForChannel(Channel specialized, ChannelRole role) {
     return switch (role) {
-      case CONNECTION, REQUEST_STREAM -> new GenerateRoute(desk, dates, ticker, specialized);
+      case CONNECTION, REQUEST_STREAM -> new GenerateRoute(service, dates, ticker, specialized);
       case LISTENER, PUSH_PROMISE_STREAM -> this;
     };
   }
 
   /**
-   * Before anything is read, so that no request's begin is missed. In clear text the connection may
-   * yet turn out to speak HTTP/2; then the handler leaves.
+   * Installs {@link RepeatedRequests} before the first read, so that it sees the start of every request. If a cleartext connection turns out to use HTTP/2, the handler removes itself.
    */
   @Override
   public void onInitialPipelineBuilt() {
     if (channel == null || channel.pipeline().get(Http2ConnectionHandler.class) != null) {
       return;
     }
-    AnswerBytes answerBytes = new AnswerBytes(desk.requestIds(), dates);
+    AnswerBytes encoder = new AnswerBytes(service.requestIds(), dates);
     channel
         .pipeline()
         .addAfter(
             ChannelPipelineCustomizer.HANDLER_IDLE_STATE,
             REPEATED,
-            new RepeatedRequests(handler, decoded, desk, answerBytes));
+            new RepeatedRequests(handler, decoded, service, encoder));
   }
 
   @Override
@@ -105,8 +100,8 @@ public final class GenerateRoute implements NettyServerCustomizer {
       pipeline.addBefore(HANDLER, BROKEN_HEADS, new BrokenHeads());
       pipeline.addAfter(HANDLER, BROKEN_BODIES, new BrokenBodies());
     }
-    // Streams of HTTP/2 share a connection that gathers by itself. Answers that are not decoded for
-    // pass here too, or they would overtake others.
+    // HTTP/2 connections already coalesce their streams' writes. Responses that bypass the codec
+    // must also pass through this handler, or they would overtake buffered ones.
     if (pipeline.get(REPEATED) != null) {
       pipeline.addBefore(REPEATED, GATHERING, new GatheredWrites());
     }

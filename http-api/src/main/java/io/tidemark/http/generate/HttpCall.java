@@ -21,13 +21,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request to the route: who asked, and how the answer is to be told.
- *
- * @param head without the body
- * @param context who asks; names no request
- * @param id taken from the caller or made
- * @param startNanos of the ticker; 0 while nobody reads the access log
- * @param crossOrigin headers of the answer for the browser that asks, if one does
+ * The HTTP-level details of one {@code /generate} request.
+ * @param head the request line and headers
+ * @param context the caller, without a request id
+ * @param id the request id, supplied by the client or generated
+ * @param startNanos the ticker reading on arrival; 0 while the access log is off
+ * @param crossOrigin the CORS headers for the response, if any
  */
 record HttpCall(
     HttpRequest head,
@@ -38,12 +37,16 @@ record HttpCall(
 
   private static final List<String> OFFERS = List.of(Answers.JSON, Answers.PLAIN);
 
-  /** The route's path, as far as it was given in its usual form. */
+  /**
+   * Returns the path of the request target.
+   */
   String path() {
     return Route.path(head.uri());
   }
 
-  /** What the request target says behind the path. */
+  /**
+   * Returns the query string, or an empty string.
+   */
   String query() {
     return Route.query(head.uri());
   }
@@ -60,18 +63,24 @@ record HttpCall(
     return new LoggedAs(id, traceparent());
   }
 
-  /** Whether the answer must have no body. */
+  /**
+   * Returns whether the response must have no body.
+   */
   boolean wantsHeadOnly() {
     return head.method().equals(HttpMethod.HEAD);
   }
 
-  /** Whether the connection can take another request after this one. */
+  /**
+   * Returns whether the connection stays open after this request.
+   */
   boolean keepsConnection() {
     return head.protocolVersion().isKeepAliveDefault()
         && !head.headers().containsValue(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE, true);
   }
 
-  /** The answer for which the body need not be read; null if it must be. */
+  /**
+   * Returns the response if the headers determine it, or null if the body must be read.
+   */
   @Nullable HttpReply answeredUnread() {
     if (!head.method().equals(HttpMethod.POST)) {
       return crossOrigin.containsKey(CrossOrigin.ALLOW_METHODS)
@@ -82,7 +91,9 @@ record HttpCall(
     return tooLarge ? HttpReply.problem(this, Refusal.bodyTooLarge()) : null;
   }
 
-  /** Refuses a body that is compressed. */
+  /**
+   * Rejects a compressed body.
+   */
   void requireReadableBody() throws RefusedException {
     HttpHeaders headers = head.headers();
     if (headers.contains(HttpHeaderNames.CONTENT_ENCODING)
@@ -97,16 +108,20 @@ record HttpCall(
     }
   }
 
-  /** Whether another request of the same bytes would be answered alike, but for its IDs. */
+  /**
+   * Returns whether an identical request would get the same response, apart from the IDs.
+   */
   boolean isRepeatable() {
     return keepsConnection()
         && crossOrigin.isEmpty()
         && !head.headers().contains(HttpHeaderNames.EXPECT);
   }
 
-  /** Whether the IDs are wanted as lines of text. */
+  /**
+   * Returns whether the client wants the IDs as lines of text.
+   */
   boolean wantsPlain() throws RefusedException {
-    // Most callers say nothing.
+    // Most clients send no Accept header.
     return head.headers().contains(HttpHeaderNames.ACCEPT)
         && Accepts.negotiated(head.headers().getAll(HttpHeaderNames.ACCEPT), OFFERS)
             .equals(Answers.PLAIN);

@@ -12,7 +12,9 @@ import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.Ticker;
 import java.util.Map;
 
-/** Tells whose a request is, and who makes it. For one connection. */
+/**
+ * Selects the requests for {@link GenerateHandler} and identifies their callers. One instance per connection.
+ */
 final class HttpCalls {
 
   private final RequestContexts.OfConnection contexts;
@@ -32,8 +34,7 @@ final class HttpCalls {
   }
 
   /**
-   * Whether a request is for the route, or is a browser's question whether a page may call any.
-   * What could not be decoded is the framework's, whatever it seems to be for.
+   * Returns whether a request is for {@code /generate} or is a CORS preflight for any route. Undecodable requests always go to Micronaut.
    */
   boolean isOwn(HttpRequest head) {
     return head.decoderResult().isSuccess()
@@ -49,7 +50,9 @@ final class HttpCalls {
         crossOrigin(head));
   }
 
-  /** The same request; who makes it is judged anew if access has changed since it began. */
+  /**
+   * Returns the request, with its caller identified again if access rules have changed since it began.
+   */
   HttpCall again(Channel channel, HttpCall begun) {
     return contexts.isCurrent()
         ? begun

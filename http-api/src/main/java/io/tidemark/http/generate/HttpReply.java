@@ -25,9 +25,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 
 /**
- * An answer that was not sent yet.
- *
- * @param extra further headers
+ * A response that has not been sent yet.
+ * @param extra additional headers
  */
 record HttpReply(
     HttpResponseStatus status,
@@ -48,31 +47,43 @@ record HttpReply(
   static final AsciiString TYPE_OPTIONS = AsciiString.cached("X-Content-Type-Options");
   static final AsciiString NO_SNIFF = AsciiString.cached("nosniff");
 
-  /** The names of headers are our own constants; values are checked. */
+  /**
+   * Skips the validation of header names, which are our own constants. Values are still validated.
+   */
   private static final HttpHeadersFactory TRUSTED_NAMES =
       DefaultHttpHeadersFactory.headersFactory().withNameValidation(false);
 
-  /** Lengths below this are written as text once for all. */
-  private static final int USUAL_LENGTH_END = 512;
+  /**
+   * Content lengths below this are formatted in advance.
+   */
+  private static final int CACHED_LENGTH_END = 512;
 
-  private static final AsciiString[] USUAL_LENGTHS = usualLengths();
+  private static final AsciiString[] CACHED_LENGTHS = cachedLengths();
 
-  /** IDs. */
+  /**
+   * Returns a successful response with IDs.
+   */
   static HttpReply ids(AsciiString contentType, ByteBuf body) {
     return new HttpReply(HttpResponseStatus.OK, contentType, body, Map.of());
   }
 
-  /** Whether the answer has IDs. */
+  /**
+   * Returns whether the response contains IDs.
+   */
   boolean isOfIds() {
     return status.equals(HttpResponseStatus.OK);
   }
 
-  /** Tells a browser that a page may make a call; how, is among the headers of the caller. */
+  /**
+   * Returns a preflight response. Its CORS headers come from the {@link HttpCall}.
+   */
   static HttpReply preflight() {
     return new HttpReply(HttpResponseStatus.NO_CONTENT, PLAIN, Unpooled.EMPTY_BUFFER, Map.of());
   }
 
-  /** A refusal. */
+  /**
+   * Logs an error and returns its response.
+   */
   static HttpReply problem(HttpCall call, Refusal refusal) {
     RefusalLog.write(refusal, call.method(), call.path(), call.id(), call.traceparent());
     int status = refusal.type().status();
@@ -101,7 +112,7 @@ record HttpReply(
       extraName = HttpHeaderNames.ACCEPT_ENCODING;
       extraValue = ContentCodings.NONE;
     }
-    // An ID that is burned is no harm, so a call with an unknown outcome may be made again.
+    // Skipped IDs are harmless, so a request with an unknown outcome can be retried.
     ByteBuf body = Unpooled.wrappedBuffer(refusal.json(call.id(), true));
     return new HttpReply(
         HttpResponseStatus.valueOf(status),
@@ -110,15 +121,16 @@ record HttpReply(
         extraName == null ? Map.of() : Map.of(extraName, extraValue));
   }
 
-  /** The same with further headers. */
+  /**
+   * Returns a copy with the given additional headers.
+   */
   HttpReply with(Map<AsciiString, CharSequence> headers) {
     return new HttpReply(status, contentType, body, headers);
   }
 
   /**
-   * The message to send.
-   *
-   * @param last whether the connection ends with it
+   * Builds the Netty message.
+   * @param last whether the connection closes after it
    */
   FullHttpResponse message(HttpCall call, AsciiString date, boolean last) {
     boolean usual = extra.isEmpty() && !last && call.crossOrigin().isEmpty();
@@ -144,7 +156,9 @@ record HttpReply(
     return new DefaultFullHttpResponse(version, status, sent, headers, EmptyHttpHeaders.INSTANCE);
   }
 
-  /** The codec of HTTP/1.1 would leave it out by itself, that of HTTP/2 would not. */
+  /**
+   * Drops the body of a HEAD response. The HTTP/1.1 codec does this itself, but the HTTP/2 codec does not.
+   */
   private static ByteBuf dropped(ByteBuf body) {
     body.release();
     return Unpooled.EMPTY_BUFFER;
@@ -168,13 +182,15 @@ record HttpReply(
     return headers;
   }
 
-  /** A length as text. */
+  /**
+   * Formats a content length.
+   */
   static CharSequence length(int bytes) {
-    return bytes < USUAL_LENGTH_END ? USUAL_LENGTHS[bytes] : Integer.toString(bytes);
+    return bytes < CACHED_LENGTH_END ? CACHED_LENGTHS[bytes] : Integer.toString(bytes);
   }
 
-  private static AsciiString[] usualLengths() {
-    AsciiString[] lengths = new AsciiString[USUAL_LENGTH_END];
+  private static AsciiString[] cachedLengths() {
+    AsciiString[] lengths = new AsciiString[CACHED_LENGTH_END];
     for (int i = 0; i < lengths.length; i++) {
       lengths[i] = AsciiString.cached(Integer.toString(i));
     }

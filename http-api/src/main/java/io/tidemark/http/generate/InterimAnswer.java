@@ -10,7 +10,9 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpVersion;
 import java.nio.charset.StandardCharsets;
 
-/** What a caller is told that waits for leave to send its body (RFC 9110 section 10.1.1). */
+/**
+ * The interim response to a request with {@code Expect: 100-continue} (RFC 9110 section 10.1.1).
+ */
 final class InterimAnswer {
 
   private static final FullHttpResponse CONTINUE =
@@ -24,8 +26,7 @@ final class InterimAnswer {
   private InterimAnswer() {}
 
   /**
-   * Sends {@code 100 Continue}. HTTP/1's codec takes whatever passes it for the answer to the
-   * request, so this doesn't pass it.
+   * Sends {@code 100 Continue}. It bypasses the HTTP/1 codec, which would treat it as the final response to the request.
    */
   static void send(ChannelHandlerContext context) {
     ChannelHandlerContext codec = context.pipeline().context(HttpServerCodec.class);

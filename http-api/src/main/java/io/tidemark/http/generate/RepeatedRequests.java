@@ -9,56 +9,50 @@ import io.tidemark.node.service.IdText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers requests whose bytes fit the {@link RequestPattern} of the one before, without decoding
- * them again: who asks for IDs mostly asks for the same all the time. Stands before the
- * connection's codec of HTTP/1.
- *
- * <ol>
- *   <li>Only bytes that the codec has taken for one whole request are recognised, and only where a
- *       request begins: so it would take them for the same request again.
- *   <li>What can't be answered from memory, or not yet, goes to the codec as if nothing had been
- *       here; nothing was issued for it.
- *   <li>What was judged of the one before holds for the next only as long as nothing has changed by
- *       which callers are judged.
- *   <li>Answers leave in the order of their requests: those from here do before the codec is given
- *       anything more.
- *   <li>Where it can't be told for certain where a request ends, or nothing is repeated, this
- *       handler leaves the pipeline for good.
- * </ol>
+ * Serves requests whose bytes match the {@link RequestPattern} of the previous request, without decoding them. Most clients send the same request over and over. Sits before the HTTP/1 codec. <ol> <li>Only bytes that the codec decoded as one complete request are cached, and they are matched only at a request boundary. The codec would therefore decode a match as the same request. <li>A request that can't be served from memory right now goes to the codec unchanged, with no IDs issued for it. <li>The cached access decision is valid only until the access rules change. <li>Responses stay in request order: this handler writes its own before passing more bytes to the codec. <li>The handler removes itself if a request boundary is uncertain or requests don't repeat. </ol>
  */
 final class RepeatedRequests extends ChannelInboundHandlerAdapter {
 
-  /** Longer requests are not remembered. */
-  private static final int REMEMBERED_BYTES_MAX = 1_024;
+  /**
+   * Longer requests are not cached.
+   */
+  private static final int CACHED_BYTES_MAX = 1_024;
 
-  /** After so many requests in a row that none was like the one before, nothing is expected. */
-  private static final int CHANGES_MAX = 1_000;
+  /**
+   * The handler removes itself after this many consecutive cache misses.
+   */
+  private static final int MISSES_MAX = 1_000;
 
-  /** More is handed to the socket's queue, which counts it and says when it is full. */
-  private static final int KEPT_BYTES_MAX = 16 << 10;
+  /**
+   * Beyond this, responses go to the socket's queue, which applies backpressure.
+   */
+  private static final int BUFFERED_BYTES_MAX = 16 << 10;
 
   private static final int HEAD_END = 0x0D0A0D0A; // CR LF CR LF
 
   private final GenerateHandler handler;
   private final DecodedRequests decoded;
-  private final Desk desk;
-  private final AnswerBytes answerBytes;
+  private final Desk service;
+  private final AnswerBytes encoder;
 
   /**
-   * A request that was answered.
-   *
-   * @param generation under which it was judged
+   * The cached request.
+   * @param generation the access generation in which it was authorized
    */
-  private record Remembered(RequestPattern pattern, Ask ask, long generation) {}
+  private record Cached(RequestPattern pattern, Ask ask, long generation) {}
 
-  private @Nullable Remembered last;
+  private @Nullable Cached last;
 
-  /** Under which the request is judged that is decoded now. */
+  /**
+   * The access generation when decoding of the current request began.
+   */
   private long generation;
 
-  private int changes;
+  private int misses;
 
-  /** The last four bytes of a head that has begun. */
+  /**
+   * The last four bytes of the headers read so far.
+   */
   private int headTail;
 
   private boolean inHead;
@@ -66,16 +60,16 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
   /** How much of a body is still to come. */
   private long bodyBytesLeft;
 
-  private @Nullable ByteBuf answers;
+  private @Nullable ByteBuf responses;
   private boolean flushNeeded;
-  private boolean left;
+  private boolean disabled;
 
   RepeatedRequests(
-      GenerateHandler handler, DecodedRequests decoded, Desk desk, AnswerBytes answerBytes) {
+      GenerateHandler handler, DecodedRequests decoded, Desk service, AnswerBytes encoder) {
     this.handler = handler;
     this.decoded = decoded;
-    this.desk = desk;
-    this.answerBytes = answerBytes;
+    this.service = service;
+    this.encoder = encoder;
   }
 
   @Override
@@ -86,8 +80,8 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
     }
     boolean done = false;
     try {
-      while (bytes.isReadable() && !left) {
-        if (inHead || bodyBytesLeft > 0 || !answerLikeLast(context, bytes)) {
+      while (bytes.isReadable() && !disabled) {
+        if (inHead || bodyBytesLeft > 0 || !serveRepeat(context, bytes)) {
           passRequest(context, bytes);
         }
       }
@@ -98,11 +92,12 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
     } finally {
       bytes.release();
       if (!done) {
-        // Without memory, say: an answer is missing, and the next one would pass for it.
+        // After a failure such as running out of memory, a response is missing, and the client
+        // would mistake the next one for it.
         var _ = context.close();
       }
     }
-    if (left && !context.isRemoved()) {
+    if (disabled && !context.isRemoved()) {
       flush(context);
       context.pipeline().remove(this);
     }
@@ -116,68 +111,72 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
 
   @Override
   public void handlerRemoved(ChannelHandlerContext context) {
-    ByteBuf unsent = answers;
-    answers = null;
+    ByteBuf unsent = responses;
+    responses = null;
     if (unsent != null) {
       unsent.release();
     }
   }
 
-  /** Whether the next bytes were the last request again, and could be answered from memory. */
-  private boolean answerLikeLast(ChannelHandlerContext context, ByteBuf bytes) {
-    Remembered known = last;
-    if (known == null || known.generation() != desk.generation()) {
+  /**
+   * Serves the next bytes from memory if they repeat the cached request. Returns whether it did.
+   */
+  private boolean serveRepeat(ChannelHandlerContext context, ByteBuf bytes) {
+    Cached cached = last;
+    if (cached == null || cached.generation() != service.generation()) {
       return false;
     }
-    RequestPattern.Match match = known.pattern().match(bytes);
+    RequestPattern.Match match = cached.pattern().match(bytes);
     if (match == null
         || !handler.isAtRest()
         || !context.channel().isWritable()
         || AccessLog.isOn()) {
       return false;
     }
-    IdText text = desk.tryIssueAgain(known.ask());
+    IdText text = service.tryIssueAgain(cached.ask());
     if (text == null) {
       return false;
     }
     bytes.skipBytes(match.lengthBytes());
-    changes = 0;
-    ByteBuf sent = answers;
+    misses = 0;
+    ByteBuf sent = responses;
     if (sent == null) {
       sent = context.alloc().directBuffer(AnswerBytes.HEAD_BYTES_MAX + text.length());
-      answers = sent;
+      responses = sent;
     }
-    answerBytes.write(sent, known.ask(), match.requestId(), text);
-    if (sent.readableBytes() >= KEPT_BYTES_MAX) {
-      writeAnswers(context);
+    encoder.write(sent, cached.ask(), match.requestId(), text);
+    if (sent.readableBytes() >= BUFFERED_BYTES_MAX) {
+      writeResponses(context);
     }
     return true;
   }
 
   private void flush(ChannelHandlerContext context) {
-    writeAnswers(context);
+    writeResponses(context);
     if (flushNeeded) {
       flushNeeded = false;
       context.flush();
     }
   }
 
-  private void writeAnswers(ChannelHandlerContext context) {
-    ByteBuf sent = answers;
+  private void writeResponses(ChannelHandlerContext context) {
+    ByteBuf sent = responses;
     if (sent != null) {
-      answers = null;
+      responses = null;
       flushNeeded = true;
       var _ = context.write(sent, context.voidPromise());
     }
   }
 
-  /** Gives the codec the next request, or what is here of it, and looks what it made of that. */
+  /**
+   * Passes the available bytes of the next request to the codec, and checks what it decoded.
+   */
   private void passRequest(ChannelHandlerContext context, ByteBuf bytes) {
     int begin = bytes.readerIndex();
     boolean whole = !inHead && bodyBytesLeft == 0;
     if (whole) {
       decoded.begin();
-      generation = desk.generation();
+      generation = service.generation();
     }
     if (bodyBytesLeft == 0 && !passHead(context, bytes)) {
       return;
@@ -191,14 +190,16 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
       if (bodyBytesLeft > 0) {
         return;
       }
-      left |= decoded.end() != DecodedRequests.End.OF_REQUEST;
+      disabled |= decoded.end() != DecodedRequests.End.OF_REQUEST;
     }
-    if (!left) {
-      remember(bytes, begin, whole);
+    if (!disabled) {
+      cache(bytes, begin, whole);
     }
   }
 
-  /** Passes a head, or what is here of it; returns whether it has ended. */
+  /**
+   * Passes the available header bytes to the codec, and returns whether the headers are complete.
+   */
   private boolean passHead(ChannelHandlerContext context, ByteBuf bytes) {
     if (!inHead) {
       inHead = true;
@@ -215,11 +216,11 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
       case OF_REQUEST -> {}
       case OF_HEAD -> {
         bodyBytesLeft = decoded.bodyBytes();
-        left = bodyBytesLeft <= 0;
+        disabled = bodyBytesLeft <= 0;
       }
-      case UNKNOWN -> left = true;
+      case UNKNOWN -> disabled = true;
     }
-    return !left;
+    return !disabled;
   }
 
   private boolean isInHead(byte next) {
@@ -227,21 +228,23 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
     return headTail != HEAD_END;
   }
 
-  /** A request has ended: the next one may be the same. */
-  private void remember(ByteBuf bytes, int begin, boolean whole) {
+  /**
+   * Caches a completed request, since the next one may be identical.
+   */
+  private void cache(ByteBuf bytes, int begin, boolean whole) {
     int length = bytes.readerIndex() - begin;
     DecodedRequests.Repeatable request = decoded.repeatable();
-    if (++changes > CHANGES_MAX) {
-      left = true;
-    } else if (request != null && whole && length <= REMEMBERED_BYTES_MAX) {
+    if (++misses > MISSES_MAX) {
+      disabled = true;
+    } else if (request != null && whole && length <= CACHED_BYTES_MAX) {
       RequestPattern pattern =
           RequestPattern.of(ByteBufUtil.getBytes(bytes, begin, length), request.head());
-      last = pattern == null ? null : new Remembered(pattern, request.ask(), generation);
+      last = pattern == null ? null : new Cached(pattern, request.ask(), generation);
     }
   }
 
   private void pass(ChannelHandlerContext context, ByteBuf bytes, int length) {
-    writeAnswers(context);
+    writeResponses(context);
     context.fireChannelRead(bytes.readRetainedSlice(length));
   }
 }

@@ -17,17 +17,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of a request, with blanks for its labels: the values of headers that only name the call
- * for logs and traces, and differ each time.
- *
- * <ol>
- *   <li>A blank is the whole value of a header that the codec has found exactly once.
- *   <li>Only what can be a request id fits into a blank. That has no white space and no end of a
- *       line, so the codec would find the same headers and the same body.
- * </ol>
+ * The bytes of a request, with wildcards for the values of correlation headers, which only identify the request in logs and traces and differ every time. <ol> <li>A wildcard covers the whole value of a header that the codec found exactly once. <li>A wildcard matches only a valid request id. That contains no whitespace or line breaks, so the codec would find the same headers and the same body. </ol>
  */
 final class RequestPattern {
-  private static final List<AsciiString> LABELS =
+  private static final List<AsciiString> CORRELATION_HEADERS =
       Stream.of(
               Answers.REQUEST_ID,
               TraceContext.HEADER,
@@ -40,75 +33,77 @@ final class RequestPattern {
           .toList();
 
   private final ByteBuf known;
-  private final List<Blank> blanks;
-
-  /** Where a label stands in the known bytes. */
-  private record Blank(int begin, int end, boolean isRequestId) {}
+  private final List<Wildcard> wildcards;
 
   /**
-   * A request that fits.
-   *
-   * @param requestId the caller's; null if the request has none
+   * The position of a wildcard in the cached bytes.
+   */
+  private record Wildcard(int begin, int end, boolean isRequestId) {}
+
+  /**
+   * A matching request.
+   * @param requestId the client's id; null if the request has none
    */
   record Match(int lengthBytes, @Nullable String requestId) {}
 
-  private RequestPattern(byte[] known, List<Blank> blanks) {
+  private RequestPattern(byte[] known, List<Wildcard> wildcards) {
     this.known = Unpooled.wrappedBuffer(known);
-    this.blanks = blanks;
+    this.wildcards = wildcards;
   }
 
   /**
-   * The pattern of one whole request.
-   *
-   * @param head what the codec has made of the bytes
-   * @return null if it has a request id that is written in an unusual way
+   * Builds the pattern of one complete request.
+   * @param head what the codec decoded from the bytes
+   * @return null if the request id header has an unusual form
    */
   static @Nullable RequestPattern of(byte[] request, HttpRequest head) {
     AsciiString text =
         new AsciiString(request, 0, request.length - HttpUtil.getContentLength(head, 0), false);
-    List<Blank> blanks = new ArrayList<>();
-    for (AsciiString name : LABELS) {
+    List<Wildcard> wildcards = new ArrayList<>();
+    for (AsciiString name : CORRELATION_HEADERS) {
       List<String> values = head.headers().getAll(name);
-      Blank blank = values.size() == 1 ? blank(text, name, values.getFirst()) : null;
-      if (blank != null) {
-        blanks.add(blank);
+      Wildcard wildcard = values.size() == 1 ? wildcard(text, name, values.getFirst()) : null;
+      if (wildcard != null) {
+        wildcards.add(wildcard);
       } else if (!values.isEmpty() && name.equals(HttpReply.REQUEST_ID)) {
         return null;
       }
     }
-    blanks.sort(Comparator.comparingInt(Blank::begin));
-    return new RequestPattern(request, blanks);
+    wildcards.sort(Comparator.comparingInt(Wildcard::begin));
+    return new RequestPattern(request, wildcards);
   }
 
-  private static @Nullable Blank blank(AsciiString head, AsciiString name, String value) {
+  private static @Nullable Wildcard wildcard(AsciiString head, AsciiString name, String value) {
     String before = "\r\n" + name + ": ";
     int line = AsciiString.indexOfIgnoreCaseAscii(head, before + value + "\r\n", 0);
     if (line < 0 || !RequestIds.isSafe(value)) {
       return null;
     }
     int begin = line + before.length();
-    return new Blank(begin, begin + value.length(), name.equals(HttpReply.REQUEST_ID));
+    return new Wildcard(begin, begin + value.length(), name.equals(HttpReply.REQUEST_ID));
   }
 
-  /** The request that the readable bytes begin with; null if it is another, or is not all here. */
+  /**
+   * Matches the start of the readable bytes. Returns null if they differ or are incomplete.
+   */
   @Nullable Match match(ByteBuf bytes) {
     int at = bytes.readerIndex();
     int knownAt = 0;
     String requestId = null;
-    for (Blank blank : blanks) {
-      if (!isKnown(bytes, at, knownAt, blank.begin())) {
+    for (Wildcard wildcard : wildcards) {
+      if (!isKnown(bytes, at, knownAt, wildcard.begin())) {
         return null;
       }
-      at += blank.begin() - knownAt;
-      int length = labelLength(bytes, at);
+      at += wildcard.begin() - knownAt;
+      int length = valueLength(bytes, at);
       if (length <= 0) {
         return null;
       }
-      if (blank.isRequestId()) {
+      if (wildcard.isRequestId()) {
         requestId = bytes.toString(at, length, StandardCharsets.US_ASCII);
       }
       at += length;
-      knownAt = blank.end();
+      knownAt = wildcard.end();
     }
     return isKnown(bytes, at, knownAt, known.capacity())
         ? new Match(at + known.capacity() - knownAt - bytes.readerIndex(), requestId)
@@ -119,8 +114,10 @@ final class RequestPattern {
     return ByteBufUtil.equals(known, knownBegin, bytes, at, knownEnd - knownBegin);
   }
 
-  /** Negative if the label is too long, or its end is not here. */
-  private static int labelLength(ByteBuf bytes, int at) {
+  /**
+   * Returns the length of a header value; negative if it is too long or incomplete.
+   */
+  private static int valueLength(ByteBuf bytes, int at) {
     int reach = Math.min(RequestIds.LENGTH_MAX + 1, bytes.writerIndex() - at);
     return bytes.forEachByte(at, reach, RequestIds::isSafeCharacter) - at;
   }

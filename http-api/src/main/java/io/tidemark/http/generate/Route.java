@@ -3,7 +3,9 @@ package io.tidemark.http.generate;
 import java.net.URI;
 import java.net.URISyntaxException;
 
-/** Which request targets are the route's (RFC 9112 section 3.2). */
+/**
+ * Recognizes the request targets of {@code /generate} (RFC 9112 section 3.2).
+ */
 final class Route {
 
   private static final String SHORT = "/generate";
@@ -11,7 +13,9 @@ final class Route {
 
   private Route() {}
 
-  /** Whether a request target names the route, with whatever query. */
+  /**
+   * Returns whether a request target is this route, ignoring the query.
+   */
   static boolean isNamedBy(String target) {
     if (target.equals(SHORT) || target.equals(LONG)) {
       return true;
@@ -25,13 +29,17 @@ final class Route {
         || (path.endsWith("/") && (path.equals(SHORT + "/") || path.equals(LONG + "/")));
   }
 
-  /** The query of a request target; empty if there is none. */
+  /**
+   * Returns the query of a request target, or an empty string.
+   */
   static String query(String target) {
     int mark = target.indexOf('?');
     return mark < 0 ? "" : target.substring(mark + 1);
   }
 
-  /** The path of a request target; empty if the target is malformed. */
+  /**
+   * Returns the path of a request target, or an empty string if the target is malformed.
+   */
   static String path(String target) {
     if (target.equals(SHORT) || target.equals(LONG)) {
       return target;

@@ -5,7 +5,9 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import org.jspecify.annotations.Nullable;
 
-/** Writes times in whole seconds, but not the same one twice in a row. For many threads. */
+/**
+ * Formats timestamps to whole seconds and caches the last result. Thread-safe.
+ */
 final class SecondText {
 
   private static final long MILLIS_PER_SECOND = 1_000;

@@ -1,6 +1,5 @@
 /**
- * {@code POST /generate}, the call that everything is built for: answered in the pipeline of the
- * connection, in front of the framework's router, which sees all other requests.
+ * The hot path, {@code POST /generate}. It is served in the connection's Netty pipeline, before Micronaut's router, which handles all other requests.
  */
 @NullMarked
 package io.tidemark.http.generate;

@@ -4,12 +4,16 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as people write them: a whole number and one unit, such as {@code 5d}. */
+/**
+ * Parses and formats durations written as a whole number and one unit, such as {@code 5d}.
+ */
 public final class DurationText {
 
-  /** What is wrong with a field that is no duration. */
+  /**
+   * The error message for an invalid duration.
+   */
   public static final String FAULT =
-      "must be a whole number from 1 on and its unit (s, m, h or d), such as \"15m\"";
+      "must be a positive whole number and a unit (s, m, h or d), such as \"15m\"";
 
   private static final Pattern FORM = Pattern.compile("([1-9][0-9]{0,8})([smhd])");
   private static final String UNITS = "dhms";
@@ -17,7 +21,9 @@ public final class DurationText {
 
   private DurationText() {}
 
-  /** Milliseconds; empty if the text is no duration. */
+  /**
+   * Returns the duration in milliseconds, or empty if the text is invalid.
+   */
   public static OptionalLong parse(String text) {
     Matcher matcher = FORM.matcher(text);
     return matcher.matches()
@@ -26,7 +32,9 @@ public final class DurationText {
         : OptionalLong.empty();
   }
 
-  /** Writes a duration of whole seconds in the largest unit that holds it. */
+  /**
+   * Formats a duration of whole seconds in the largest unit that divides it.
+   */
   public static String of(long millis) {
     int unit = 0;
     while (unit < UNIT_MILLIS.length - 1 && millis % UNIT_MILLIS[unit] != 0) {

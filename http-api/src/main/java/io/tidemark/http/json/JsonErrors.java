@@ -10,7 +10,9 @@ import java.util.List;
  */
 public final class JsonErrors {
 
-  /** A phrase of Jackson's message, and what to say instead. The first match counts. */
+  /**
+   * A phrase in Jackson's message and the description that replaces it. The first match wins.
+   */
   private record Cause(String phrase, String description) {}
 
   private static final List<Cause> CAUSES =
@@ -33,7 +35,9 @@ public final class JsonErrors {
 
   private JsonErrors() {}
 
-  /** What is wrong, and where if that is known. */
+  /**
+   * Describes the error, with its position if known.
+   */
   public static String describe(JsonProcessingException error) {
     // An unquoted word of the input must not select the description.
     String message =

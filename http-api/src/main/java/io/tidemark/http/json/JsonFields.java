@@ -22,16 +22,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a request body, taken one by one. Whatever is wrong with them is collected, so that
- * a caller learns all of it at once; what nobody took is unknown and refused. A field that is
- * {@code null} counts as left out.
+ * The fields of a request body, which a handler consumes one by one. Errors are collected, so that the client sees all of them at once. Fields that are never consumed are rejected as unknown. A {@code null} field is treated as omitted.
  */
 public final class JsonFields {
 
-  /** The most faults that are told of one body. */
+  /**
+   * The maximum number of errors reported for one body.
+   */
   public static final int FAULTS_MAX = 20;
 
-  /** Up to here every integer is exact in a double, which is what many clients' numbers are. */
+  /**
+   * The limit up to which a double, the number type of many clients, represents every integer exactly.
+   */
   public static final long EXACT_MAX = 1L << 53;
 
   private static final Pattern INTEGER = Pattern.compile("-?(?:0|[1-9][0-9]*)");
@@ -40,37 +42,42 @@ public final class JsonFields {
   private static final Instant TIME_EXAMPLE = Instant.parse("2024-01-01T00:00:00Z");
   private static final Pattern UNIX_TIME = Pattern.compile("[0-9]{9,14}");
 
-  /** Counts below it are of seconds: as milliseconds they would be before 1973. */
+  /**
+   * Smaller Unix times are taken as seconds; as milliseconds they would be before 1973.
+   */
   private static final long UNIX_SECONDS_END = 100_000_000_000L;
 
   private final String prefix;
-  private final Map<String, JsonValue> untaken = new LinkedHashMap<>();
+  private final Map<String, JsonValue> unconsumed = new LinkedHashMap<>();
   private final List<JsonFields> nested = new ArrayList<>();
   private final List<FieldFault> faults;
 
-  /** Fields whose faults are noted under their names with the prefix. */
+  /**
+   * Creates fields whose errors are recorded with {@code prefix} before the field name.
+   */
   private JsonFields(String prefix, List<FieldFault> faults) {
     this.prefix = prefix;
     this.faults = faults;
   }
 
   /**
-   * Reads a body.
-   *
-   * @param body an object; an empty body is an empty object
+   * Parses a body.
+   * @param body a JSON object; an empty body is treated as an empty object
    */
   public static JsonFields parse(byte[] body) throws MalformedJsonException {
     JsonFields fields = new JsonFields("", new ArrayList<>());
     switch (JsonParsing.parse(body)) {
       case null -> {}
-      case Members members -> fields.addAll("", members, fields.untaken);
+      case Members members -> fields.addAll("", members, fields.unconsumed);
       case JsonValue other ->
           fields.fault("body", "must be a JSON object, not " + described(other));
     }
     return fields;
   }
 
-  /** A string. */
+  /**
+   * Consumes a string.
+   */
   public Optional<String> text(String name) {
     return switch (take(name)) {
       case null -> Optional.empty();
@@ -82,7 +89,9 @@ public final class JsonFields {
     };
   }
 
-  /** Any value, as JSON without white space; a string stands for itself. */
+  /**
+   * Consumes any value and returns it as compact JSON, or unquoted if it is a string.
+   */
   public Optional<String> document(String name) {
     return switch (take(name)) {
       case null -> Optional.empty();
@@ -91,7 +100,9 @@ public final class JsonFields {
     };
   }
 
-  /** An integer that is written as a JSON number without fraction and exponent. */
+  /**
+   * Consumes an integer, written as a JSON number without fraction or exponent.
+   */
   public OptionalLong integer(String name, long min, long max) {
     JsonValue value = take(name);
     if (value == null) {
@@ -107,7 +118,9 @@ public final class JsonFields {
     return OptionalLong.empty();
   }
 
-  /** {@code true} or {@code false}; false if left out. */
+  /**
+   * Consumes a boolean; false if omitted.
+   */
   public boolean flag(String name) {
     return switch (take(name)) {
       case null -> false;
@@ -120,14 +133,13 @@ public final class JsonFields {
   }
 
   /**
-   * A 64-bit integer, written as a string of digits, or as a JSON number up to 2^53.
-   *
-   * @param otherwise what a field that is left out stands for
+   * Consumes a 64-bit integer, written as a string of digits or as a JSON number up to 2^53.
+   * @param defaultValue returned if the field is omitted
    */
-  public long wideInteger(String name, long otherwise) {
+  public long wideInteger(String name, long defaultValue) {
     JsonValue value = take(name);
     if (value == null) {
-      return otherwise;
+      return defaultValue;
     }
     String digits =
         switch (value) {
@@ -147,10 +159,12 @@ public final class JsonFields {
     } else {
       return number.getAsLong();
     }
-    return otherwise;
+    return defaultValue;
   }
 
-  /** A moment, written as a string by RFC 3339. */
+  /**
+   * Consumes an RFC 3339 timestamp.
+   */
   public Optional<Instant> time(String name) {
     JsonValue value = take(name);
     if (value == null) {
@@ -168,13 +182,15 @@ public final class JsonFields {
       fault(
           name,
           "must be a time of RFC 3339, such as \"%s\", not %s"
-              .formatted(timeMeant(text), described(value)));
+              .formatted(exampleTime(text), described(value)));
       return Optional.empty();
     }
   }
 
-  /** What a count of seconds or milliseconds since 1970 stands for, or else an example. */
-  private static Instant timeMeant(String text) {
+  /**
+   * Returns an example for the error message: the input as a Unix time if it looks like one.
+   */
+  private static Instant exampleTime(String text) {
     if (!UNIX_TIME.matcher(text).matches()) {
       return TIME_EXAMPLE;
     }
@@ -183,24 +199,25 @@ public final class JsonFields {
   }
 
   /**
-   * Adds what the query says of a field, as if it stood in the body. Notes a fault if the body says
-   * otherwise.
+   * Adds a query parameter as if it were a body field. Records an error if the body has a different value.
    */
   public void addText(String name, String value) {
     add(name, new Text(value));
   }
 
-  /** As {@link #addText}, of a field that is a number. */
+  /**
+   * Like {@link #addText}, for a numeric field.
+   */
   public void addNumber(String name, String value) {
     add(name, INTEGER.matcher(value).matches() ? new Numeral(value) : new Text(value));
   }
 
   private void add(String name, JsonValue inQuery) {
     if (!has(name)) {
-      untaken.put(name, inQuery);
+      unconsumed.put(name, inQuery);
       return;
     }
-    JsonValue inBody = untaken.get(name);
+    JsonValue inBody = unconsumed.get(name);
     if (inBody != null && !inBody.equals(inQuery)) {
       fault(
           name,
@@ -210,14 +227,14 @@ public final class JsonFields {
   }
 
   /**
-   * The fields of an object within the body, whose faults count as the body's; empty if left out.
+   * Consumes a nested object, whose errors are reported with the body's; empty if omitted.
    */
   public Optional<JsonFields> object(String name) {
     return switch (take(name)) {
       case null -> Optional.empty();
       case Members members -> {
         JsonFields fields = new JsonFields(prefix + name + ".", faults);
-        fields.addAll("", members, fields.untaken);
+        fields.addAll("", members, fields.unconsumed);
         nested.add(fields);
         yield Optional.of(fields);
       }
@@ -228,14 +245,16 @@ public final class JsonFields {
     };
   }
 
-  /** Objects in an array, whose faults count as the body's; none if left out. */
+  /**
+   * Consumes an array of objects, whose errors are reported with the body's; empty if omitted.
+   */
   public List<JsonFields> objects(String name) {
     List<JsonFields> objects = new ArrayList<>();
     for (JsonValue item : items(name, "must be an array of objects")) {
       if (item instanceof Members members) {
         JsonFields fields =
             new JsonFields("%s%s[%d].".formatted(prefix, name, objects.size()), faults);
-        fields.addAll("", members, fields.untaken);
+        fields.addAll("", members, fields.unconsumed);
         nested.add(fields);
         objects.add(fields);
       } else {
@@ -245,7 +264,9 @@ public final class JsonFields {
     return objects;
   }
 
-  /** Strings in an array; none if left out. */
+  /**
+   * Consumes an array of strings; empty if omitted.
+   */
   public List<String> strings(String name) {
     List<String> strings = new ArrayList<>();
     for (JsonValue item : items(name, "must be an array of strings")) {
@@ -269,7 +290,9 @@ public final class JsonFields {
     };
   }
 
-  /** An object whose values are strings; empty if left out. */
+  /**
+   * Consumes an object with string values; empty if omitted.
+   */
   public SortedMap<String, String> texts(String name) {
     SortedMap<String, String> texts = new TreeMap<>();
     switch (take(name)) {
@@ -291,18 +314,24 @@ public final class JsonFields {
     return texts;
   }
 
-  /** Whether no field is there. */
+  /**
+   * Returns whether there are no unconsumed fields and no errors.
+   */
   public boolean isEmpty() {
-    return untaken.isEmpty() && faults.isEmpty();
+    return unconsumed.isEmpty() && faults.isEmpty();
   }
 
-  /** Whether the field is there and not {@code null}; takes nothing. */
+  /**
+   * Returns whether a field is present and not {@code null}, without consuming it.
+   */
   public boolean has(String name) {
-    JsonValue value = untaken.get(name);
+    JsonValue value = unconsumed.get(name);
     return value != null && !(value instanceof Null);
   }
 
-  /** Takes a field that may only be {@code null}. */
+  /**
+   * Consumes a field that must be omitted or {@code null}, and otherwise records the given error.
+   */
   public void nothing(String name, String why) {
     if (take(name) != null) {
       fault(name, why);
@@ -310,8 +339,7 @@ public final class JsonFields {
   }
 
   /**
-   * Notes that something is wrong with a field. The first fault of a field is the one that is told:
-   * what was of the wrong type is not missing as well.
+   * Records an error for a field. Only the first error per field is kept, so that a value of the wrong type is not also reported as missing.
    */
   public void fault(String name, String detail) {
     String field = prefix + name;
@@ -322,20 +350,18 @@ public final class JsonFields {
   }
 
   /**
-   * What is wrong with the body; to be asked when every known field was taken.
-   *
-   * @return empty if nothing is
+   * Returns all errors, including unknown fields. Call it after consuming every known field.
    */
   public List<FieldFault> faults() {
-    untaken.keySet().forEach(name -> fault(quoted(name), "is not a field of this request"));
-    untaken.clear();
+    unconsumed.keySet().forEach(name -> fault(quoted(name), "is not a field of this request"));
+    unconsumed.clear();
     nested.forEach(JsonFields::faults);
     nested.clear();
     return List.copyOf(faults);
   }
 
   private @Nullable JsonValue take(String name) {
-    JsonValue value = untaken.remove(name);
+    JsonValue value = unconsumed.remove(name);
     return value instanceof Null ? null : value;
   }
 
@@ -347,7 +373,9 @@ public final class JsonFields {
     }
   }
 
-  /** Empty if the text is no integer of 64 bits. */
+  /**
+   * Parses a 64-bit integer; empty if the text is not one.
+   */
   private static OptionalLong asLong(String digits) {
     try {
       return OptionalLong.of(Long.parseLong(digits));
@@ -371,7 +399,7 @@ public final class JsonFields {
     if (text.length() <= QUOTED_LENGTH_MAX) {
       return text;
     }
-    // A pair of surrogates is never cut in half: half of one can't be written as UTF-8.
+    // Don't split a surrogate pair: half of one can't be encoded as UTF-8.
     boolean splits = Character.isHighSurrogate(text.charAt(QUOTED_LENGTH_MAX - 1));
     return text.substring(0, splits ? QUOTED_LENGTH_MAX - 1 : QUOTED_LENGTH_MAX) + "...";
   }

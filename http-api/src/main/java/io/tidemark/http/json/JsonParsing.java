@@ -23,21 +23,24 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a body strictly: one value, valid UTF-8, nothing after it, bounded depth. */
+/**
+ * A strict JSON parser: one value, valid UTF-8, no trailing content, bounded depth.
+ */
 final class JsonParsing {
 
-  /** How deep arrays and objects may nest; no body of this interface needs more than two. */
+  /**
+   * The maximum nesting depth, far more than the API's own fields need.
+   */
   static final int DEPTH_MAX = 16;
 
   /**
-   * Repeated fields are not refused here: a body that repeats one is JSON, and the caller is told
-   * which one.
+   * Duplicate fields are accepted here, so that {@link JsonFields} can report them by name.
    */
   private static final JsonFactory FACTORY =
       new JsonFactoryBuilder()
-          // By default each thread has buffers of its own, and each call has a new virtual thread.
+          // The default pool is per thread, but every request has a new virtual thread.
           .recyclerPool(JsonRecyclerPools.sharedConcurrentDequePool())
-          // Names come from strangers; they must not stay in a table of the process.
+          // Field names are untrusted input and must not be retained in a global table.
           .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
           .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
           .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).build())
@@ -48,9 +51,8 @@ final class JsonParsing {
   private JsonParsing() {}
 
   /**
-   * Reads a whole body.
-   *
-   * @return null if the body is empty or white space
+   * Parses a whole body.
+   * @return null if the body is empty or only whitespace
    */
   static @Nullable JsonValue parse(byte[] body) throws MalformedJsonException {
     if (body.length == 0) {
@@ -64,7 +66,7 @@ final class JsonParsing {
       JsonValue value = value(parser, first);
       if (parser.nextToken() != null) {
         throw new MalformedJsonException(
-            "the body goes on after its JSON value (%s)"
+            "the body has more content after its JSON value (%s)"
                 .formatted(JsonErrors.place(parser.currentLocation())));
       }
       return value;
@@ -75,11 +77,13 @@ final class JsonParsing {
     }
   }
 
-  /** Jackson lets some invalid sequences pass and guesses UTF-16 and UTF-32; the JDK doesn't. */
+  /**
+   * Decodes strictly. Jackson would accept some invalid sequences and auto-detect UTF-16 and UTF-32.
+   */
   private static String decoded(byte[] body) throws MalformedJsonException {
     try {
       String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(body)).toString();
-      // Editors and shells of Windows put it there (RFC 8259 section 8.1).
+      // Windows editors and shells add a byte order mark (RFC 8259 section 8.1).
       return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
     } catch (CharacterCodingException e) {
       throw new MalformedJsonException("the body is not valid UTF-8");
@@ -120,7 +124,9 @@ final class JsonParsing {
     return new Items(values);
   }
 
-  /** RFC 8259 section 8.2: an escaped half of a surrogate pair stands for no character. */
+  /**
+   * Returns the current string, rejecting unpaired surrogates (RFC 8259 section 8.2).
+   */
   private static String text(JsonParser parser) throws IOException, MalformedJsonException {
     String text = parser.getText();
     for (int i = 0; i < text.length(); i++) {

@@ -25,8 +25,7 @@ sealed interface JsonValue {
   record Items(List<JsonValue> values) implements JsonValue {}
 
   /**
-   * An object, its fields in the order in which they were written, repeated ones included.
-   *
+   * An object, with its fields in input order, including duplicates.
    * @param fields names are unescaped
    */
   record Members(List<Field> fields) implements JsonValue {}

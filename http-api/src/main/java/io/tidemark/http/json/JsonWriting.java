@@ -9,7 +9,9 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** Writes answers. */
+/**
+ * Serializes JSON.
+ */
 public final class JsonWriting {
 
   private static final JsonFactory FACTORY =
@@ -20,14 +22,15 @@ public final class JsonWriting {
   /** Writes one JSON object. */
   @FunctionalInterface
   public interface Content {
-    /** Writes the fields of the object; start and end are written around it. */
+    /**
+     * Writes the fields of the object, without the enclosing braces.
+     */
     void write(JsonGenerator json) throws IOException;
   }
 
   /**
-   * A JSON object as UTF-8.
-   *
-   * @param lengthGuess about how many bytes it will have
+   * Returns a JSON object as UTF-8.
+   * @param lengthGuess the estimated size in bytes
    */
   public static byte[] object(int lengthGuess, Content content) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(lengthGuess);
@@ -41,7 +44,9 @@ public final class JsonWriting {
     return bytes.toByteArray();
   }
 
-  /** A value as it was read, without white space. */
+  /**
+   * Returns a parsed value as compact JSON.
+   */
   static String text(JsonValue value) {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = FACTORY.createGenerator(text)) {
@@ -52,7 +57,9 @@ public final class JsonWriting {
     return text.toString();
   }
 
-  /** The reader has bounded how deep values nest. */
+  /**
+   * The recursion is bounded by the parser's depth limit.
+   */
   private static void write(JsonGenerator json, JsonValue value) throws IOException {
     switch (value) {
       case JsonValue.Text(String text) -> json.writeString(text);

@@ -1,6 +1,8 @@
 package io.tidemark.http.json;
 
-/** A body that is not JSON (RFC 8259), or is beyond the bounds of this parser. */
+/**
+ * Signals a body that is not valid JSON (RFC 8259) or exceeds the parser's limits.
+ */
 public final class MalformedJsonException extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -12,7 +14,9 @@ public final class MalformedJsonException extends Exception {
     this.reason = reason;
   }
 
-  /** What is wrong, and where. */
+  /**
+   * Returns what is wrong, and where.
+   */
   public String reason() {
     return reason;
   }

@@ -15,8 +15,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A JSON merge patch (RFC 7396): its fields replace those of an object, {@code null} removes one,
- * and objects within are merged in the same way.
+ * A JSON merge patch (RFC 7396): its fields replace those of an object, {@code null} removes one, and nested objects are merged in the same way.
  */
 public final class MergePatch {
 
@@ -25,13 +24,10 @@ public final class MergePatch {
   private MergePatch() {}
 
   /**
-   * The object as it is after the patch. A field of it that the patch removes stays as {@code
-   * null}, which counts as left out, so that an unknown one is still refused; so is one that the
-   * patch gives twice.
-   *
+   * Applies a patch. A top-level field that the patch removes is kept as {@code null}, which is treated as omitted, so that unknown fields are still rejected. Duplicate fields in the patch are rejected too.
    * @param object a JSON object
-   * @param without fields of the object that are left out
-   * @param patch a body; an empty one changes nothing
+   * @param without fields to drop from the object first
+   * @param patch a request body; an empty one changes nothing
    */
   public static JsonFields merged(byte[] object, Set<String> without, byte[] patch)
       throws MalformedJsonException {
@@ -45,7 +41,7 @@ public final class MergePatch {
       case Members members -> written(merged(kept, members, true));
       case JsonValue _ -> {
         JsonFields fields = written(new Members(kept));
-        fields.fault("body", "must be a JSON object: the fields that shall change");
+        fields.fault("body", "must be a JSON object with the fields to change");
         yield fields;
       }
     };
@@ -66,7 +62,9 @@ public final class MergePatch {
     return new Members(fields);
   }
 
-  /** What an object within is merged with: nothing, if there was none. */
+  /**
+   * Returns the fields of a nested object, or an empty list if there is no such object.
+   */
   private static List<Field> membersOf(List<Field> target, String name) {
     return target.stream()
         .filter(field -> field.name().equals(name))

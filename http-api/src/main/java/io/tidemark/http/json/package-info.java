@@ -1,4 +1,6 @@
-/** Bodies: strict JSON in, JSON out. */
+/**
+ * Strict parsing of JSON request bodies, and serialization of responses.
+ */
 @NullMarked
 package io.tidemark.http.json;
 

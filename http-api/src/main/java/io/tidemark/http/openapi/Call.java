@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a route does, and what goes in and out: an operation of the document, while it is made. */
+/**
+ * Builds one OpenAPI operation: a route with its parameters, request body and responses.
+ */
 final class Call {
 
   private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
@@ -32,11 +34,9 @@ final class Call {
   }
 
   /**
-   * A call.
-   *
+   * Starts the description of an operation.
    * @param route method and path, such as {@code GET /v1/leases/{name}}
-   * @param id how generated clients name their method
-   * @param summary what it does
+   * @param id the operation id, which generated clients use as the method name
    */
   static Call of(String route, String id, String summary) {
     Call call = new Call(route);
@@ -49,13 +49,17 @@ final class Call {
     return call;
   }
 
-  /** What else there is to know. */
+  /**
+   * Sets the longer description.
+   */
   Call note(String text) {
     json.put(DESCRIPTION, text);
     return this;
   }
 
-  /** Whoever shows a key may make it, whatever the key allows. */
+  /**
+   * Marks the operation as open to any valid API key, regardless of its grants.
+   */
   Call forAnyKey() {
     forAnyKey = true;
     return this;
@@ -82,55 +86,67 @@ final class Call {
     return this;
   }
 
-  /** Answers with status 200. */
-  Call gives(Model answer) {
-    return gives(HttpStatus.OK, answer);
+  /**
+   * Adds a JSON response with status 200.
+   */
+  Call gives(Model body) {
+    return gives(HttpStatus.OK, body);
   }
 
-  Call gives(HttpStatus status, Model answer) {
-    models.add(answer);
-    content(status, Answers.JSON).set("schema", answer.reference());
+  Call gives(HttpStatus status, Model body) {
+    models.add(body);
+    content(status, Answers.JSON).set("schema", body.reference());
     return this;
   }
 
-  /** Answers with text, if there are several forms to whoever accepts no other. */
+  /**
+   * Adds a text response. If there are several media types, {@code Accept} selects one.
+   */
   Call givesText(String mediaType) {
     content(HttpStatus.OK, mediaType).putObject("schema").put("type", "string");
     return this;
   }
 
-  /** Answers with a file. */
+  /**
+   * Adds a binary response.
+   */
   Call givesFile(String mediaType) {
     givesText(mediaType);
     content(HttpStatus.OK, mediaType).withObjectProperty("schema").put("format", "binary");
     return this;
   }
 
-  /** Answers with objects, one a line. */
+  /**
+   * Adds a newline-delimited JSON response.
+   */
   Call givesLines(Model line) {
     models.add(line);
     givesText("application/x-ndjson");
-    response(HttpStatus.OK).put(DESCRIPTION, "Lines, each of them a `%s`".formatted(line.name()));
+    response(HttpStatus.OK).put(DESCRIPTION, "One `%s` per line".formatted(line.name()));
     return this;
   }
 
-  /** A header of the answers that are described above. */
+  /**
+   * Adds a header to the responses declared so far.
+   */
   Call tells(Field header) {
     for (JsonNode response : json.path("responses")) {
-      ObjectNode told = header.parameter("header").without(List.of("name", "in", "required"));
-      ((ObjectNode) response).withObjectProperty("headers").set(header.name(), told);
+      ObjectNode entry = header.parameter("header").without(List.of("name", "in", "required"));
+      ((ObjectNode) response).withObjectProperty("headers").set(header.name(), entry);
     }
     return this;
   }
 
-  /** The refusals that are this call's own. Every call may meet others. */
+  /**
+   * Declares the errors specific to this operation. The default response covers all others.
+   */
   Call refuses(Problem.Code... codes) {
     for (Problem.Code code : codes) {
       ProblemType type = Refusal.of(Problem.refused(code, "")).type();
       HttpStatus status = HttpStatus.valueOf(type.status());
       String before = json.at("/responses/%d/description".formatted(type.status())).asText();
-      String told = before.isEmpty() ? "`%s`" : before + ", `%s`";
-      response(status).put(DESCRIPTION, told.formatted(type.code()));
+      String entry = before.isEmpty() ? "`%s`" : before + ", `%s`";
+      response(status).put(DESCRIPTION, entry.formatted(type.code()));
       if (givesJson()) {
         content(status, Refusal.MEDIA_TYPE).set("schema", Usual.PROBLEM.reference());
       }
@@ -139,8 +155,7 @@ final class Call {
   }
 
   /**
-   * Whether the answer may be JSON. If not, the refusals must not be described as JSON either:
-   * generated clients for Python would accept nothing else.
+   * Returns whether a successful response can be JSON. If not, errors must not be declared as JSON either, because generated Python clients would then accept only JSON.
    */
   boolean givesJson() {
     JsonNode forms = json.at("/responses/200/content");

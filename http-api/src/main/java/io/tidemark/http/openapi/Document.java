@@ -10,18 +10,22 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The OpenAPI document: the calls as they are described, with the permissions that routes need. */
+/**
+ * Builds the OpenAPI document from the operations and the permissions that their routes require.
+ */
 final class Document {
 
   private static final String ABOUT =
       """
-      Every node answers every call. Bodies are JSON, and unknown fields in them are refused. IDs \
-      and values of sequences are strings, because many clients keep numbers as doubles. Answers \
-      may get new fields, and their words new values: clients must bear both. Every answer has the \
-      header `X-Request-Id`, which is the caller's if the request had one.\
+      Any node can serve any request. Bodies are JSON, and unknown request fields are rejected. \
+      IDs and sequence values are strings, because many clients store numbers as doubles. Later \
+      releases may add response fields and enumerated values, and clients must tolerate both. \
+      Every response has an `X-Request-Id` header, which echoes the request's if it had one.\
       """;
 
-  /** What may be said to show a key. */
+  /**
+   * The security schemes, which are the two ways to present a credential.
+   */
   private static final List<String> SCHEMES = List.of("bearer", "api_key");
 
   private record Subject(String name, List<Call> calls) {}
@@ -42,9 +46,8 @@ final class Document {
   private Document() {}
 
   /**
-   * Makes the document.
-   *
-   * @param routes method and path of every route, and what it needs; nothing if it is for anyone
+   * Builds the document.
+   * @param routes the required permission by method and path; empty for a public route
    */
   static ObjectNode of(Map<String, Optional<Permission>> routes) {
     Document document = new Document();
@@ -52,9 +55,9 @@ final class Document {
     for (Subject subject : SUBJECTS) {
       document.json.withArrayProperty("tags").addObject().put("name", subject.name());
       for (Call call : subject.calls()) {
-        Optional<Permission> needed = routes.get(call.route());
-        if (needed != null) {
-          document.add(call, subject, needed);
+        Optional<Permission> required = routes.get(call.route());
+        if (required != null) {
+          document.add(call, subject, required);
         }
       }
     }
@@ -63,55 +66,56 @@ final class Document {
 
   private void begin() {
     json.put("openapi", "3.1.0");
-    // Of the interface. The release is told by GET /version, to those who may know it.
+    // The API version. The release is only disclosed by GET /version, to authorized callers.
     json.putObject("info").put("title", "Tidemark").put("version", "1").put("description", ABOUT);
+    json.putArray("servers").addObject().put("url", "/"); // The node that serves the document.
     ObjectNode components = json.putObject("components");
     ObjectNode schemes = components.putObject("securitySchemes");
     schemes
         .putObject("bearer")
         .put("type", "http")
         .put("scheme", "bearer")
-        .put("description", "A key or a token. Needed once access is enforced.");
+        .put("description", "An API key or a token. Required once access control is enforced.");
     schemes
         .putObject("api_key")
         .put("type", "apiKey")
         .put("in", "header")
         .put("name", "X-API-Key")
-        .put("description", "The same in another header.");
+        .put("description", "The same credential, for clients that can't set `Authorization`.");
     components.putObject("parameters").set("tenant", Usual.TENANT.parameter("query"));
-    ObjectNode refusal = components.putObject("responses").putObject("Refusal");
-    refusal.put("description", "Refused; `code` says why");
-    refusal
+    ObjectNode error = components.putObject("responses").putObject("Refusal");
+    error.put("description", "An error; `code` identifies the cause");
+    error
         .putObject("headers")
         .putObject("Retry-After")
-        .put("description", "In seconds, with status 429 and 503")
+        .put("description", "Seconds to wait before a retry; sent with status 429 and 503")
         .putObject("schema")
         .put("type", "integer");
-    refusal
+    error
         .putObject("content")
         .putObject(Refusal.MEDIA_TYPE)
         .set("schema", Usual.PROBLEM.reference());
     addModel(Usual.PROBLEM);
   }
 
-  private void add(Call call, Subject subject, Optional<Permission> needed) {
+  private void add(Call call, Subject subject, Optional<Permission> required) {
     ObjectNode operation = call.json().deepCopy();
     operation.putArray("tags").add(subject.name());
-    ObjectNode refusal = operation.withObjectProperty("responses").putObject("default");
+    ObjectNode error = operation.withObjectProperty("responses").putObject("default");
     if (call.givesJson()) {
-      refusal.put("$ref", "#/components/responses/Refusal");
+      error.put("$ref", "#/components/responses/Refusal");
     } else {
-      refusal.put("description", "Refused; a `Problem` says why");
+      error.put("description", "An error; the body is a `Problem`");
     }
     ArrayNode security = operation.putArray("security");
-    if (needed.isPresent() || call.isForAnyKey()) {
+    if (required.isPresent() || call.isForAnyKey()) {
       for (String scheme : SCHEMES) {
-        // Roles, as OpenAPI 3.1 calls them.
+        // OpenAPI 3.1 calls the permissions in this list roles.
         ArrayNode roles = security.addObject().putArray(scheme);
-        needed.ifPresent(permission -> roles.add(permission.word()));
+        required.ifPresent(permission -> roles.add(permission.word()));
       }
     }
-    if (needed.filter(permission -> permission.reach() != Permission.Reach.CLUSTER).isPresent()) {
+    if (required.filter(permission -> permission.reach() != Permission.Reach.CLUSTER).isPresent()) {
       operation
           .withArrayProperty("parameters")
           .addObject()

@@ -6,120 +6,139 @@ import io.tidemark.http.edge.Requests;
 import java.util.List;
 
 /**
- * A field of a request or an answer, a parameter or a header.
- *
- * <p>None has a {@code default}: generated clients would send it, and a namespace of another kind
- * refuses the defaults of sequences. None has an {@code enum}: generated clients fail on a word
- * that came later.
- *
- * @param schema as JSON Schema writes it
- * @param presence whether it is always there
- * @param models what the objects in it are
+ * A field of a request or response body, a parameter or a header.
+ * 
+ * <p>Fields never declare a {@code default}: generated clients would send it, and namespaces of other kinds reject the defaults of sequences. They never declare an {@code enum} either, because generated clients fail on values added later.
+ * @param schema the field's JSON Schema
+ * @param models the models of the objects that it contains
  */
 record Field(String name, ObjectNode schema, Presence presence, List<Model> models) {
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final String TYPE = "type";
 
-  /** When a field is there. */
+  /**
+   * When a field is present.
+   */
   enum Presence {
-    /** Always in an answer, and in a request if the caller likes. */
+    /**
+     * Always present in a response, optional in a request.
+     */
     USUAL,
-    /** In some answers, or in those of later releases. */
+    /**
+     * Optional in a response too.
+     */
     AT_TIMES,
-    /** In every request. */
+    /**
+     * Required in a request.
+     */
     NEEDED
   }
 
-  /** A string. */
-  static Field text(String name, String meaning) {
-    return typed("string", name, meaning);
-  }
-
-  /** One of the words of a type. */
-  static <E extends Enum<E>> Field word(String name, Class<E> type, String meaning) {
-    return word(name, Requests.words(type), meaning);
-  }
-
-  /** One of some words. */
-  static Field word(String name, String words, String meaning) {
-    return text(name, "%s: %s".formatted(meaning, words));
+  static Field text(String name, String description) {
+    return typed("string", name, description);
   }
 
   /**
-   * A value of a number line, or another integer of 64 bits: a string, because JavaScript and many
-   * other readers of JSON keep numbers as doubles.
+   * Returns a string field whose description lists the constants of an enum.
    */
-  static Field value(String name, String meaning) {
-    Field field = text(name, meaning);
+  static <E extends Enum<E>> Field word(String name, Class<E> type, String description) {
+    return word(name, Requests.words(type), description);
+  }
+
+  /**
+   * Returns a string field whose description lists the given values.
+   */
+  static Field word(String name, String words, String description) {
+    return text(name, "%s: %s".formatted(description, words));
+  }
+
+  /**
+   * Returns a 64-bit integer field, such as a sequence value. It is encoded as a string, because JavaScript and many other JSON parsers store numbers as doubles.
+   */
+  static Field value(String name, String description) {
+    Field field = text(name, description);
     field.schema.put("pattern", "^-?[0-9]+$");
     return field;
   }
 
-  /** An integer that a double keeps exact. */
-  static Field number(String name, String meaning) {
-    Field field = typed("integer", name, meaning);
+  /**
+   * Returns a field for an integer that a double represents exactly.
+   */
+  static Field number(String name, String description) {
+    Field field = typed("integer", name, description);
     field.schema.put("format", "int64");
     return field;
   }
 
-  /** A small integer. */
-  static Field number(String name, int min, int max, String meaning) {
-    Field field = typed("integer", name, meaning);
+  /**
+   * Returns a bounded 32-bit integer field.
+   */
+  static Field number(String name, int min, int max, String description) {
+    Field field = typed("integer", name, description);
     field.schema.put("format", "int32").put("minimum", min).put("maximum", max);
     return field;
   }
 
-  /** A number with a fraction. */
-  static Field fraction(String name, String meaning) {
-    return typed("number", name, meaning);
+  static Field fraction(String name, String description) {
+    return typed("number", name, description);
   }
 
-  /** {@code true} or {@code false}. */
-  static Field flag(String name, String meaning) {
-    return typed("boolean", name, meaning);
+  static Field flag(String name, String description) {
+    return typed("boolean", name, description);
   }
 
-  /** A moment, by RFC 3339. */
-  static Field time(String name, String meaning) {
-    Field field = text(name, meaning);
+  /**
+   * Returns an RFC 3339 timestamp field.
+   */
+  static Field time(String name, String description) {
+    Field field = text(name, description);
     field.schema.put("format", "date-time");
     return field;
   }
 
-  /** Any JSON value. */
-  static Field any(String name, String meaning) {
-    return new Field(name, described(meaning), Presence.USUAL, List.of());
+  /**
+   * Returns a field that holds any JSON value.
+   */
+  static Field any(String name, String description) {
+    return new Field(name, described(description), Presence.USUAL, List.of());
   }
 
-  /** An object. */
-  static Field object(String name, Model model, String meaning) {
-    ObjectNode schema = model.reference().put("description", meaning);
+  static Field object(String name, Model model, String description) {
+    ObjectNode schema = model.reference().put("description", description);
     return new Field(name, schema, Presence.USUAL, List.of(model));
   }
 
-  /** Objects in an array. */
-  static Field objects(String name, Model model, String meaning) {
-    Field field = typed("array", name, meaning);
+  /**
+   * Returns an array of objects.
+   */
+  static Field objects(String name, Model model, String description) {
+    Field field = typed("array", name, description);
     field.schema.set("items", model.reference());
     return new Field(name, field.schema, Presence.USUAL, List.of(model));
   }
 
-  /** Strings in an array. */
-  static Field texts(String name, String meaning) {
-    Field field = typed("array", name, meaning);
+  /**
+   * Returns an array of strings.
+   */
+  static Field texts(String name, String description) {
+    Field field = typed("array", name, description);
     field.schema.putObject("items").put(TYPE, "string");
     return field;
   }
 
-  /** An object whose names are the caller's, and whose values are strings. */
-  static Field map(String name, String meaning) {
-    Field field = typed("object", name, meaning);
+  /**
+   * Returns an object with arbitrary keys and string values.
+   */
+  static Field map(String name, String description) {
+    Field field = typed("object", name, description);
     field.schema.putObject("additionalProperties").put(TYPE, "string");
     return field;
   }
 
-  /** The same, but {@code null} in some answers. */
+  /**
+   * Returns a nullable copy.
+   */
   Field orNull() {
     ObjectNode nullable = schema.deepCopy();
     if (schema.has(TYPE)) {
@@ -134,24 +153,32 @@ record Field(String name, ObjectNode schema, Presence presence, List<Model> mode
     return new Field(name, nullable, presence, models);
   }
 
-  /** The same, but not in every answer. */
+  /**
+   * Returns a copy that responses may omit.
+   */
   Field atTimes() {
     return new Field(name, schema, Presence.AT_TIMES, models);
   }
 
-  /** The same, but no request is without it. */
+  /**
+   * Returns a copy that requests must include.
+   */
   Field needed() {
     return new Field(name, schema, Presence.NEEDED, models);
   }
 
-  /** The same with a bound: of the length of a string, or of the items of an array. */
+  /**
+   * Returns a copy with a maximum string length or array size.
+   */
   Field max(int length) {
     boolean array = schema.path(TYPE).asText().equals("array");
     ObjectNode bounded = schema.deepCopy().put(array ? "maxItems" : "maxLength", length);
     return new Field(name, bounded, presence, models);
   }
 
-  /** As a parameter of a path, a query or a header. */
+  /**
+   * Returns this field as an OpenAPI path, query or header parameter.
+   */
   ObjectNode parameter(String in) {
     ObjectNode parameter = JSON.objectNode().put("name", name).put("in", in);
     parameter.set("description", schema.path("description"));
@@ -160,11 +187,11 @@ record Field(String name, ObjectNode schema, Presence presence, List<Model> mode
     return parameter;
   }
 
-  private static Field typed(String type, String name, String meaning) {
-    return new Field(name, described(meaning).put(TYPE, type), Presence.USUAL, List.of());
+  private static Field typed(String type, String name, String description) {
+    return new Field(name, described(description).put(TYPE, type), Presence.USUAL, List.of());
   }
 
-  private static ObjectNode described(String meaning) {
-    return JSON.objectNode().put("description", meaning);
+  private static ObjectNode described(String description) {
+    return JSON.objectNode().put("description", description);
   }
 }

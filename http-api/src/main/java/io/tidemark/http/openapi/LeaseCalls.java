@@ -5,56 +5,58 @@ import io.tidemark.core.PoolRecord;
 import io.tidemark.node.service.Problem.Code;
 import java.util.List;
 
-/** What is somebody's for a while. */
+/**
+ * The operations on leases and worker numbers.
+ */
 final class LeaseCalls {
 
-  private static final Field TOKEN = Field.value("token", "Larger than that of any holder before");
+  private static final Field TOKEN = Field.value("token", "A fencing token, larger than that of any previous holder");
 
   private static final Model LEASE =
       Model.answer(
           "Lease",
-          Field.text("holder", "Who has it"),
+          Field.text("holder", "The current holder"),
           TOKEN,
-          Field.number("ttl_remaining_millis", "For how long; count from when you asked"));
+          Field.number("ttl_remaining_millis", "The remaining time; measure it from when the request was sent"));
 
   static final List<Call> ALL =
       List.of(
-          Call.of("GET /v1/leases/{name}", "getLease", "Tells who holds a lease")
-              .note("With `wait`, answers once the holder with this `token` has lost it.")
-              .query(Field.text("wait", "How long, such as 30s"), Field.value("token", "Whose"))
+          Call.of("GET /v1/leases/{name}", "getLease", "Get the holder of a lease")
+              .note("With `wait`, blocks until the holder of `token` has lost the lease.")
+              .query(Field.text("wait", "How long to wait, such as 30s"), Field.value("token", "The fencing token to watch"))
               .gives(LEASE)
               .refuses(Code.LEASE_NOT_FOUND),
-          Call.of("PUT /v1/leases/{name}", "acquireLease", "Takes or renews a lease")
+          Call.of("PUT /v1/leases/{name}", "acquireLease", "Acquire or renew a lease")
               .takes(
                   Model.request(
                       "LeaseRequest",
-                      Field.text("holder", "One run of a program")
+                      Field.text("holder", "Identifies one run of the application")
                           .needed()
                           .max(LeaseCommand.HOLDER_LENGTH_MAX),
-                      Field.text("ttl", "For how long, such as 30s")))
+                      Field.text("ttl", "The lease duration, such as 30s")))
               .gives(LEASE)
               .refuses(Code.LEASE_HELD),
-          Call.of("DELETE /v1/leases/{name}", "releaseLease", "Gives a lease back")
-              .query(Field.value("token", "The one that the holder got").needed())
+          Call.of("DELETE /v1/leases/{name}", "releaseLease", "Release a lease")
+              .query(Field.value("token", "The holder's fencing token").needed())
               .gives(
                   Model.answer(
                       "ReleasedLease",
-                      Field.flag("released", "False if it was somebody else's, or nobody's"))),
+                      Field.flag("released", "False if the lease was free or had another holder"))),
           Call.of(
                   "PUT /v1/worker-pools/{name}/leases/{holder}",
                   "leaseWorkerNumber",
-                  "Gives a generator outside a worker number, and the times that it may stamp")
+                  "Lease a worker number and a timestamp range to an external generator")
               .takes(
                   Model.request(
                       "WorkerRequest",
-                      Field.number("bits", 1, PoolRecord.BITS_MAX, "For the worker number"),
-                      Field.text("ttl", "For how long, such as 60s")))
+                      Field.number("bits", 1, PoolRecord.BITS_MAX, "Width of the worker number"),
+                      Field.text("ttl", "The lease duration, such as 60s")))
               .gives(
                   Model.answer(
                       "WorkerNumber",
-                      Field.number("worker", "The number"),
-                      Field.time("not_before", "The first time that may be stamped"),
-                      Field.time("not_after", "Stamp only before it, whatever your clock says"),
+                      Field.number("worker", "The worker number"),
+                      Field.time("not_before", "The earliest timestamp that the generator may use"),
+                      Field.time("not_after", "Use only timestamps before this, regardless of the local clock"),
                       TOKEN))
               .refuses(Code.WORKERS_EXHAUSTED));
 

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * An object of requests or answers. Generated clients make a class of it.
- *
- * @param parts the models of its fields
+ * A named object schema. Generated clients turn it into a class.
  */
 record Model(String name, ObjectNode schema, List<Model> parts) {
 
-  /** What later releases may do otherwise, so that clients must not hold an answer to it. */
+  /**
+   * Constraints that later releases may relax, so they are left out of response schemas.
+   */
   private static final Set<String> BOUNDS =
       Set.of("minimum", "maximum", "maxLength", "maxItems", "pattern");
 
@@ -24,12 +24,16 @@ record Model(String name, ObjectNode schema, List<Model> parts) {
     parts = List.copyOf(parts);
   }
 
-  /** An answer, or a part of one. It may have more fields than are described. */
+  /**
+   * Returns the schema of a response or a part of one. It allows additional fields.
+   */
   static Model answer(String name, Field... fields) {
     return answer(name, List.of(fields));
   }
 
-  /** An answer out of several groups of fields. */
+  /**
+   * Returns a response schema made of several groups of fields.
+   */
   @SafeVarargs
   static Model answer(String name, List<Field>... groups) {
     List<Field> fields = new ArrayList<>();
@@ -41,45 +45,52 @@ record Model(String name, ObjectNode schema, List<Model> parts) {
     return model;
   }
 
-  /** An answer whose fields are not known here. */
+  /**
+   * Returns a response schema with no declared fields.
+   */
   static Model free(String name) {
     return model(name, List.of(), true);
   }
 
-  /** The body of a request. It has no other fields. */
+  /**
+   * Returns the schema of a request body. It allows no additional fields.
+   */
   static Model request(String name, Field... fields) {
     return request(name, List.of(fields));
   }
 
-  /** The body of a request. */
   static Model request(String name, List<Field> fields) {
     return model(name, fields, false);
   }
 
-  private static Model model(String name, List<Field> fields, boolean answer) {
+  private static Model model(String name, List<Field> fields, boolean isResponse) {
     ObjectNode schema = JsonNodeFactory.instance.objectNode().put("type", "object");
     ObjectNode properties = schema.putObject("properties");
     ArrayNode always = JsonNodeFactory.instance.arrayNode();
     for (Field field : fields) {
       properties.set(field.name(), field.schema().deepCopy());
-      if (answer ? field.presence() != Presence.AT_TIMES : field.presence() == Presence.NEEDED) {
+      if (isResponse ? field.presence() != Presence.AT_TIMES : field.presence() == Presence.NEEDED) {
         always.add(field.name());
       }
     }
     if (!always.isEmpty()) {
       schema.set("required", always);
     }
-    schema.put("additionalProperties", answer);
+    schema.put("additionalProperties", isResponse);
     return new Model(
         name, schema, fields.stream().flatMap(field -> field.models().stream()).toList());
   }
 
-  /** A schema that says only which model it is. */
+  /**
+   * Returns a {@code $ref} to this model.
+   */
   ObjectNode reference() {
     return JsonNodeFactory.instance.objectNode().put("$ref", "#/components/schemas/" + name);
   }
 
-  /** Itself and all that its fields are made of. */
+  /**
+   * Returns this model and all models nested in it.
+   */
   Collection<Model> all() {
     List<Model> all = new ArrayList<>(List.of(this));
     parts.forEach(part -> all.addAll(part.all()));

@@ -4,7 +4,9 @@ import io.micronaut.http.HttpStatus;
 import io.tidemark.http.edge.Answers;
 import java.util.List;
 
-/** The node that is asked. */
+/**
+ * The operations on the node that receives the request: health, diagnostics and API reference.
+ */
 final class NodeCalls {
 
   private static final String PAGE = "text/html";
@@ -12,62 +14,63 @@ final class NodeCalls {
   private static final Model HEALTH =
       Model.answer(
           "Health",
-          Field.word("status", "up, down", "As the status of the answer"),
-          Field.text("node", "Its name"),
-          Field.flag("live", "Whether the process works"),
-          Field.flag("ready", "Whether it issues IDs"),
+          Field.word("status", "up, down", "Matches the HTTP status"),
+          Field.text("node", "The node's name"),
+          Field.flag("live", "Whether the process is live"),
+          Field.flag("ready", "Whether the node can issue IDs"),
           Field.objects(
               "checks",
               Model.answer(
                   "HealthCheck",
-                  Field.text("name", "What was looked at"),
-                  Field.flag("ok", "Whether it is well"),
-                  Field.text("detail", "How it is")),
-              "What was looked at"));
+                  Field.text("name", "The name of the check"),
+                  Field.flag("ok", "Whether the check passed"),
+                  Field.text("detail", "What the check found")),
+              "The individual checks"));
 
   private static final Model REQUEST =
       Model.answer(
           "LoggedRequest",
-          Field.time("time", "When it was answered"),
-          Field.text("request_id", "As in the header `X-Request-Id`"),
-          Field.text("principal", "Who asked").orNull(),
-          Field.text("method", "Such as GET"),
-          Field.text("path", "Without the query"),
-          Field.number("status", "Of the answer"),
+          Field.time("time", "When the response was sent"),
+          Field.text("request_id", "The value of the `X-Request-Id` header"),
+          Field.text("principal", "The caller").orNull(),
+          Field.text("method", "The HTTP method"),
+          Field.text("path", "The path, without the query"),
+          Field.number("status", "The HTTP status"),
           Field.number("micros", "How long it took").atTimes());
 
   static final List<Call> ALL =
       List.of(
-          health("GET /health", "getHealth", "Tells whether the node works and issues IDs"),
-          health("GET /health/liveness", "getLiveness", "Tells whether the process works"),
-          health("GET /health/readiness", "getReadiness", "Tells whether the node issues IDs"),
-          Call.of("GET /version", "getVersion", "Tells what the node runs")
+          health("GET /health", "getHealth", "Check liveness and readiness"),
+          health("GET /health/liveness", "getLiveness", "Check whether the process is live"),
+          health("GET /health/readiness", "getReadiness", "Check whether the node can issue IDs"),
+          Call.of("GET /version", "getVersion", "Get the node's version")
               .gives(
-                  // With a field of the name java, generated Java does not compile.
+                  // The field named java is left out, because generated Java clients would not
+                  // compile.
                   Model.answer(
                       "Version",
                       Field.text("version", "The release"),
                       Field.text("build", "The commit"))),
-          Call.of("GET /metrics", "getMetrics", "Gives metrics to Prometheus")
+          Call.of("GET /metrics", "getMetrics", "Get Prometheus metrics")
               .givesText(Answers.PLAIN),
-          Call.of("GET /logs", "listRequests", "Tells what the node was asked lately")
+          Call.of("GET /logs", "listRequests", "List the node's recent requests")
               .query(
-                  Field.text("request_id", "Only this one"),
-                  Field.text("path", "With this in their path"),
-                  Field.text("status", "Such as 503 or 5xx"),
+                  Field.text("request_id", "Only the request with this id"),
+                  Field.text("path", "Only requests whose path contains this"),
+                  Field.text("status", "Only this status, such as 503 or 5xx"),
                   Field.text("since", "A time, or how long ago, such as 15m"),
                   Usual.limit(9_999))
               .givesLines(REQUEST)
               .givesText(PAGE),
-          Call.of("GET /v1/cluster/debug/config", "getConfiguration", "Tells the node's settings")
+          Call.of("GET /v1/cluster/debug/config", "getConfiguration", "Get the node's settings")
               .gives(Model.free("Configuration")),
-          Call.of("GET /v1/cluster/debug/threads", "getThreads", "Tells what its threads do")
+          Call.of("GET /v1/cluster/debug/threads", "getThreads", "Get a thread dump")
               .givesText(Answers.PLAIN),
-          Call.of("GET /v1/cluster/debug/log", "getLog", "Gives the last lines of its log")
+          Call.of("GET /v1/cluster/debug/log", "getLog", "Get the last lines of the node's log")
               .givesText(Answers.PLAIN),
-          Call.of("GET /openapi.json", "getOpenApi", "Gives this description to programs")
+          Call.of("GET /openapi.json", "getOpenApi", "Get this OpenAPI document")
               .gives(Model.free("OpenApi")),
-          Call.of("GET /docs", "getDocs", "Shows this description to people").givesText(PAGE));
+          Call.of("GET /docs", "getDocs", "Get the API reference as an HTML page").givesText(PAGE));
 
   private NodeCalls() {}
 

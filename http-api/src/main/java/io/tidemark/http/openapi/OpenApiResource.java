@@ -20,7 +20,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** {@code GET /openapi.json} and {@code GET /docs}: made when somebody first asks. */
+/**
+ * Serves {@code GET /openapi.json} and {@code GET /docs}. Both are built on first use.
+ */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
 @ForAnyone
 final class OpenApiResource {
@@ -28,10 +30,9 @@ final class OpenApiResource {
   private final Router router;
   private final Exchanges exchanges;
   private final Answers answers;
-  private @Nullable Made made;
+  private @Nullable Rendered rendered;
 
-  /** Both forms. */
-  private record Made(String json, String page) {}
+  private record Rendered(String json, String page) {}
 
   OpenApiResource(Router router, Exchanges exchanges, Answers answers) {
     this.router = router;
@@ -45,7 +46,7 @@ final class OpenApiResource {
         request,
         exchange -> {
           answers.negotiated(exchange, List.of(Answers.JSON));
-          return answers.text(exchange, Answers.JSON, made().json());
+          return answers.text(exchange, Answers.JSON, rendered().json());
         });
   }
 
@@ -56,38 +57,43 @@ final class OpenApiResource {
         exchange -> {
           answers.negotiated(exchange, List.of(MediaType.TEXT_HTML));
           return answers
-              .text(exchange, "text/html; charset=utf-8", made().page())
+              .text(exchange, "text/html; charset=utf-8", rendered().page())
               .header("Content-Security-Policy", ReferencePage.POLICY);
         });
   }
 
-  private synchronized Made made() {
-    Made known = made;
-    if (known == null) {
-      ObjectNode document = Document.of(needed());
-      known = new Made(document.toString(), ReferencePage.of(document));
-      made = known;
+  private synchronized Rendered rendered() {
+    Rendered cached = rendered;
+    if (cached == null) {
+      ObjectNode document = Document.of(permissions());
+      cached = new Rendered(document.toString(), ReferencePage.of(document));
+      rendered = cached;
     }
-    return known;
+    return cached;
   }
 
-  /** What each route needs. */
-  private Map<String, Optional<Permission>> needed() {
-    Map<String, Optional<Permission>> needed =
+  /**
+   * Returns the permission that each route requires.
+   */
+  private Map<String, Optional<Permission>> permissions() {
+    Map<String, Optional<Permission>> permissions =
         router
             .uriRoutes()
             .collect(
                 Collectors.toMap(
                     OpenApiResource::name,
                     route -> route.getAnnotationMetadata().enumValue(Needs.class, Permission.class),
-                    // The router names some of them twice.
+                    // The router lists some routes twice.
                     (one, _) -> one));
-    // It stands in front of the router.
-    needed.put("POST /generate", Optional.of(Permission.ISSUE));
-    return needed;
+    // These routes are handled before the router.
+    permissions.put("POST /generate", Optional.of(Permission.ISSUE));
+    permissions.put("POST /v1/generate", Optional.of(Permission.ISSUE));
+    return permissions;
   }
 
-  /** A variable that takes the rest of a path has a plus before its name. */
+  /**
+   * Returns the method and path template, without the plus that marks a rest-of-path variable.
+   */
   private static String name(UriRouteInfo<?, ?> route) {
     return "%s %s"
         .formatted(

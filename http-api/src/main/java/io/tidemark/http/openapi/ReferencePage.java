@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
-/** The OpenAPI document as a page for people, without scripts. */
+/**
+ * Renders the OpenAPI document as an HTML page without scripts.
+ */
 final class ReferencePage {
 
   private static final String STYLE =
@@ -28,7 +30,9 @@ final class ReferencePage {
       i { opacity: .7; }
       """;
 
-  /** Nothing but the page itself, and no other page around it. */
+  /**
+   * The content security policy: the page loads nothing else and can't be framed.
+   */
   static final String POLICY =
       "default-src 'none'; style-src 'sha256-%s'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
           .formatted(hash(STYLE));
@@ -40,7 +44,6 @@ final class ReferencePage {
     this.document = document;
   }
 
-  /** Writes the page. */
   static String of(ObjectNode document) {
     ReferencePage page = new ReferencePage(document);
     page.write();
@@ -54,11 +57,11 @@ final class ReferencePage {
         <html lang="en">
         <meta charset="utf-8">
         <meta name="viewport" content="width=device-width">
-        <title>Tidemark: HTTP interface</title>
+        <title>Tidemark: HTTP API</title>
         <style>%s</style>
-        <h1>Tidemark: HTTP interface</h1>
+        <h1>Tidemark: HTTP API</h1>
         <p>%s</p>
-        <p>For programs: <a href="openapi.json">openapi.json</a></p>
+        <p>OpenAPI document: <a href="openapi.json">openapi.json</a></p>
         """
             .formatted(STYLE, text(document.at("/info/description"))));
     add("<nav>");
@@ -98,7 +101,7 @@ final class ReferencePage {
     JsonNode security = operation.path("security");
     String permission = security.at("/0/bearer/0").asText();
     add(
-        "<p>Needs %s</p>\n"
+        "<p>Requires %s</p>\n"
             .formatted(
                 security.isEmpty()
                     ? "no key"
@@ -112,13 +115,13 @@ final class ReferencePage {
     for (JsonNode content : operation.at("/requestBody/content")) {
       add("<dt>Body: %s".formatted(type(content.path("schema"))));
     }
-    add("</dl>\n<h4>Answer</h4>\n<dl>\n");
-    for (Map.Entry<String, JsonNode> answer : operation.path("responses").properties()) {
-      JsonNode response = resolved(answer.getValue());
+    add("</dl>\n<h4>Response</h4>\n<dl>\n");
+    for (Map.Entry<String, JsonNode> entry : operation.path("responses").properties()) {
+      JsonNode response = resolved(entry.getValue());
       add(
           "<dt>%s: %s<dd>%s\n"
               .formatted(
-                  answer.getKey(),
+                  entry.getKey(),
                   text(response.path("description")),
                   response.path("content").properties().stream()
                       .map(
@@ -131,8 +134,8 @@ final class ReferencePage {
     add("</dl></details>\n");
   }
 
-  private void write(String name, JsonNode schema, JsonNode meaning) {
-    add("<dt><code>%s</code> <i>%s</i><dd>%s\n".formatted(name, type(schema), text(meaning)));
+  private void write(String name, JsonNode schema, JsonNode description) {
+    add("<dt><code>%s</code> <i>%s</i><dd>%s\n".formatted(name, type(schema), text(description)));
   }
 
   private JsonNode resolved(JsonNode node) {
@@ -162,7 +165,9 @@ final class ReferencePage {
     html.append(text);
   }
 
-  /** Text for people, in which code stands between backticks. */
+  /**
+   * Escapes a description for HTML and renders backticks as code.
+   */
   private static String text(JsonNode node) {
     return node.asText()
         .replace("&", "&amp;")

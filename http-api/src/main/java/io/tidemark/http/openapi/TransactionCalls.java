@@ -13,27 +13,30 @@ import io.tidemark.node.service.Problem.Code;
 import io.tidemark.node.service.Transactions;
 import java.util.List;
 
-/** Numbers that belong together, and what undoes them elsewhere. */
+/**
+ * The operations on transactions, compensations and their destinations.
+ */
 final class TransactionCalls {
 
-  private static final String MOMENTS = "commit, reserve";
+  private static final String NUMBER_AT_VALUES = "commit, reserve";
 
   private static final String ALSO_FOR_ISSUERS =
       "The permission `issue` is accepted instead of `read`.";
 
   private static final Field REASON =
-      Field.text("reason", "For people").max(TransactionRecord.REASON_LENGTH_MAX);
+      Field.text("reason", "Free-form text").max(TransactionRecord.REASON_LENGTH_MAX);
 
-  private static final Model REASONED = Model.request("Reason", REASON);
+  private static final Model REASON_REQUEST = Model.request("Reason", REASON);
 
   private static final Field ATTEMPT =
-      Field.text("attempt", "From the response that opened it; a stale one is refused with 409");
+      Field.text("attempt", "From the response that opened the transaction; a stale value"
+                            + " is rejected with 409");
 
   private static final Field CALL_URL =
-      Field.text("url", "What is called").needed().max(CallAddress.LENGTH_MAX);
+      Field.text("url", "The URL to call").needed().max(CallAddress.LENGTH_MAX);
 
   private static final Field CALL_BODY =
-      Field.any("body", "Any JSON, sent without white space; a string is sent as it is");
+      Field.any("body", "Any JSON value, sent without whitespace; a string is sent verbatim");
 
   private static final Model COMPENSATION_REQUEST =
       Model.request("CompensationRequest", CALL_URL, CALL_BODY);
@@ -45,104 +48,106 @@ final class TransactionCalls {
                   "reserve",
                   Model.request(
                       "Reservation",
-                      Field.text("namespace", "Whose numbers").needed(),
-                      Field.number("count", 1, TransactionCommand.COUNT_MAX, "How many"),
-                      Field.word("number_at", MOMENTS, "When they are given")),
-                  "The numbers that it shall have")
+                      Field.text("namespace", "The sequence's namespace").needed(),
+                      Field.number("count", 1, TransactionCommand.COUNT_MAX, "How many numbers"),
+                      Field.word("number_at", NUMBER_AT_VALUES, "When the numbers are assigned")),
+                  "The numbers to reserve")
               .needed()
               .max(TransactionCommand.ITEMS_MAX),
-          Field.text("ref", "A note for people, such as the document's name")
+          Field.text("ref", "A free-form note, such as the document's name")
               .max(BindRef.REF_LENGTH_MAX),
           Field.text("ttl", "How long it may stay open, such as 15m"),
-          Field.objects("compensations", COMPENSATION_REQUEST, "Called if it comes to nothing")
+          Field.objects("compensations", COMPENSATION_REQUEST, "Webhooks to call if the transaction is aborted")
               .max(Compensation.COUNT_MAX));
 
   private static final Model TRANSACTION =
       Model.answer(
           "Transaction",
-          Field.text("id", "Its id"),
-          Field.word("state", TransactionState.class, "How it stands"),
-          Field.text("attempt", "Changes when it is opened again; null if it was never opened")
+          Field.text("id", "The transaction id"),
+          Field.word("state", TransactionState.class, "The transaction's state"),
+          Field.text("attempt", "Changes when the transaction is reopened; null if it was"
+                                + " never opened")
               .orNull(),
-          Field.text("ref", "What the caller calls the document").orNull(),
+          Field.text("ref", "The caller's name for the document").orNull(),
           Field.time("opened_at", "When it was opened"),
           Field.time("expires_at", "When it expires, if it is open").orNull(),
           Field.time("ended_at", "When it ended").orNull(),
-          Field.text("reason", "What somebody said of its end").orNull(),
-          Field.text("by", "Who opened or ended it").orNull(),
+          Field.text("reason", "The reason given for ending it").orNull(),
+          Field.text("by", "The principal that opened or ended it").orNull(),
           Field.objects(
               "reserved",
               Model.answer(
                   "ReservedNumbers",
-                  Field.text("namespace", "Whose numbers"),
-                  Field.number("count", "How many"),
-                  Field.word("number_at", MOMENTS, "When they are given"),
-                  Field.text("period", "Of the numbers").orNull(),
-                  Field.texts("ids", "The numbers, once they are given").orNull()),
-              "Its numbers"));
+                  Field.text("namespace", "The sequence's namespace"),
+                  Field.number("count", "How many numbers"),
+                  Field.word("number_at", NUMBER_AT_VALUES, "When the numbers are assigned"),
+                  Field.text("period", "The period of the numbers").orNull(),
+                  Field.texts("ids", "The numbers, once assigned").orNull()),
+              "The reservations"));
 
   private static final Model COMPENSATION =
       Model.answer(
           "Compensation",
-          Field.text("id", "Its id, and the key of its calls"),
-          Field.text("transaction", "What it belongs to"),
-          Field.number("step", "Later steps are undone first"),
-          Field.word("state", Phase.class, "How it stands"),
-          Field.text("url", "What is called"),
-          Field.text("body", "What is sent"),
-          Field.number("attempts", "How often it was called"),
-          Field.time("next_attempt_at", "When it is called next").orNull(),
-          Field.number("last_status", "What the last call was answered with").orNull(),
-          Field.text("reason", "Why the last call failed, or why it was dismissed").orNull(),
-          Field.time("changed_at", "When it changed last"),
-          Field.text("by", "Who retried or dismissed it").orNull());
+          Field.text("id", "The compensation id, which also identifies its webhook requests"),
+          Field.text("transaction", "The transaction that it belongs to"),
+          Field.number("step", "Its position; later steps are undone first"),
+          Field.word("state", Phase.class, "The compensation's state"),
+          Field.text("url", "The URL to call"),
+          Field.text("body", "The request body to send"),
+          Field.number("attempts", "Number of delivery attempts"),
+          Field.time("next_attempt_at", "When the next attempt is due").orNull(),
+          Field.number("last_status", "The HTTP status of the last attempt").orNull(),
+          Field.text("reason", "Why the last attempt failed, or why it was dismissed").orNull(),
+          Field.time("changed_at", "When it last changed"),
+          Field.text("by", "The principal that retried or dismissed it").orNull());
 
   private static final Model DESTINATION =
       Model.answer(
           "Destination",
-          Field.text("name", "Its name"),
-          Field.text("url", "Calls may go there and below"),
-          Field.time("changed_at", "When it changed last"),
-          Field.time("former_secret_until", "Until when the secret before signs as well").orNull(),
-          Field.text("secret", "What signs calls; told when it is new").atTimes());
+          Field.text("name", "The destination's name"),
+          Field.text("url", "Compensations may call this URL and paths below it"),
+          Field.time("changed_at", "When it last changed"),
+          Field.time("former_secret_until", "Until when requests are also signed with the previous secret").orNull(),
+          Field.text("secret", "The signing secret, returned only when it is new").atTimes());
 
   static final List<Call> ALL =
       List.of(
-          Call.of("GET /v1/transactions", "listTransactions", "Lists transactions")
+          Call.of("GET /v1/transactions", "listTransactions", "List transactions")
               .query(
-                  Field.word("state", TransactionState.class, "How they stand"),
-                  Field.text("namespace", "Of which they have numbers"),
+                  Field.word("state", TransactionState.class, "Only transactions in this state"),
+                  Field.text("namespace", "Only transactions that reserve numbers in this namespace"),
                   Usual.limit(Transactions.PAGE_MAX),
                   Usual.PAGE_TOKEN)
               .gives(
                   Model.answer(
                       "TransactionPage",
-                      Field.objects("transactions", TRANSACTION, "Some of them"),
+                      Field.objects("transactions", TRANSACTION, "One page of transactions"),
                       Usual.NEXT_PAGE_TOKEN))
               .refuses(Code.PAGE_TOKEN_INVALID),
-          opening("POST /v1/transactions", "openTransaction", "Opens a transaction")
-              .note("Its id is made up, or follows from the `Idempotency-Key`.")
+          opening("POST /v1/transactions", "openTransaction", "Open a transaction")
+              .note("The id is generated, or derived from the `Idempotency-Key`.")
               .header(Usual.IDEMPOTENCY_KEY),
-          opening("PUT /v1/transactions/{id}", "putTransaction", "Opens a transaction by your id")
-              .note("If you ask again, it is the same transaction."),
-          Call.of("GET /v1/transactions/{id}", "getTransaction", "Tells how a transaction stands")
+          opening("PUT /v1/transactions/{id}", "putTransaction", "Open a transaction with a given id")
+              .note("Repeating the request returns the same transaction."),
+          Call.of("GET /v1/transactions/{id}", "getTransaction", "Get a transaction")
               .note(ALSO_FOR_ISSUERS)
               .gives(TRANSACTION)
               .refuses(Code.TRANSACTION_NOT_FOUND, Code.TRANSACTION_FORGOTTEN),
-          ending("commit", "commitTransaction", "Gives the numbers of a transaction")
+          ending("commit", "commitTransaction", "Commit a transaction and get its numbers")
               .takes(
                   Model.request(
                       "CommitRequest",
                       Field.flag(
-                          "after_restore", "Somebody has looked: its document has no numbers yet"),
+                          "after_restore", "Confirms, after a restore, that the document has no"
+                                           + " numbers yet"),
                       ATTEMPT)),
-          ending("void", "voidTransaction", "Ends a transaction without a document")
+          ending("void", "voidTransaction", "Void an open transaction")
               .takes(Model.request("VoidRequest", REASON, ATTEMPT)),
-          ending("cancel", "cancelTransaction", "Says that a document is void").takes(REASONED),
+          ending("cancel", "cancelTransaction", "Cancel the document of a committed transaction").takes(REASON_REQUEST),
           Call.of(
                   "POST /v1/transactions/{id}/compensations",
                   "addCompensation",
-                  "Says how to undo a step, before it is taken")
+                  "Register how to undo a step, before performing it")
               .takes(Model.request("AddCompensationRequest", CALL_URL, CALL_BODY, ATTEMPT))
               .gives(COMPENSATION)
               .gives(HttpStatus.CREATED, COMPENSATION)
@@ -151,62 +156,62 @@ final class TransactionCalls {
                   Code.TRANSACTION_ENDED,
                   Code.COMPENSATION_CONFLICT,
                   Code.DESTINATION_NOT_ALLOWED),
-          Call.of("GET /v1/compensations", "listCompensations", "Lists compensations")
+          Call.of("GET /v1/compensations", "listCompensations", "List compensations")
               .query(
-                  Field.word("state", Phase.class, "How they stand"),
-                  Field.text("transaction", "What they belong to"),
+                  Field.word("state", Phase.class, "Only compensations in this state"),
+                  Field.text("transaction", "Only compensations of this transaction"),
                   Usual.limit(Compensations.PAGE_MAX),
                   Usual.PAGE_TOKEN)
               .gives(
                   Model.answer(
                       "CompensationPage",
-                      Field.objects("compensations", COMPENSATION, "Some of them"),
+                      Field.objects("compensations", COMPENSATION, "One page of compensations"),
                       Usual.NEXT_PAGE_TOKEN))
               .refuses(Code.PAGE_TOKEN_INVALID),
           Call.of(
                   "GET /v1/compensations/{id}",
                   "getCompensation",
-                  "Tells how a compensation stands")
+                  "Get a compensation")
               .note(ALSO_FOR_ISSUERS)
               .gives(COMPENSATION)
               .refuses(Code.COMPENSATION_NOT_FOUND),
-          Call.of("POST /v1/compensations/{id}/retry", "retryCompensation", "Calls it at once")
+          Call.of("POST /v1/compensations/{id}/retry", "retryCompensation", "Retry a compensation now")
               .gives(COMPENSATION)
               .refuses(Code.COMPENSATION_NOT_FOUND, Code.COMPENSATION_CONFLICT),
           Call.of(
                   "POST /v1/compensations/{id}/dismiss",
                   "dismissCompensation",
-                  "Says that it is not needed")
-              .takes(REASONED)
+                  "Dismiss a compensation that is no longer needed")
+              .takes(REASON_REQUEST)
               .gives(COMPENSATION)
               .refuses(Code.COMPENSATION_NOT_FOUND, Code.COMPENSATION_CONFLICT),
-          Call.of("GET /v1/destinations", "listDestinations", "Lists where compensations may go")
+          Call.of("GET /v1/destinations", "listDestinations", "List the allowed destinations of compensations")
               .gives(
                   Model.answer(
-                      "Destinations", Field.objects("destinations", DESTINATION, "All of them"))),
+                      "Destinations", Field.objects("destinations", DESTINATION, "All destinations"))),
           Call.of(
                   "PUT /v1/destinations/{destination}",
                   "putDestination",
-                  "Lets compensations go somewhere")
+                  "Allow a destination for compensations")
               .query(Usual.TENANT)
               .takes(
                   Model.request(
                       "DestinationRequest",
-                      Field.text("url", "This address and all below it").needed(),
-                      Field.text("secret", "What signs calls, `whsec_...`; drawn if left out")))
+                      Field.text("url", "Allows this URL and all paths below it").needed(),
+                      Field.text("secret", "The signing secret, `whsec_...`; generated if omitted")))
               .gives(DESTINATION)
               .gives(HttpStatus.CREATED, DESTINATION),
           Call.of(
                   "POST /v1/destinations/{destination}/rotate",
                   "rotateDestination",
-                  "Draws a new secret")
+                  "Rotate a destination's signing secret")
               .query(Usual.TENANT)
               .gives(DESTINATION)
               .refuses(Code.DESTINATION_NOT_FOUND),
           Call.of(
                   "DELETE /v1/destinations/{destination}",
                   "deleteDestination",
-                  "Lets compensations go there no longer")
+                  "Delete a destination")
               .query(Usual.TENANT)
               .gives(Usual.DELETED)
               .refuses(Code.DESTINATION_NOT_FOUND));

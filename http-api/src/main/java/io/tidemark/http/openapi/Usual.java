@@ -11,78 +11,91 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What several calls have. */
+/**
+ * Fields and models that several operations share.
+ */
 final class Usual {
 
-  /** Every refusal. */
+  /**
+   * The body of every error response.
+   */
   static final Model PROBLEM =
       Model.answer(
           "Problem",
           Field.text("type", "`urn:tidemark:problem:` and the code"),
-          Field.text("title", "The same for every problem of this code"),
-          Field.number("status", "Of the answer"),
-          Field.text("detail", "What is wrong here, and the way out"),
-          Field.text("code", "What a program should look at. " + codes()),
-          Field.text("request_id", "As in the header `X-Request-Id`, and in the node's log"),
-          Field.word("outcome", Problem.Effect.class, "Whether it may have taken effect"),
-          Field.flag("retryable", "Whether the same call may simply be made again"),
+          Field.text("title", "A short summary, the same for every problem with this code"),
+          Field.number("status", "The HTTP status"),
+          Field.text("detail", "What went wrong, and how to fix it"),
+          Field.text("code", "The stable code that clients should match on. " + codes()),
+          Field.text("request_id", "The value of the `X-Request-Id` header, also found in"
+                                   + " the node's log"),
+          Field.word("outcome", Problem.Effect.class, "Whether the request may have taken effect"),
+          Field.flag("retryable", "Whether the same request can safely be retried"),
           Field.objects(
                   "errors",
                   Model.answer(
                       "FieldError",
                       Field.text("field", "Field or parameter"),
                       Field.text("detail", "What is wrong with it")),
-                  "What is wrong, field by field")
+                  "The errors of individual fields")
               .atTimes());
 
   static final Field TENANT =
-      Field.text("tenant", "Whose things the call is about; only a root key may say it");
+      Field.text("tenant", "The tenant to act on; only a root key may name another tenant");
 
   static final Field CONSISTENCY =
-      Field.word("consistency", Consistency.class, "`local` reads what this node has applied");
+      Field.word("consistency", Consistency.class, "The read consistency; `local` reads this node's applied state");
 
   static final Field PAGE_TOKEN =
-      Field.text("page_token", "`next_page_token` of the page before; none for the first page");
+      Field.text("page_token", "`next_page_token` of the previous page; omit for the first page");
 
   static final Field NEXT_PAGE_TOKEN =
       Field.text("next_page_token", "Null on the last page").orNull();
 
   static final Field IDEMPOTENCY_KEY =
       Field.text(
-          IdempotencyKey.NAME.toString(), "A random name for the request, which is then made once");
+          IdempotencyKey.NAME.toString(), "A random key that makes the request idempotent");
 
   static final Field REPLAYED =
-      Field.text(IdempotencyKey.REPLAYED.toString(), "`true` if the same request was made before");
+      Field.text(IdempotencyKey.REPLAYED.toString(), "`true` if this is the replayed result of an earlier request");
 
-  /** Where a change counts. */
+  /**
+   * The fields that report how far a change has propagated.
+   */
   static final List<Field> IN_FORCE =
       List.of(
-          Field.texts("in_force_on", "Nodes that know of the change"),
+          Field.texts("in_force_on", "Nodes that have applied the change"),
           Field.objects(
               "still_holding",
               Model.answer(
                   "HoldingNode",
-                  Field.text("node", "Its name"),
-                  Field.time("until", "When it stops at the latest")),
-              "Nodes that may still go by what was before"));
+                  Field.text("node", "The node's name"),
+                  Field.time("until", "The latest time at which it stops using the previous state")),
+              "Nodes that may still use the previous state"));
 
-  /** The same, of models that also tell what was not changed. */
+  /**
+   * The same fields as optional, for models that reads return too.
+   */
   static final List<Field> IN_FORCE_AFTER_CHANGES = IN_FORCE.stream().map(Field::atTimes).toList();
 
-  /** What was deleted. */
+  /**
+   * The response to a deletion.
+   */
   static final Model DELETED =
       Model.answer(
           "Deleted",
           Stream.concat(
-                  Stream.of(Field.text("name", "What was deleted"), Field.flag("deleted", "True")),
+                  Stream.of(Field.text("name", "The name of the deleted object"), Field.flag("deleted", "True")),
                   IN_FORCE_AFTER_CHANGES.stream())
               .toList());
 
   private Usual() {}
 
-  /** How many items a page has. */
+  /**
+   * Returns the page size parameter.
+   */
   static Field limit(int max) {
-    return Field.number("limit", 1, max, "The most items of the answer");
+    return Field.number("limit", 1, max, "Maximum number of items to return");
   }
 
   private static String codes() {
@@ -98,6 +111,6 @@ final class Usual {
         .entrySet()
         .stream()
         .map(codes -> "%d: %s".formatted(codes.getKey(), codes.getValue()))
-        .collect(Collectors.joining(". ", "", ". There may be new ones."));
+        .collect(Collectors.joining(". ", "", ". Later releases may add codes."));
   }
 }

@@ -1,4 +1,6 @@
-/** What the HTTP interface is, told to programs as OpenAPI and to people as a page. */
+/**
+ * Describes the HTTP API as an OpenAPI document and as an HTML reference page.
+ */
 @NullMarked
 package io.tidemark.http.openapi;
 
