@@ -40,21 +40,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Serves a node over HTTP. Call {@link #start} and {@link #stop} from one thread.
- */
+/** Serves a node over HTTP. Call {@link #start} and {@link #stop} from one thread. */
 public final class HttpServer {
 
   private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
 
-  /**
-   * How long to wait for the responses of interrupted requests to be sent.
-   */
+  /** How long to wait for the responses of interrupted requests to be sent. */
   private static final long CUT_OFF_MILLIS_MAX = 500;
 
-  /**
-   * Netty transports in order of preference. The last one is available everywhere.
-   */
+  /** Netty transports in order of preference. The last one is available everywhere. */
   private static final List<String> TRANSPORTS = List.of("epoll", "nio");
 
   private static final Duration CERTIFICATE_INTERVAL = Duration.ofMinutes(1);
@@ -72,6 +66,7 @@ public final class HttpServer {
 
   /**
    * The server's dependencies.
+   *
    * @param registry scraped by {@code GET /metrics}
    * @param random generates the prefix of request ids
    * @param wall the clock for the {@code Date} header
@@ -90,17 +85,17 @@ public final class HttpServer {
 
   /**
    * Starts the server, which accepts requests once this returns.
+   *
    * @param tls the server's certificate and key; null to serve without TLS
-   * @throws IOException if the port is taken, the host is not an address of this machine, or the TLS files are unusable
+   * @throws IOException if the port is taken, the host is not an address of this machine, or the
+   *     TLS files are unusable
    */
   public static HttpServer start(Content content, HostPort address, @Nullable TlsFiles tls)
       throws IOException {
     return start(content, address, tls, CrossOrigin.NONE);
   }
 
-  /**
-   * Starts the server with a CORS policy.
-   */
+  /** Starts the server with a CORS policy. */
   public static HttpServer start(
       Content content, HostPort address, @Nullable TlsFiles tls, CrossOrigin crossOrigin)
       throws IOException {
@@ -109,6 +104,7 @@ public final class HttpServer {
 
   /**
    * Starts the server.
+   *
    * @param port 0 for any free port
    */
   static HttpServer start(
@@ -167,15 +163,14 @@ public final class HttpServer {
     }
   }
 
-  /**
-   * Returns the port that the server listens on.
-   */
+  /** Returns the port that the server listens on. */
   public int port() {
     return server.getPort();
   }
 
   /**
    * Stops accepting connections, completes the running requests, and shuts down.
+   *
    * @param drainMillisMax how long to wait for requests; those still blocked then are interrupted
    */
   public void stop(long drainMillisMax) {
@@ -194,7 +189,8 @@ public final class HttpServer {
     }
   }
 
-  private static boolean awaitDrained(Future<?> drained, long millisMax) throws InterruptedException {
+  private static boolean awaitDrained(Future<?> drained, long millisMax)
+      throws InterruptedException {
     try {
       drained.get(millisMax, TimeUnit.MILLISECONDS);
       return true;

@@ -14,13 +14,12 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Supplies Micronaut with the server's TLS certificate, and with a new one whenever the files change. Only new connections use the new certificate.
+ * Supplies Micronaut with the server's TLS certificate, and with a new one whenever the files
+ * change. Only new connections use the new certificate.
  */
 final class NodeCertificate implements CertificateProvider {
 
-  /**
-   * The name under which Micronaut looks up this provider.
-   */
+  /** The name under which Micronaut looks up this provider. */
   static final String NAME = "node";
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeCertificate.class);
@@ -32,6 +31,7 @@ final class NodeCertificate implements CertificateProvider {
 
   /**
    * Loads the certificate.
+   *
    * @param interval how often to check the files
    * @throws IllegalArgumentException if the files are unusable
    */
@@ -57,7 +57,8 @@ final class NodeCertificate implements CertificateProvider {
   }
 
   /**
-   * Returns the new key store, or null if the files are unchanged or unusable. They can be unusable briefly when one is replaced before the other.
+   * Returns the new key store, or null if the files are unchanged or unusable. They can be unusable
+   * briefly when one is replaced before the other.
    */
   private @Nullable KeyStore renewed() {
     try {

@@ -1,6 +1,4 @@
-/**
- * The HTTP API of a node, which maps requests to service calls and their results to responses.
- */
+/** The HTTP API of a node, which maps requests to service calls and their results to responses. */
 @NullMarked
 package io.tidemark.http;
 

@@ -5,9 +5,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.tidemark.layout.DecimalText;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Encodes responses in RESP2 or RESP3.
- */
+/** Encodes responses in RESP2 or RESP3. */
 final class AnswerWriter {
 
   private static final int LINE_END = '\r' << Byte.SIZE | '\n';
@@ -18,6 +16,7 @@ final class AnswerWriter {
 
   /**
    * Creates a writer.
+   *
    * @param resp3 whether the connection uses RESP3, which has map and null types
    */
   AnswerWriter(ByteBuf out, boolean resp3) {
@@ -25,23 +24,17 @@ final class AnswerWriter {
     this.resp3 = resp3;
   }
 
-  /**
-   * Returns a writer on the same buffer for another protocol version.
-   */
+  /** Returns a writer on the same buffer for another protocol version. */
   AnswerWriter speaking(boolean version3) {
     return new AnswerWriter(out, version3);
   }
 
-  /**
-   * Writes a simple string, such as {@code OK}.
-   */
+  /** Writes a simple string, such as {@code OK}. */
   void word(String text) {
     line('+', text);
   }
 
-  /**
-   * Writes an error: an upper-case prefix for clients, followed by a message.
-   */
+  /** Writes an error: an upper-case prefix for clients, followed by a message. */
   void error(String text) {
     line('-', text.replace('\r', ' ').replace('\n', ' '));
   }
@@ -52,9 +45,7 @@ final class AnswerWriter {
     out.writeShort(LINE_END);
   }
 
-  /**
-   * Writes an integer that is already formatted.
-   */
+  /** Writes an integer that is already formatted. */
   void number(byte[] text, int begin, int length) {
     out.writeByte(':');
     out.writeBytes(text, begin, length);
@@ -71,23 +62,17 @@ final class AnswerWriter {
     out.writeShort(LINE_END);
   }
 
-  /**
-   * Writes a null.
-   */
+  /** Writes a null. */
   void nothing() {
     out.writeCharSequence(resp3 ? "_\r\n" : "$-1\r\n", StandardCharsets.US_ASCII);
   }
 
-  /**
-   * Starts an array of {@code size} elements.
-   */
+  /** Starts an array of {@code size} elements. */
   void list(int size) {
     length('*', size);
   }
 
-  /**
-   * Starts a map of {@code size} entries, which RESP2 represents as a flat array.
-   */
+  /** Starts a map of {@code size} entries, which RESP2 represents as a flat array. */
   void pairs(int size) {
     length(resp3 ? '%' : '*', resp3 ? size : 2 * size);
   }

@@ -7,15 +7,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses commands: arrays of bulk strings, as clients send them, or inline commands, as people type them. <ol> <li>No memory is allocated for a declared length until the bytes have arrived. <li>A command has at most {@link #WORDS_MAX} words with {@link #BYTES_MAX} bytes in total, which also bounds the memory of an incomplete command. <li>An incomplete command is left in the buffer. </ol>
- * 
+ * Parses commands: arrays of bulk strings, as clients send them, or inline commands, as people type
+ * them.
+ *
+ * <ol>
+ *   <li>No memory is allocated for a declared length until the bytes have arrived.
+ *   <li>A command has at most {@link #WORDS_MAX} words with {@link #BYTES_MAX} bytes in total,
+ *       which also bounds the memory of an incomplete command.
+ *   <li>An incomplete command is left in the buffer.
+ * </ol>
+ *
  * <p>One instance per connection.
  */
 final class CommandReader {
 
-  /**
-   * The maximum total size of a command's words.
-   */
+  /** The maximum total size of a command's words. */
   static final int BYTES_MAX = 64 << 10;
 
   static final int WORDS_MAX = 1_024;
@@ -24,19 +30,13 @@ final class CommandReader {
   private static final int LINE_END_LENGTH = 2;
   private static final int INCOMPLETE = -1;
 
-  /**
-   * The minimum number of readable bytes before another parse attempt can succeed.
-   */
+  /** The minimum number of readable bytes before another parse attempt can succeed. */
   private int bytesNeeded = 1;
 
-  /**
-   * The read position in the current command.
-   */
+  /** The read position in the current command. */
   private int at;
 
-  /**
-   * Returns the next command, or null if it is incomplete.
-   */
+  /** Returns the next command, or null if it is incomplete. */
   @Nullable Received read(ByteBuf in) throws MalformedCommandException {
     while (in.readableBytes() >= bytesNeeded) {
       at = in.readerIndex();
@@ -82,9 +82,7 @@ final class CommandReader {
     return words;
   }
 
-  /**
-   * Parses a length line such as {@code $4}, or returns {@link #INCOMPLETE}.
-   */
+  /** Parses a length line such as {@code $4}, or returns {@link #INCOMPLETE}. */
   private int number(ByteBuf in, char marker, int max, String what)
       throws MalformedCommandException {
     int end = in.writerIndex();

@@ -20,9 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConnectionCommands {
 
-  /**
-   * The Redis version reported to clients. Some clients refuse to work without one.
-   */
+  /** The Redis version reported to clients. Some clients refuse to work without one. */
   static final String REDIS_VERSION = "7.2.0";
 
   private static final String SYNTAX_ERROR = "ERR syntax error";
@@ -39,13 +37,16 @@ final class ConnectionCommands {
 
   /**
    * Handles a command that has no key.
-   * @return null if the response is written; otherwise a stage whose result writes it and must run on the connection's event loop
+   *
+   * @return null if the response is written; otherwise a stage whose result writes it and must run
+   *     on the connection's event loop
    */
   @Nullable CompletionStage<Consumer<AnswerWriter>> answer(
       Session session, Verb verb, Received command, AnswerWriter out) {
     switch (verb) {
       case AUTH -> {
-        return authenticate(session, command.text(command.size() - 1), writer -> writer.word("OK"), out);
+        return authenticate(
+            session, command.text(command.size() - 1), writer -> writer.word("OK"), out);
       }
       case HELLO -> {
         return hello(session, command, out);
@@ -64,7 +65,7 @@ final class ConnectionCommands {
         } else {
           out.error(
               "ERR DB index is out of range: there is only 0; use a tenant's API key for a"
-              + " separate keyspace");
+                  + " separate keyspace");
         }
       }
       case CLIENT -> client(session, command, out);
@@ -74,8 +75,9 @@ final class ConnectionCommands {
         if (command.says(1, "GET")) {
           out.pairs(0);
         } else {
-          out.error("ERR a node is configured by its flags, environment variables and"
-                    + " configuration file");
+          out.error(
+              "ERR a node is configured by its flags, environment variables and"
+                  + " configuration file");
         }
       }
       case RESET -> {
@@ -96,9 +98,7 @@ final class ConnectionCommands {
         && problem.code() == Problem.Code.NOT_READY;
   }
 
-  /**
-   * Returns the error for a command that requires authentication first.
-   */
+  /** Returns the error for a command that requires authentication first. */
   String shut(Session session, Verb verb) {
     if (node.serving() instanceof Answer.Denied<ServingNode>(Problem problem)
         && problem.code() == Problem.Code.NOT_READY) {
@@ -107,13 +107,12 @@ final class ConnectionCommands {
     return refused(session, verb, session.context().caller());
   }
 
-  /**
-   * Records an authentication failure in the same places as HTTP does, and returns the error.
-   */
+  /** Records an authentication failure in the same places as HTTP does, and returns the error. */
   private String refused(Session session, Verb verb, Caller unauthenticated) {
     Problem refusal =
         Objects.requireNonNull(
-            node.admission().refusal(unauthenticated, Permission.ISSUE, null), "an unauthenticated caller was allowed to issue");
+            node.admission().refusal(unauthenticated, Permission.ISSUE, null),
+            "an unauthenticated caller was allowed to issue");
     return commandLog.refused(commandLog.begin(session, verb.name()), session, 1, refusal);
   }
 
@@ -179,9 +178,7 @@ final class ConnectionCommands {
     out.list(0);
   }
 
-  /**
-   * Verifies a credential and, if it is valid, authenticates the connection with it.
-   */
+  /** Verifies a credential and, if it is valid, authenticates the connection with it. */
   private @Nullable CompletionStage<Consumer<AnswerWriter>> authenticate(
       Session session, String secret, Consumer<AnswerWriter> onSuccess, AnswerWriter out) {
     Credential credential = session.credential(secret);
@@ -198,7 +195,8 @@ final class ConnectionCommands {
     }
     return executor
         .run(() -> node.admission().identify(credential), Answer::<Caller>denied)
-        .thenApply(result -> late -> completeAuthentication(session, credential, result, onSuccess, late));
+        .thenApply(
+            result -> late -> completeAuthentication(session, credential, result, onSuccess, late));
   }
 
   private void completeAuthentication(
@@ -209,7 +207,8 @@ final class ConnectionCommands {
       AnswerWriter out) {
     switch (result) {
       case Answer.Denied<Caller>(Problem problem) ->
-          out.error(commandLog.refused(commandLog.begin(session, Verb.AUTH.name()), session, 1, problem));
+          out.error(
+              commandLog.refused(commandLog.begin(session, Verb.AUTH.name()), session, 1, problem));
       case Answer.Granted<Caller>(Caller caller) -> {
         // As with HTTP, an invalid credential is tolerated while access is open.
         if (caller.fault().isEmpty() || caller.open()) {
@@ -255,9 +254,7 @@ final class ConnectionCommands {
     }
   }
 
-  /**
-   * Builds the {@code INFO} text. Some clients wait until it reports that loading has finished.
-   */
+  /** Builds the {@code INFO} text. Some clients wait until it reports that loading has finished. */
   private String info() {
     boolean serves = node.serving() instanceof Answer.Granted<ServingNode>;
     return """

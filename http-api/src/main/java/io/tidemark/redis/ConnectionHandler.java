@@ -17,20 +17,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the commands of one connection. <ol> <li>Commands run one at a time, as in Redis. Consecutive {@code INCR} commands for the same key are batched into one request. <li>Nothing blocks. Reading pauses while a command is waiting or the client is not reading. <li>The responses to one read are sent with one flush. </ol>
+ * Serves the commands of one connection.
+ *
+ * <ol>
+ *   <li>Commands run one at a time, as in Redis. Consecutive {@code INCR} commands for the same key
+ *       are batched into one request.
+ *   <li>Nothing blocks. Reading pauses while a command is waiting or the client is not reading.
+ *   <li>The responses to one read are sent with one flush.
+ * </ol>
  */
 final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionHandler.class);
 
-  /**
-   * The maximum number of {@code INCR} commands in a batch.
-   */
+  /** The maximum number of {@code INCR} commands in a batch. */
   private static final int BATCH_MAX = 1_000;
 
-  /**
-   * Beyond this, responses go to the socket's queue, which applies backpressure.
-   */
+  /** Beyond this, responses go to the socket's queue, which applies backpressure. */
   private static final int BUFFERED_BYTES_MAX = 32 << 10;
 
   private static final int INITIAL_BUFFER_BYTES = 512;
@@ -42,9 +45,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   private final TransactionCommands transactions;
   private final CommandReader reader = new CommandReader();
 
-  /**
-   * Input that has not been processed yet.
-   */
+  /** Input that has not been processed yet. */
   private @Nullable ByteBuf received;
 
   private @Nullable ByteBuf responses;
@@ -94,7 +95,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Closes an idle connection if it is in the middle of a command, not reading, or not authenticated. Otherwise it may stay idle, as pooled connections do.
+   * Closes an idle connection if it is in the middle of a command, not reading, or not
+   * authenticated. Otherwise it may stay idle, as pooled connections do.
    */
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
@@ -119,7 +121,10 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     if (cause instanceof IOException || cause instanceof DecoderException) {
       LOG.debug("the connection to {} is broken", context.channel().remoteAddress(), cause);
     } else {
-      LOG.error("closing the connection to {} after an internal error", context.channel().remoteAddress(), cause);
+      LOG.error(
+          "closing the connection to {} after an internal error",
+          context.channel().remoteAddress(),
+          cause);
     }
     var _ = context.close();
   }
@@ -138,9 +143,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /**
-   * Processes all commands that can run now.
-   */
+  /** Processes all commands that can run now. */
   private void proceed(ChannelHandlerContext context) {
     if (proceeding) {
       return; // A write can re-enter here through a writability change.
@@ -199,9 +202,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     return new AnswerWriter(written, session.isLatest());
   }
 
-  /**
-   * Starts the next command, and returns whether there was one.
-   */
+  /** Starts the next command, and returns whether there was one. */
   private boolean takeCommand(ChannelHandlerContext context) {
     ByteBuf in = received;
     if (in == null) {
@@ -260,9 +261,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /**
-   * Skips identical copies of the last command, and returns how many there were.
-   */
+  /** Skips identical copies of the last command, and returns how many there were. */
   private static int skipSame(ByteBuf in, int begin) {
     if (AccessLog.isOn()) {
       return 0; // Each command needs its own log line.
@@ -278,9 +277,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     return same;
   }
 
-  /**
-   * Suspends the processing of commands until this one has its response.
-   */
+  /** Suspends the processing of commands until this one has its response. */
   private void await(
       ChannelHandlerContext context, @Nullable CompletionStage<Consumer<AnswerWriter>> later) {
     if (later == null) {

@@ -4,7 +4,8 @@ import io.tidemark.node.service.Problem;
 import java.util.Locale;
 
 /**
- * Formats a problem as a Redis error: an upper-case prefix that clients recognize, then the problem code used over HTTP, then the detail.
+ * Formats a problem as a Redis error: an upper-case prefix that clients recognize, then the problem
+ * code used over HTTP, then the detail.
  */
 final class ErrorText {
 

@@ -7,12 +7,22 @@ import io.tidemark.node.service.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pending request for numbers of one key: either a batch of consecutive {@code INCR} commands or one {@code INCRBY}. <ol> <li>Each {@code INCR} gets its own number or its own error. <li>{@code INCRBY key n} returns the last of n consecutive numbers, because the client assumes that it owns the preceding ones. If the issued numbers have a gap, they are discarded and new ones are requested. </ol>
+ * A pending request for numbers of one key: either a batch of consecutive {@code INCR} commands or
+ * one {@code INCRBY}.
+ *
+ * <ol>
+ *   <li>Each {@code INCR} gets its own number or its own error.
+ *   <li>{@code INCRBY key n} returns the last of n consecutive numbers, because the client assumes
+ *       that it owns the preceding ones. If the issued numbers have a gap, they are discarded and
+ *       new ones are requested.
+ * </ol>
  */
 final class Increase {
 
   /**
-   * The maximum number of attempts to get consecutive numbers. Discarded numbers count against the caller's quota. The second attempt uses a range reserved for that many numbers, so it succeeds unless other requests use the range too.
+   * The maximum number of attempts to get consecutive numbers. Discarded numbers count against the
+   * caller's quota. The second attempt uses a range reserved for that many numbers, so it succeeds
+   * unless other requests use the range too.
    */
   static final int ATTEMPTS_MAX = 3;
 
@@ -25,6 +35,7 @@ final class Increase {
 
   /**
    * Creates a request.
+   *
    * @param by how many numbers each command takes
    * @param commands the number of commands; 1 unless {@code by} is 1
    */
@@ -42,23 +53,17 @@ final class Increase {
     return by == 1 ? "INCR" : "INCRBY";
   }
 
-  /**
-   * Returns how many numbers to request next.
-   */
+  /** Returns how many numbers to request next. */
   int count() {
     return batched ? by * commands : by;
   }
 
-  /**
-   * Returns how many commands still need a response.
-   */
+  /** Returns how many commands still need a response. */
   int commands() {
     return commands;
   }
 
-  /**
-   * Returns the log entry, or null if none has been started.
-   */
+  /** Returns the log entry, or null if none has been started. */
   Journal.@Nullable Entry entry() {
     return entry;
   }
@@ -69,7 +74,9 @@ final class Increase {
 
   /**
    * Writes the responses for the result of an attempt.
-   * @return the error to fail commands with; null if they got their numbers or another attempt is needed
+   *
+   * @return the error to fail commands with; null if they got their numbers or another attempt is
+   *     needed
    */
   @Nullable Problem take(Answer<IdText> result, AnswerWriter out) {
     return switch (result) {
@@ -90,9 +97,7 @@ final class Increase {
     };
   }
 
-  /**
-   * Removes the commands that the last attempt failed, and returns how many.
-   */
+  /** Removes the commands that the last attempt failed, and returns how many. */
   int refuse() {
     int refused = batched ? commands : 1;
     commands -= refused;
@@ -127,12 +132,11 @@ final class Increase {
         "other nodes took numbers between those for this command; retry, or request fewer");
   }
 
-  /**
-   * Returns the error for a rule that changed between its check and its first ID.
-   */
+  /** Returns the error for a rule that changed between its check and its first ID. */
   static Problem notPlain(NamespaceName name) {
     return Problem.refused(
         Problem.Code.WRONG_KIND,
-        "the rule of namespace %s was just changed and no longer yields plain numbers".formatted(name));
+        "the rule of namespace %s was just changed and no longer yields plain numbers"
+            .formatted(name));
   }
 }

@@ -9,9 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs {@code INCR} and {@code INCRBY}, from memory if possible. Shared by all connections.
- */
+/** Runs {@code INCR} and {@code INCRBY}, from memory if possible. Shared by all connections. */
 final class IncreaseCommands {
 
   private static final FastThreadLocal<IdText> TEXTS =
@@ -32,8 +30,10 @@ final class IncreaseCommands {
 
   /**
    * Makes one attempt to issue the numbers of a batch.
+   *
    * @param batch may still have commands afterwards, and then needs another attempt
-   * @return null if the responses are written; otherwise a stage whose result writes them and must run on the connection's event loop
+   * @return null if the responses are written; otherwise a stage whose result writes them and must
+   *     run on the connection's event loop
    */
   @Nullable CompletionStage<Consumer<AnswerWriter>> answer(
       Session session, Increase batch, AnswerWriter out) {

@@ -30,6 +30,7 @@ final class Journal {
 
   /**
    * Registers the metrics.
+   *
    * @param connections supplies the number of open connections
    */
   Journal(MeterRegistry registry, Ticker ticker, IntSupplier connections) {
@@ -43,14 +44,14 @@ final class Journal {
 
   private static Counter commands(MeterRegistry registry, String result) {
     return Counter.builder("tidemark.redis.commands")
-        .description(
-            "Redis commands that operated on a key or were denied access")
+        .description("Redis commands that operated on a key or were denied access")
         .tag("result", result)
         .register(registry);
   }
 
   /**
    * A running command, or a batch of commands for one key.
+   *
    * @param key logged in place of the HTTP path
    */
   record Entry(String command, String key, String requestId, long startNanos) {}
@@ -59,15 +60,14 @@ final class Journal {
     return new Entry(command, "redis:" + name, session.nextRequestId(), ticker.nanos());
   }
 
-  /**
-   * Starts an entry for a command that has no key.
-   */
+  /** Starts an entry for a command that has no key. */
   Entry begin(Session session, String command) {
     return new Entry(command, "redis", session.nextRequestId(), ticker.nanos());
   }
 
   /**
    * Records successful increments, which are left out of the recent requests.
+   *
    * @param entry may be null while the access log is off
    */
   void issued(@Nullable Entry entry, int commands) {
@@ -77,9 +77,7 @@ final class Journal {
     }
   }
 
-  /**
-   * Records the success of any other command, or of a transaction's commands.
-   */
+  /** Records the success of any other command, or of a transaction's commands. */
   void granted(Entry entry, Session session, int commands) {
     issued(entry, commands);
     note(entry, session, OK);
@@ -87,6 +85,7 @@ final class Journal {
 
   /**
    * Records failed commands.
+   *
    * @return the error to send to the client
    */
   String refused(Entry entry, Session session, int commands, Problem problem) {
@@ -106,6 +105,7 @@ final class Journal {
 
   /**
    * Records an internal error.
+   *
    * @return the error to send to the client
    */
   String failed(Entry entry, Throwable cause) {

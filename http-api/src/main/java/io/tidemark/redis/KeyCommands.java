@@ -102,9 +102,7 @@ final class KeyCommands {
 
     private OptionalLong value = OptionalLong.empty();
 
-    /**
-     * The last number returned, or one less than the first to return.
-     */
+    /** The last number returned, or one less than the first to return. */
     private long counter;
 
     Execution(Session session, Verb verb, List<KeyRequest> requests) {

@@ -78,9 +78,7 @@ record KeyRequest(Verb verb, NamespaceName name, Action action) {
     return new KeyRequest(verb, name, action);
   }
 
-  /**
-   * Returns how many numbers the command takes.
-   */
+  /** Returns how many numbers the command takes. */
   int count() {
     return action instanceof Increment(int count) ? count : 0;
   }

@@ -3,9 +3,7 @@ package io.tidemark.redis;
 import io.tidemark.layout.DecimalText;
 import io.tidemark.node.service.IdText;
 
-/**
- * Parses issued IDs, one per line, as decimal numbers.
- */
+/** Parses issued IDs, one per line, as decimal numbers. */
 final class Numbers {
 
   private static final int NONE = -1;
@@ -22,16 +20,12 @@ final class Numbers {
     this.plain = read();
   }
 
-  /**
-   * Returns whether all are decimal numbers below 2^63 without leading zeros.
-   */
+  /** Returns whether all are decimal numbers below 2^63 without leading zeros. */
   boolean arePlain() {
     return plain;
   }
 
-  /**
-   * Returns whether the numbers are consecutive.
-   */
+  /** Returns whether the numbers are consecutive. */
   boolean areInARow() {
     return consecutive;
   }
@@ -40,9 +34,7 @@ final class Numbers {
     return last;
   }
 
-  /**
-   * Writes each number as a separate response.
-   */
+  /** Writes each number as a separate response. */
   void writeEach(AnswerWriter out) {
     int begin = 0;
     for (int i = 0; i < end; i++) {

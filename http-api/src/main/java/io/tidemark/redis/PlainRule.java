@@ -13,14 +13,17 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rule that a Redis key requires: a sequence of plain decimal numbers with step 1. Clients do arithmetic on them, for example by treating the result of {@code INCRBY key 10} as the last of ten.
+ * The rule that a Redis key requires: a sequence of plain decimal numbers with step 1. Clients do
+ * arithmetic on them, for example by treating the result of {@code INCRBY key 10} as the last of
+ * ten.
  */
 final class PlainRule {
 
   private PlainRule() {}
 
   /**
-   * Returns the rule for a key that a command creates. It is monotonic across the cluster, like Redis.
+   * Returns the rule for a key that a command creates. It is monotonic across the cluster, like
+   * Redis.
    */
   static NamespaceRule startingAt(long start) {
     SequenceRule defaults = SequenceRule.DEFAULT;
@@ -34,9 +37,7 @@ final class PlainRule {
             defaults.rangeSizeMax()));
   }
 
-  /**
-   * Returns why a namespace can't serve as a key, or null if it can.
-   */
+  /** Returns why a namespace can't serve as a key, or null if it can. */
   static @Nullable Problem unfit(NamespaceRecord namespace) {
     NamespaceRule rule = namespace.rule();
     SequenceRule sequence = rule.sequence();
@@ -60,7 +61,9 @@ final class PlainRule {
   }
 
   /**
-   * Returns the last number issued, or a failure if the mode does not track it. Before the first number, returns the value that {@code SET} created the key with, because clients read it back. Empty if the sequence starts at 0 and has issued nothing.
+   * Returns the last number issued, or a failure if the mode does not track it. Before the first
+   * number, returns the value that {@code SET} created the key with, because clients read it back.
+   * Empty if the sequence starts at 0 and has issued nothing.
    */
   static Answer<OptionalLong> last(Listed listed) {
     Problem unfit = unfit(listed.namespace());
@@ -73,17 +76,15 @@ final class PlainRule {
           Problem.refused(
               Problem.Code.WRONG_KIND,
               ("the last number of %s is unknown: in mode range each node issues from its"
-              + " own range; GET /v1/namespaces/%s over HTTP returns the first unreserved"
-              + " number")
+                      + " own range; GET /v1/namespaces/%s over HTTP returns the first unreserved"
+                      + " number")
                   .formatted(listed.namespace().name(), listed.namespace().name())));
     }
     long next = listed.highWaterMark().orElse(0);
     return Answer.of(next == 0 ? OptionalLong.empty() : OptionalLong.of(next - 1));
   }
 
-  /**
-   * Returns whether the next number to be issued is exactly {@code last + 1}.
-   */
+  /** Returns whether the next number to be issued is exactly {@code last + 1}. */
   static boolean stoodAt(Listed listed, long last) {
     return unfit(listed.namespace()) == null
         && listed.highWaterMark().orElse(-1) == last + 1
@@ -91,7 +92,8 @@ final class PlainRule {
   }
 
   /**
-   * Returns whether the next number is the high-water mark. In mode range a node may hold lower ones.
+   * Returns whether the next number is the high-water mark. In mode range a node may hold lower
+   * ones.
    */
   static boolean issuesFromMark(Listed listed) {
     return !listed.namespace().reserved() || isMonotonic(listed.namespace().rule().sequence());

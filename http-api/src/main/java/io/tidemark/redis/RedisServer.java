@@ -37,19 +37,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Serves the Redis protocol for a node. Call {@link #start} and {@link #stop} from one thread.
- */
+/** Serves the Redis protocol for a node. Call {@link #start} and {@link #stop} from one thread. */
 public final class RedisServer {
 
-  /**
-   * The same as Redis's default.
-   */
+  /** The same as Redis's default. */
   static final int CONNECTIONS_MAX = 10_000;
 
-  /**
-   * How long an incomplete command or unread responses may make no progress.
-   */
+  /** How long an incomplete command or unread responses may make no progress. */
   private static final int IDLE_SECONDS_MAX = 120;
 
   private static final long STOP_MILLIS_MAX = 500;
@@ -69,6 +63,7 @@ public final class RedisServer {
 
   /**
    * The server's dependencies.
+   *
    * @param random generates the prefix of request ids
    * @param ticker measures the duration of commands
    * @param waiting how many commands may wait for the node at once
@@ -99,6 +94,7 @@ public final class RedisServer {
 
   /**
    * Starts the server.
+   *
    * @param tls the server's certificate and key; null to serve without TLS
    * @throws IOException if the address can't be bound or the TLS files are unusable
    */
@@ -118,9 +114,7 @@ public final class RedisServer {
     }
   }
 
-  /**
-   * Stops listening and closes all connections.
-   */
+  /** Stops listening and closes all connections. */
   public void stop() {
     Channel listening = listener;
     if (listening != null) {
@@ -154,9 +148,7 @@ public final class RedisServer {
     listener = bound.channel();
   }
 
-  /**
-   * Builds the pipeline of each connection.
-   */
+  /** Builds the pipeline of each connection. */
   private final class PipelineInitializer extends ChannelInitializer<Channel> {
 
     @Override

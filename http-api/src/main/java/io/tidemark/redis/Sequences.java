@@ -32,21 +32,25 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up, creates and issues from the sequences behind Redis keys. Thread-safe. <ol> <li>IDs are issued from a namespace only after its rule was checked to be a {@linkplain PlainRule plain sequence}. Once the rule is frozen, the result of the check is cached. <li>Access is checked by the same {@link Admission} as over HTTP: issuing requires {@link Permission#ISSUE}, reading a key {@link Permission#READ}, and creating one {@link Permission#MANAGE}. </ol>
+ * Looks up, creates and issues from the sequences behind Redis keys. Thread-safe.
+ *
+ * <ol>
+ *   <li>IDs are issued from a namespace only after its rule was checked to be a {@linkplain
+ *       PlainRule plain sequence}. Once the rule is frozen, the result of the check is cached.
+ *   <li>Access is checked by the same {@link Admission} as over HTTP: issuing requires {@link
+ *       Permission#ISSUE}, reading a key {@link Permission#READ}, and creating one {@link
+ *       Permission#MANAGE}.
+ * </ol>
  */
 final class Sequences {
 
-  /**
-   * The cache capacity. A full cache is cleared.
-   */
+  /** The cache capacity. A full cache is cleared. */
   private static final int KNOWN_MAX = 100_000;
 
   private final NodeServices node;
   private final WaitingCalls executor;
 
-  /**
-   * The namespaces known to be plain sequences with a frozen rule.
-   */
+  /** The namespaces known to be plain sequences with a frozen rule. */
   private final Set<NamespaceKey> known = ConcurrentHashMap.newKeySet();
 
   Sequences(NodeServices node, WaitingCalls executor) {
@@ -56,6 +60,7 @@ final class Sequences {
 
   /**
    * Issues from memory.
+   *
    * @param text receives the numbers; already begun
    * @return null if the caller must use {@link #issue} instead
    */
@@ -70,6 +75,7 @@ final class Sequences {
 
   /**
    * Issues asynchronously, and creates the namespace if it does not exist.
+   *
    * @param context the credential's caller and the request id
    */
   CompletionStage<Answer<Consumer<IdText>>> issue(
@@ -112,6 +118,7 @@ final class Sequences {
 
   /**
    * Reads a namespace of any kind. An empty result is always confirmed by a linearizable read.
+   *
    * @param permissions the caller needs all of them
    */
   CompletionStage<Answer<Optional<Listed>>> find(
@@ -173,7 +180,8 @@ final class Sequences {
                 new SetResult(
                     !create.ifAbsent() && PlainRule.stoodAt(listed, create.last()), listed));
     Function<Function<Listed, Answer<SetResult>>, Answer<SetResult>> readBack =
-        then -> withNamespace(context, name, Consistency.LINEARIZABLE, then, () -> deletedNow(name));
+        then ->
+            withNamespace(context, name, Consistency.LINEARIZABLE, then, () -> deletedNow(name));
     return withNamespace(
         context,
         name,
@@ -196,7 +204,8 @@ final class Sequences {
    * <p>A client may take the value of a successful {@code SET key 1} as its own number. So a dated
    * key that continues higher is reported as created only for the value 0.
    */
-  private static Answer<SetResult> setResult(Change change, Listed created, KeyRequest.Create create) {
+  private static Answer<SetResult> setResult(
+      Change change, Listed created, KeyRequest.Create create) {
     long mark = created.highWaterMark().orElse(0);
     boolean usedSince = !change.namespace().reserved() && created.namespace().reserved();
     boolean higher = mark > create.last();
@@ -211,11 +220,12 @@ final class Sequences {
         Problem.refused(
             Problem.Code.PRECONDITION_FAILED,
             ("namespace %s exists now, but continues at %d: lower numbers may already have"
-            + " been issued")
+                    + " been issued")
                 .formatted(created.namespace().name(), mark)));
   }
 
-  private Answer<List<String>> issueBlocking(RequestContext context, NamespaceName name, int count) {
+  private Answer<List<String>> issueBlocking(
+      RequestContext context, NamespaceName name, int count) {
     Problem unfit = prepare(context, name);
     Answer<List<String>> result =
         unfit == null ? node.issue(request(context, name, count)) : Answer.denied(unfit);
@@ -227,9 +237,7 @@ final class Sequences {
     return result;
   }
 
-  /**
-   * Creates the namespace if needed and checks its rule. Returns the error, or null on success.
-   */
+  /** Creates the namespace if needed and checks its rule. Returns the error, or null on success. */
   private @Nullable Problem prepare(RequestContext context, NamespaceName name) {
     if (known.contains(new NamespaceKey(context.tenant(), name))) {
       return null;
@@ -247,7 +255,11 @@ final class Sequences {
                 return Answer.denied(problem);
               }
               return withNamespace(
-                  context, name, Consistency.LINEARIZABLE, this::checkAndCache, () -> deletedNow(name));
+                  context,
+                  name,
+                  Consistency.LINEARIZABLE,
+                  this::checkAndCache,
+                  () -> deletedNow(name));
             });
     return checked instanceof Answer.Denied<Boolean>(Problem problem) ? problem : null;
   }
@@ -299,16 +311,12 @@ final class Sequences {
     return created;
   }
 
-  /**
-   * Returns whether another client created the namespace concurrently.
-   */
+  /** Returns whether another client created the namespace concurrently. */
   private static boolean isConcurrentCreate(Problem problem) {
     return problem.code() == Problem.Code.PRECONDITION_FAILED;
   }
 
-  /**
-   * Authenticates and authorizes the caller, then runs {@code call}. Blocks.
-   */
+  /** Authenticates and authorizes the caller, then runs {@code call}. Blocks. */
   private <T> Answer<T> authorized(
       Credential credential,
       String requestId,
@@ -336,9 +344,7 @@ final class Sequences {
     };
   }
 
-  /**
-   * Reads a namespace and continues with {@code ifPresent} or {@code ifMissing}. Blocks.
-   */
+  /** Reads a namespace and continues with {@code ifPresent} or {@code ifMissing}. Blocks. */
   private <T> Answer<T> withNamespace(
       RequestContext context,
       NamespaceName name,

@@ -12,7 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The TLS certificate of the Redis port. It uses the same files as HTTPS, and new connections trigger a reload at most once a minute.
+ * The TLS certificate of the Redis port. It uses the same files as HTTPS, and new connections
+ * trigger a reload at most once a minute.
  */
 final class ServerCertificate {
 
@@ -27,6 +28,7 @@ final class ServerCertificate {
 
   /**
    * Loads the certificate.
+   *
    * @throws IOException if the files are unusable
    */
   ServerCertificate(TlsFiles files, Ticker ticker) throws IOException {
@@ -40,9 +42,7 @@ final class ServerCertificate {
     }
   }
 
-  /**
-   * Returns the context for a new connection. Never blocks: reloads run in the background.
-   */
+  /** Returns the context for a new connection. Never blocks: reloads run in the background. */
   SslContext current() {
     long before = checkedNanos.get();
     long now = ticker.nanos();

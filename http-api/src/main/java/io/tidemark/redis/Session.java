@@ -9,7 +9,8 @@ import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one connection: its credential, name and protocol version. The caller is identified again whenever the access rules change. Confined to the connection's event loop.
+ * The state of one connection: its credential, name and protocol version. The caller is identified
+ * again whenever the access rules change. Confined to the connection's event loop.
  */
 final class Session {
 
@@ -28,6 +29,7 @@ final class Session {
 
   /**
    * Creates the state of a new connection.
+   *
    * @param id unique within this process
    */
   Session(Admission admission, RequestIds.Series requestIds, InetAddress from, long id) {
@@ -42,16 +44,12 @@ final class Session {
     return id;
   }
 
-  /**
-   * Returns the id that identifies the next command in logs.
-   */
+  /** Returns the id that identifies the next command in logs. */
   String nextRequestId() {
     return requestIds.next();
   }
 
-  /**
-   * Returns the name that the client set; may be empty.
-   */
+  /** Returns the name that the client set; may be empty. */
   String name() {
     return name;
   }
@@ -60,9 +58,7 @@ final class Session {
     name = chosen;
   }
 
-  /**
-   * Returns whether the connection uses RESP3 rather than RESP2.
-   */
+  /** Returns whether the connection uses RESP3 rather than RESP2. */
   boolean isLatest() {
     return resp3;
   }
@@ -75,33 +71,25 @@ final class Session {
     return credential;
   }
 
-  /**
-   * Builds a credential with this connection's address, without applying it.
-   */
+  /** Builds a credential with this connection's address, without applying it. */
   Credential credential(@Nullable String text) {
     return new Credential(text, from);
   }
 
-  /**
-   * Uses this credential for all further commands.
-   */
+  /** Uses this credential for all further commands. */
   void show(Credential presented) {
     credential = presented;
     generation = NEVER;
   }
 
-  /**
-   * Restores the state of a new connection.
-   */
+  /** Restores the state of a new connection. */
   void reset() {
     show(credential(null));
     name = "";
     resp3 = false;
   }
 
-  /**
-   * Returns the caller's context, without a request id.
-   */
+  /** Returns the caller's context, without a request id. */
   RequestContext context() {
     long now = admission.generation();
     if (generation != now) {
@@ -112,9 +100,7 @@ final class Session {
     return context;
   }
 
-  /**
-   * Returns whether the connection closes after the pending responses.
-   */
+  /** Returns whether the connection closes after the pending responses. */
   boolean isLeaving() {
     return closing;
   }
@@ -123,9 +109,7 @@ final class Session {
     closing = true;
   }
 
-  /**
-   * Returns whether the connection must authenticate before it can run commands.
-   */
+  /** Returns whether the connection must authenticate before it can run commands. */
   boolean isShut() {
     Caller caller = context().caller();
     return caller.pending() == null && !caller.open() && caller.isAnonymous();

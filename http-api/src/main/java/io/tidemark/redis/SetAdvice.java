@@ -7,15 +7,15 @@ import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.Problem;
 
 /**
- * Suggests the CLI commands to run when a key can't be created or set. {@code SET} takes the last number that was used, while {@code start} and {@code raise} take the next one, so the commands are printed in full.
+ * Suggests the CLI commands to run when a key can't be created or set. {@code SET} takes the last
+ * number that was used, while {@code start} and {@code raise} take the next one, so the commands
+ * are printed in full.
  */
 final class SetAdvice {
 
   private SetAdvice() {}
 
-  /**
-   * Returns the error for {@code SET key last} on a key that has another value.
-   */
+  /** Returns the error for {@code SET key last} on a key that has another value. */
   static String existing(Listed stored, long last) {
     NamespaceKey key = stored.namespace().key();
     String refusal =
@@ -34,17 +34,13 @@ final class SetAdvice {
         + "to continue after %d, run: %s".formatted(last, raise(key, Math.max(last, mark) + 1));
   }
 
-  /**
-   * Returns the command that creates a key whose first number is {@code start}.
-   */
+  /** Returns the command that creates a key whose first number is {@code start}. */
   static String create(NamespaceKey key, long start) {
     String from = start == SequenceRule.DEFAULT.start() ? "" : " start=" + start;
     return command("put", key, "kind=sequence mode=monotonic" + from);
   }
 
-  /**
-   * Explains how to recreate a deleted key so that it issues nothing below {@code start}.
-   */
+  /** Explains how to recreate a deleted key so that it issues nothing below {@code start}. */
   static String recreate(NamespaceKey key, long start) {
     String advice =
         "use another key, or create it with its old mode and start (%s)"

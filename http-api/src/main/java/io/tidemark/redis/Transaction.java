@@ -14,9 +14,7 @@ final class Transaction {
 
   static final int COMMANDS_MAX = 1_024;
 
-  /**
-   * The maximum total size of the queued commands, as sent.
-   */
+  /** The maximum total size of the queued commands, as sent. */
   static final int BYTES_MAX = 128 << 10;
 
   private static final String WITHOUT =
@@ -27,9 +25,7 @@ final class Transaction {
 
   record OnKey(KeyRequest request) implements Queued {}
 
-  /**
-   * A command that changes nothing in the cluster, such as {@code PING}.
-   */
+  /** A command that changes nothing in the cluster, such as {@code PING}. */
   record OnConnection(Verb verb, Received command) implements Queued {}
 
   private final boolean watching;
@@ -112,9 +108,7 @@ final class Transaction {
     }
   }
 
-  /**
-   * Returns the error of the first rejected command, or null.
-   */
+  /** Returns the error of the first rejected command, or null. */
   @Nullable String firstError() {
     return firstError;
   }
@@ -123,9 +117,7 @@ final class Transaction {
     return queued;
   }
 
-  /**
-   * Returns the queued commands that operate on the key.
-   */
+  /** Returns the queued commands that operate on the key. */
   List<KeyRequest> requests() {
     return requests;
   }

@@ -31,9 +31,7 @@ final class TransactionCommands {
     this.connectionCommands = connectionCommands;
   }
 
-  /**
-   * Returns whether this class handles the command in the current state.
-   */
+  /** Returns whether this class handles the command in the current state. */
   boolean handles(Verb verb) {
     return switch (verb) {
       case MULTI, EXEC, DISCARD, WATCH, UNWATCH -> true;
@@ -42,9 +40,7 @@ final class TransactionCommands {
     };
   }
 
-  /**
-   * Returns whether the command is accepted from a connection that has yet to authenticate.
-   */
+  /** Returns whether the command is accepted from a connection that has yet to authenticate. */
   boolean needsNoKey(Verb verb) {
     // A node can become ready at any moment. If it had refused MULTI, it would then run the
     // commands behind it one by one.

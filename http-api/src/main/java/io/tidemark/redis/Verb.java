@@ -7,9 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The supported commands, with their minimum and maximum number of words, including the name.
- */
+/** The supported commands, with their minimum and maximum number of words, including the name. */
 enum Verb {
   INCR(2, 2),
   INCRBY(3, 3),
@@ -56,9 +54,7 @@ enum Verb {
   private static final String LIST = "run: tidemark namespace list";
   private static final String DELETE = "run: tidemark namespace delete NAME";
 
-  /**
-   * Advice for some unsupported commands.
-   */
+  /** Advice for some unsupported commands. */
   private static final Map<String, String> ADVICE =
       Map.ofEntries(
           Map.entry("DECR", NO_DECREMENT),
@@ -85,9 +81,7 @@ enum Verb {
     this.wordsMax = wordsMax;
   }
 
-  /**
-   * Returns the command with an upper-case name, or null if it is not supported.
-   */
+  /** Returns the command with an upper-case name, or null if it is not supported. */
   static @Nullable Verb named(String name) {
     return BY_NAME.get(name);
   }
@@ -96,16 +90,12 @@ enum Verb {
     return words >= wordsMin && words <= wordsMax;
   }
 
-  /**
-   * Returns whether the command is allowed before authentication.
-   */
+  /** Returns whether the command is allowed before authentication. */
   boolean isForAnyone() {
     return this == AUTH || this == HELLO || this == RESET || this == QUIT;
   }
 
-  /**
-   * Returns whether the first argument is a key that the command reads or changes.
-   */
+  /** Returns whether the first argument is a key that the command reads or changes. */
   boolean isAboutKeys() {
     return switch (this) {
       case INCR, INCRBY, GET, SET, SETNX, SETEX, PSETEX, EXISTS, TYPE -> true;
@@ -115,9 +105,7 @@ enum Verb {
     };
   }
 
-  /**
-   * Returns the error for an unsupported command. Clients match on its first words.
-   */
+  /** Returns the error for an unsupported command. Clients match on its first words. */
   static String unknown(String name) {
     String shown = name.substring(0, Math.min(name.length(), NAME_LENGTH_MAX));
     String advice =
@@ -126,9 +114,7 @@ enum Verb {
     return "ERR unknown command '%s'; %s".formatted(shown, advice);
   }
 
-  /**
-   * Returns the error for a wrong number of arguments.
-   */
+  /** Returns the error for a wrong number of arguments. */
   String miscounted() {
     return "ERR wrong number of arguments for '%s' command"
         .formatted(name().toLowerCase(Locale.ROOT));

@@ -12,6 +12,7 @@ public final class Accepts {
 
   /**
    * Returns the offered media type that the client prefers.
+   *
    * @param header null if absent; malformed elements are ignored
    * @param offers media types without parameters, in the server's order of preference
    * @return empty if the client accepts none
@@ -42,6 +43,7 @@ public final class Accepts {
 
   /**
    * Returns the offered media type that the client prefers, or fails with 406.
+   *
    * @param lines the values of the {@code Accept} header
    * @param offers in the server's order of preference
    */

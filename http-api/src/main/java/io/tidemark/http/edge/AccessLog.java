@@ -15,36 +15,32 @@ public final class AccessLog {
 
   private AccessLog() {}
 
-  /**
-   * Receives the responses to traced requests, on the thread that sends them.
-   */
+  /** Receives the responses to traced requests, on the thread that sends them. */
   @FunctionalInterface
   public interface Tracing {
 
     /**
      * Records a response. Must not block.
+     *
      * @param nanos the time from request to response
      * @param traceparent a well-formed header value
      */
     void answered(String method, String uri, int status, long nanos, String traceparent);
   }
 
-  /**
-   * Sets the tracer for this process; null turns tracing off.
-   */
+  /** Sets the tracer for this process; null turns tracing off. */
   public static void trace(@Nullable Tracing tracer) {
     tracing = tracer;
   }
 
-  /**
-   * Returns whether access logging or tracing is enabled.
-   */
+  /** Returns whether access logging or tracing is enabled. */
   public static boolean isOn() {
     return LOG.isDebugEnabled() || tracing != null;
   }
 
   /**
    * Logs and traces one response.
+   *
    * @param nanos the time from request to response
    */
   public static void write(

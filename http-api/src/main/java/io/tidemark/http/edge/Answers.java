@@ -27,9 +27,7 @@ public final class Answers {
   public static final String JSON = "application/json";
   public static final String PLAIN = "text/plain";
 
-  /**
-   * The header that carries the request id.
-   */
+  /** The header that carries the request id. */
   public static final String REQUEST_ID = "X-Request-Id";
 
   private static final int OBJECT_LENGTH_GUESS = 512;
@@ -42,30 +40,22 @@ public final class Answers {
     this.crossOrigin = crossOrigin;
   }
 
-  /**
-   * Returns a JSON object with status 200.
-   */
+  /** Returns a JSON object with status 200. */
   public MutableHttpResponse<byte[]> json(Exchange exchange, Content content) {
     return json(exchange, HttpStatus.OK, content);
   }
 
-  /**
-   * Returns a JSON object with the given status.
-   */
+  /** Returns a JSON object with the given status. */
   public MutableHttpResponse<byte[]> json(Exchange exchange, HttpStatus status, Content content) {
     return bytes(exchange, status, JSON, JsonWriting.object(OBJECT_LENGTH_GUESS, content));
   }
 
-  /**
-   * Returns text with status 200.
-   */
+  /** Returns text with status 200. */
   public MutableHttpResponse<byte[]> text(Exchange exchange, String contentType, String text) {
     return bytes(exchange, HttpStatus.OK, contentType, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /**
-   * Returns a response with the given body.
-   */
+  /** Returns a response with the given body. */
   public MutableHttpResponse<byte[]> bytes(
       Exchange exchange, HttpStatus status, String contentType, byte[] body) {
     return finished(exchange, HttpResponse.status(status), contentType, body);
@@ -73,6 +63,7 @@ public final class Answers {
 
   /**
    * Returns a response that streams a file.
+   *
    * @param content closed once it is sent or the client disconnects
    */
   public MutableHttpResponse<StreamedFile> file(
@@ -92,9 +83,7 @@ public final class Answers {
     return response;
   }
 
-  /**
-   * Returns an error response.
-   */
+  /** Returns an error response. */
   MutableHttpResponse<byte[]> problem(Exchange exchange, Refusal refusal) {
     return problem(
         exchange, refusal, HttpResponse.status(HttpStatus.valueOf(refusal.type().status())));
@@ -102,6 +91,7 @@ public final class Answers {
 
   /**
    * Turns a response that may already have headers into an error response.
+   *
    * @param response its status is replaced by the error's
    */
   MutableHttpResponse<byte[]> problem(
@@ -123,9 +113,7 @@ public final class Answers {
     return finished(exchange, response, Refusal.MEDIA_TYPE, body);
   }
 
-  /**
-   * Returns the value of a successful result, or throws its failure.
-   */
+  /** Returns the value of a successful result, or throws its failure. */
   public <T> T granted(Answer<T> result) throws RefusedException {
     return switch (result) {
       case Answer.Granted<T>(T value) -> value;
@@ -135,6 +123,7 @@ public final class Answers {
 
   /**
    * Returns the offered media type that the client prefers, or fails with 406.
+   *
    * @param offers in the server's order of preference
    */
   public String negotiated(Exchange exchange, List<String> offers) throws RefusedException {
@@ -163,7 +152,8 @@ public final class Answers {
   }
 
   /**
-   * Completes a response; call exactly once per request. Changes it to 304 if the client's cached copy is current (RFC 9110 section 13.1.2), and logs the request.
+   * Completes a response; call exactly once per request. Changes it to 304 if the client's cached
+   * copy is current (RFC 9110 section 13.1.2), and logs the request.
    */
   <R extends HttpResponse<?>> R told(Exchange exchange, R response) {
     HttpRequest<?> request = exchange.request();

@@ -7,15 +7,15 @@ import io.netty.handler.codec.http.HttpRequest;
 import java.io.IOException;
 
 /**
- * Fails a routed request whose body can't be decoded. Netty ends such a body with a final chunk that is marked as failed. Micronaut ignores the mark and would treat the partial or empty body as complete.
- * 
+ * Fails a routed request whose body can't be decoded. Netty ends such a body with a final chunk
+ * that is marked as failed. Micronaut ignores the mark and would treat the partial or empty body as
+ * complete.
+ *
  * <p>One instance per HTTP/1 connection, placed directly before Micronaut's handler.
  */
 public final class BrokenBodies extends ChannelInboundHandlerAdapter {
 
-  /**
-   * Signals a body that is truncated or does not match the framing in its headers.
-   */
+  /** Signals a body that is truncated or does not match the framing in its headers. */
   static final class BrokenBodyException extends IOException {
 
     private static final long serialVersionUID = 1L;

@@ -18,23 +18,22 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fails requests that Netty decodes but RFC 9112 requires a server to reject: those with an undeterminable body length (section 6.3) or an invalid {@code Host} (section 3.2). A proxy may have parsed such a request differently, so the rest of the connection's input is discarded.
- * 
- * <p>One instance per connection, placed after the codec. It emits the same message as the codec does for an undecodable request.
+ * Fails requests that Netty decodes but RFC 9112 requires a server to reject: those with an
+ * undeterminable body length (section 6.3) or an invalid {@code Host} (section 3.2). A proxy may
+ * have parsed such a request differently, so the rest of the connection's input is discarded.
+ *
+ * <p>One instance per connection, placed after the codec. It emits the same message as the codec
+ * does for an undecodable request.
  */
 public final class BrokenHeads extends ChannelInboundHandlerAdapter {
 
   private static final String CHUNKED = "chunked";
 
-  /**
-   * RFC 9110 section 7.2. The value is empty if the target URI has no authority component.
-   */
+  /** RFC 9110 section 7.2. The value is empty if the target URI has no authority component. */
   private static final Pattern HOST =
       Pattern.compile("(?:\\[[0-9A-Za-z:.%_~-]+]|[A-Za-z0-9._~!$&'()*+,;=%-]*)(?::[0-9]*)?");
 
-  /**
-   * The last valid host. Most connections always send the same one.
-   */
+  /** The last valid host. Most connections always send the same one. */
   private String knownHost = "";
 
   private boolean broken;
@@ -100,7 +99,8 @@ public final class BrokenHeads extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Checks that {@code chunked} is the final coding, since only it delimits a body without a length.
+   * Checks that {@code chunked} is the final coding, since only it delimits a body without a
+   * length.
    */
   private static @Nullable String codingFault(List<String> lines) {
     String value = String.join(", ", lines);

@@ -6,14 +6,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Rejects compressed request bodies with an error that names the coding.
- */
+/** Rejects compressed request bodies with an error that names the coding. */
 public final class ContentCodings {
 
-  /**
-   * The only accepted coding, advertised in {@code Accept-Encoding}.
-   */
+  /** The only accepted coding, advertised in {@code Accept-Encoding}. */
   public static final String NONE = "identity";
 
   private static final String CHUNKED = "chunked";
@@ -22,6 +18,7 @@ public final class ContentCodings {
 
   /**
    * Returns the error for an unsupported coding, or null if the body is readable.
+   *
    * @param contentEncoding the values of that header
    * @param transferEncoding the values of that header
    */

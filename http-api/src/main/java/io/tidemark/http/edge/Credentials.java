@@ -6,27 +6,22 @@ import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the credential of a request: {@code Authorization: Bearer ...} or {@code X-API-Key}. Other schemes are assumed to be meant for a proxy and are ignored.
+ * Reads the credential of a request: {@code Authorization: Bearer ...} or {@code X-API-Key}. Other
+ * schemes are assumed to be meant for a proxy and are ignored.
  */
 public final class Credentials {
 
-  /**
-   * The header for clients that can't set {@code Authorization}.
-   */
+  /** The header for clients that can't set {@code Authorization}. */
   public static final String API_KEY = "X-API-Key";
 
-  /**
-   * The authentication scheme for API keys and tokens.
-   */
+  /** The authentication scheme for API keys and tokens. */
   public static final String BEARER = "Bearer";
 
   static final String AUTHORIZATION = "Authorization";
 
   private Credentials() {}
 
-  /**
-   * Returns the credential of a request.
-   */
+  /** Returns the credential of a request. */
   public static Credential of(HttpRequest<?> request) {
     return of(
         request.getHeaders().get(AUTHORIZATION),
@@ -35,12 +30,14 @@ public final class Credentials {
   }
 
   /**
-   * Returns the credential given by the two headers, either of which may be null. A bearer token takes precedence.
+   * Returns the credential given by the two headers, either of which may be null. A bearer token
+   * takes precedence.
    */
   public static Credential of(
       @Nullable String authorization, @Nullable String apiKey, InetAddress from) {
     String bearerToken = authorization == null ? null : bearerToken(authorization);
-    return new Credential(bearerToken != null ? bearerToken : apiKey == null ? null : apiKey.strip(), from);
+    return new Credential(
+        bearerToken != null ? bearerToken : apiKey == null ? null : apiKey.strip(), from);
   }
 
   private static @Nullable String bearerToken(String authorization) {

@@ -6,52 +6,43 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The CORS policy (Fetch standard, section 3.2): the origins whose pages may call this node from a browser.
+ * The CORS policy (Fetch standard, section 3.2): the origins whose pages may call this node from a
+ * browser.
+ *
  * @param origins in the form that browsers send, or only {@link #ANY}
  */
 public record CrossOrigin(Set<String> origins) {
 
-  /**
-   * Matches every origin.
-   */
+  /** Matches every origin. */
   public static final String ANY = "*";
 
-  /**
-   * Allows no origin.
-   */
+  /** Allows no origin. */
   public static final CrossOrigin NONE = new CrossOrigin(Set.of());
 
-  /**
-   * The response headers that a page may read in addition to the safelisted ones.
-   */
+  /** The response headers that a page may read in addition to the safelisted ones. */
   private static final String EXPOSED =
       "Allow, Content-Disposition, ETag, Retry-After, X-Request-Id";
 
-  /**
-   * Sent only in preflight responses.
-   */
+  /** Sent only in preflight responses. */
   public static final String ALLOW_METHODS = "Access-Control-Allow-Methods";
 
   private static final String METHODS = "GET, HEAD, POST, PUT, PATCH, DELETE";
 
-  /**
-   * How long a browser may cache a preflight response.
-   */
+  /** How long a browser may cache a preflight response. */
   private static final String MAX_AGE_SECONDS = "600";
 
   public CrossOrigin {
     origins = Set.copyOf(origins);
   }
 
-  /**
-   * Returns whether CORS is disabled.
-   */
+  /** Returns whether CORS is disabled. */
   public boolean isOff() {
     return origins.isEmpty();
   }
 
   /**
    * Returns the headers that let a page read a response.
+   *
    * @param origin the request's {@code Origin} header, or null
    * @return empty if the origin is not allowed
    */
@@ -66,6 +57,7 @@ public record CrossOrigin(Set<String> origins) {
 
   /**
    * Returns the headers of a preflight response.
+   *
    * @param origin the {@code Origin} header
    * @param method the {@code Access-Control-Request-Method} header
    * @param requested the {@code Access-Control-Request-Headers} header

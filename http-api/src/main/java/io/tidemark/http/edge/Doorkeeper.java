@@ -14,7 +14,8 @@ import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates and authorizes every routed request before it runs. Public routes skip the check. A route that declares neither a permission nor public access always fails.
+ * Authenticates and authorizes every routed request before it runs. Public routes skip the check. A
+ * route that declares neither a permission nor public access always fails.
  */
 @Singleton
 final class Doorkeeper {
@@ -28,7 +29,8 @@ final class Doorkeeper {
   }
 
   /**
-   * Checks the request and returns its exchange with the authenticated caller. Blocks if this node does not know the credential yet.
+   * Checks the request and returns its exchange with the authenticated caller. Blocks if this node
+   * does not know the credential yet.
    */
   Exchange admit(Exchange exchange) throws RefusedException {
     RouteMatch<?> route =
@@ -41,7 +43,8 @@ final class Doorkeeper {
         route
             .getAnnotationMetadata()
             .enumValue(Needs.class, Permission.class)
-            .orElseThrow(() -> new IllegalStateException(route + " declares no access requirement"));
+            .orElseThrow(
+                () -> new IllegalStateException(route + " declares no access requirement"));
     Problem stale = admission.confirm(permission);
     if (stale != null) {
       throw Refusal.of(stale).asException();

@@ -1,28 +1,20 @@
 package io.tidemark.http.edge;
 
-/**
- * The errors that the HTTP layer raises itself, as opposed to those of the node's services.
- */
+/** The errors that the HTTP layer raises itself, as opposed to those of the node's services. */
 public enum EdgeProblem {
-  /**
-   * The request line, a header or the body violates RFC 9112, RFC 9110 or RFC 8259.
-   */
+  /** The request line, a header or the body violates RFC 9112, RFC 9110 or RFC 8259. */
   REQUEST_MALFORMED(400, "Malformed request"),
   PATH_NOT_FOUND(404, "No such path"),
   METHOD_NOT_ALLOWED(405, "Method not allowed"),
   NOT_ACCEPTABLE(406, "Not acceptable"),
   BODY_TOO_LARGE(413, "Body too large"),
   URI_TOO_LONG(414, "URI too long"),
-  /**
-   * The body is compressed or has another unsupported encoding.
-   */
+  /** The body is compressed or has another unsupported encoding. */
   ENCODING_NOT_SUPPORTED(415, "Encoding not supported"),
   /** Well-formed, but a field or a parameter is unknown, repeated, missing, or out of bounds. */
   REQUEST_INVALID(422, "Invalid fields or parameters"),
   HEADERS_TOO_LARGE(431, "Headers too large"),
-  /**
-   * An internal error, logged by the node under the request id.
-   */
+  /** An internal error, logged by the node under the request id. */
   INTERNAL_ERROR(500, "Internal error");
 
   private final int status;
@@ -33,16 +25,12 @@ public enum EdgeProblem {
     this.title = title;
   }
 
-  /**
-   * Returns the problem type reported to clients.
-   */
+  /** Returns the problem type reported to clients. */
   public ProblemType type() {
     return ProblemType.named(name(), status, title);
   }
 
-  /**
-   * Returns the problem for a status that Micronaut chose.
-   */
+  /** Returns the problem for a status that Micronaut chose. */
   static EdgeProblem ofStatus(int status) {
     for (EdgeProblem problem : values()) {
       if (problem.status == status) {

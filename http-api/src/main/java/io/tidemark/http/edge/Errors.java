@@ -20,9 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Converts Micronaut's own errors and unexpected exceptions into problem responses.
- */
+/** Converts Micronaut's own errors and unexpected exceptions into problem responses. */
 @Singleton
 public final class Errors
     implements ErrorResponseProcessor<byte[]>, ExceptionHandler<Throwable, MutableHttpResponse<?>> {
@@ -46,7 +44,8 @@ public final class Errors
     EdgeProblem problem = problemOf(request, response.code());
     Exchange exchange = exchanges.of(request);
     if (problem == EdgeProblem.INTERNAL_ERROR) {
-      return responses.told(exchange, responses.problem(exchange, internalError(exchange), response));
+      return responses.told(
+          exchange, responses.problem(exchange, internalError(exchange), response));
     }
     String detail =
         switch (problem) {
@@ -68,7 +67,8 @@ public final class Errors
               INTERNAL_ERROR ->
               malformedDetail(error);
         };
-    return responses.told(exchange, responses.problem(exchange, Refusal.of(problem, detail), response));
+    return responses.told(
+        exchange, responses.problem(exchange, Refusal.of(problem, detail), response));
   }
 
   @Override
@@ -82,7 +82,8 @@ public final class Errors
             cause instanceof BrokenBodyException
                 ? Refusal.brokenBody()
                 : Refusal.of(
-                    EdgeProblem.REQUEST_MALFORMED, "the connection closed before the body was complete");
+                    EdgeProblem.REQUEST_MALFORMED,
+                    "the connection closed before the body was complete");
         return responses
             .told(exchange, responses.problem(exchange, refusal))
             .header(HttpHeaders.CONNECTION, "close");
@@ -93,7 +94,8 @@ public final class Errors
   }
 
   /**
-   * Builds the 404 detail. Micronaut's routes match +, &amp; and ; only if they are percent-encoded.
+   * Builds the 404 detail. Micronaut's routes match +, &amp; and ; only if they are
+   * percent-encoded.
    */
   private static String notFoundDetail(String path) {
     String detail = "there is nothing at " + path;
@@ -107,9 +109,7 @@ public final class Errors
     return Refusal.fault(exchange.id(), method == HttpMethod.GET || method == HttpMethod.HEAD);
   }
 
-  /**
-   * Logs an internal error.
-   */
+  /** Logs an internal error. */
   public static void report(String requestId, String method, String path, Throwable cause) {
     LOG.error("request {} ({} {}) failed with an internal error", requestId, method, path, cause);
   }
@@ -122,9 +122,7 @@ public final class Errors
     };
   }
 
-  /**
-   * Returns why the request line or headers could not be decoded, or null if they could.
-   */
+  /** Returns why the request line or headers could not be decoded, or null if they could. */
   private static @Nullable Throwable decodeFailure(HttpRequest<?> request) {
     return request instanceof NettyHttpRequest<?> netty
         ? netty.getNativeRequest().decoderResult().cause()

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP request together with its caller and request id.
+ *
  * @param traceparent the W3C Trace Context header; null if absent or malformed
  * @param startNanos the {@link Ticker} reading when the request arrived
  */
@@ -14,22 +15,19 @@ public record Exchange(
     HttpRequest<?> request, RequestContext context, @Nullable String traceparent, long startNanos) {
 
   /**
-   * Returns the request id, supplied by the client or generated. It appears in the response and logs.
+   * Returns the request id, supplied by the client or generated. It appears in the response and
+   * logs.
    */
   public String id() {
     return context.requestId();
   }
 
-  /**
-   * Returns a copy with the authenticated caller.
-   */
+  /** Returns a copy with the authenticated caller. */
   Exchange by(RequestContext authenticated) {
     return new Exchange(request, authenticated, traceparent, startNanos);
   }
 
-  /**
-   * Returns a query parameter, and rejects the request if it is repeated.
-   */
+  /** Returns a query parameter, and rejects the request if it is repeated. */
   public Optional<String> parameter(String name) throws RefusedException {
     var values = request.getParameters().getAll(name);
     if (values.size() > 1) {

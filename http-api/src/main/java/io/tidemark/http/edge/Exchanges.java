@@ -15,16 +15,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs request handlers, on the event loop or, if they may block, on a virtual thread. Puts the request id into the logging context, checks access, and converts a {@link RefusedException} into an error response.
+ * Runs request handlers, on the event loop or, if they may block, on a virtual thread. Puts the
+ * request id into the logging context, checks access, and converts a {@link RefusedException} into
+ * an error response.
  */
 @Singleton
 public final class Exchanges {
 
   private static final byte[] NO_BODY = new byte[0];
 
-  /**
-   * The request attribute that holds the {@link Exchange}.
-   */
+  /** The request attribute that holds the {@link Exchange}. */
   static final String ATTRIBUTE = Exchange.class.getName();
 
   private final RequestIds requestIds;
@@ -49,50 +49,37 @@ public final class Exchanges {
     this.ticker = ticker;
   }
 
-  /**
-   * A handler that returns a complete response.
-   */
+  /** A handler that returns a complete response. */
   @FunctionalInterface
   public interface Call {
-    /**
-     * Handles the request.
-     */
+    /** Handles the request. */
     HttpResponse<byte[]> answer(Exchange exchange) throws RefusedException;
   }
 
-  /**
-   * A handler that returns a streamed response.
-   */
+  /** A handler that returns a streamed response. */
   @FunctionalInterface
   public interface StreamCall {
-    /**
-     * Handles the request.
-     */
+    /** Handles the request. */
     HttpResponse<?> answer(Exchange exchange) throws RefusedException;
   }
 
-  /**
-   * A handler for a request with a body.
-   */
+  /** A handler for a request with a body. */
   @FunctionalInterface
   public interface BodyCall {
     /**
      * Handles the request. May block.
+     *
      * @param body the whole body; empty if there was none
      */
     HttpResponse<byte[]> answer(Exchange exchange, byte[] body) throws RefusedException;
   }
 
-  /**
-   * Runs a non-blocking handler of a public route on the calling thread.
-   */
+  /** Runs a non-blocking handler of a public route on the calling thread. */
   public HttpResponse<byte[]> now(HttpRequest<?> request, Call handler) {
     return respond(of(request), handler);
   }
 
-  /**
-   * Runs a handler on a virtual thread.
-   */
+  /** Runs a handler on a virtual thread. */
   public CompletionStage<HttpResponse<byte[]>> blocking(HttpRequest<?> request, Call handler) {
     return blocking(of(request), handler);
   }
@@ -103,9 +90,7 @@ public final class Exchanges {
         problem -> responses.told(exchange, responses.problem(exchange, Refusal.of(problem))));
   }
 
-  /**
-   * Runs a streaming handler on a virtual thread.
-   */
+  /** Runs a streaming handler on a virtual thread. */
   public CompletionStage<HttpResponse<?>> streamed(HttpRequest<?> request, StreamCall handler) {
     AtomicReference<@Nullable HttpResponse<?>> stream = new AtomicReference<>();
     Exchange exchange = of(request);
@@ -119,7 +104,8 @@ public final class Exchanges {
   }
 
   /**
-   * Runs a handler on a virtual thread once the whole body has arrived. The server limits the size of the body.
+   * Runs a handler on a virtual thread once the whole body has arrived. The server limits the size
+   * of the body.
    */
   public CompletionStage<HttpResponse<byte[]>> withBody(HttpRequest<?> request, BodyCall handler) {
     Exchange exchange = of(request);
@@ -137,9 +123,7 @@ public final class Exchanges {
             });
   }
 
-  /**
-   * Returns the exchange of a request, creating it on first use.
-   */
+  /** Returns the exchange of a request, creating it on first use. */
   Exchange of(HttpRequest<?> request) {
     return request
         .getAttribute(ATTRIBUTE, Exchange.class)

@@ -17,7 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes connections that use HTTP/2 or may still negotiate it. Micronaut leaves idle ones open indefinitely, and on shutdown it sends GOAWAY and waits for the clients to disconnect.
+ * Closes connections that use HTTP/2 or may still negotiate it. Micronaut leaves idle ones open
+ * indefinitely, and on shutdown it sends GOAWAY and waits for the clients to disconnect.
  */
 public final class Http2Connections implements NettyServerCustomizer {
 
@@ -26,9 +27,7 @@ public final class Http2Connections implements NettyServerCustomizer {
   private final ChannelGroup open;
   private final @Nullable Channel connection;
 
-  /**
-   * Creates the instance for one server.
-   */
+  /** Creates the instance for one server. */
   public Http2Connections() {
     this(new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true), null);
   }
@@ -38,24 +37,18 @@ public final class Http2Connections implements NettyServerCustomizer {
     this.connection = connection;
   }
 
-  /**
-   * Closes each connection once its requests have completed. Returns immediately.
-   */
+  /** Closes each connection once its requests have completed. Returns immediately. */
   public void close() {
     var _ = open.close();
   }
 
-  /**
-   * A stream shares the instance of its connection.
-   */
+  /** A stream shares the instance of its connection. */
   @Override
   public NettyServerCustomizer specializeForChannel(Channel channel, ChannelRole role) {
     return role == ChannelRole.CONNECTION ? new Http2Connections(open, channel) : this;
   }
 
-  /**
-   * With TLS, the protocol has been negotiated by now.
-   */
+  /** With TLS, the protocol has been negotiated by now. */
   @Override
   public void onInitialPipelineBuilt() {
     if (connection != null) {
@@ -66,9 +59,7 @@ public final class Http2Connections implements NettyServerCustomizer {
     }
   }
 
-  /**
-   * Without TLS, the protocol is known only after the first request.
-   */
+  /** Without TLS, the protocol is known only after the first request. */
   @Override
   public void onStreamPipelineBuilt() {
     if (connection != null) {
@@ -84,9 +75,7 @@ public final class Http2Connections implements NettyServerCustomizer {
     }
   }
 
-  /**
-   * Closes idle or broken connections, except HTTP/1 connections, which Micronaut handles.
-   */
+  /** Closes idle or broken connections, except HTTP/1 connections, which Micronaut handles. */
   private static final class IdleCloser extends ChannelInboundHandlerAdapter {
 
     @Override
@@ -100,9 +89,7 @@ public final class Http2Connections implements NettyServerCustomizer {
       }
     }
 
-    /**
-     * Client disconnects are normal, but later handlers would log them as warnings.
-     */
+    /** Client disconnects are normal, but later handlers would log them as warnings. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
       if (cause instanceof IOException && !isHttp1(context)) {

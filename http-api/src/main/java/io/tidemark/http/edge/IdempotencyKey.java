@@ -5,27 +5,22 @@ import io.tidemark.node.service.Repetition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Parses the {@code Idempotency-Key} header, whose value may be quoted or bare.
- */
+/** Parses the {@code Idempotency-Key} header, whose value may be quoted or bare. */
 public final class IdempotencyKey {
 
   public static final AsciiString NAME = AsciiString.cached("Idempotency-Key");
 
-  /**
-   * Marks a response as the replayed result of an earlier request.
-   */
+  /** Marks a response as the replayed result of an earlier request. */
   public static final AsciiString REPLAYED = AsciiString.cached("Idempotent-Replayed");
 
-  /**
-   * Reports until when a retry returns the same IDs.
-   */
+  /** Reports until when a retry returns the same IDs. */
   public static final AsciiString EXPIRES = AsciiString.cached("Idempotency-Expires");
 
   private IdempotencyKey() {}
 
   /**
    * Parses the idempotency key of a request.
+   *
    * @param values the values of the header
    * @return null if the header is absent
    */

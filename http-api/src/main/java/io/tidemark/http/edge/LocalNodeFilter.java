@@ -13,7 +13,8 @@ import jakarta.inject.Inject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps Micronaut's protection against web pages that call a node on localhost, but exempts the origins that the operator allows.
+ * Keeps Micronaut's protection against web pages that call a node on localhost, but exempts the
+ * origins that the operator allows.
  */
 @Replaces(CorsFilter.class)
 @ServerFilter(Filter.MATCH_ALL_PATTERN)
@@ -21,9 +22,7 @@ public class LocalNodeFilter extends CorsFilter {
 
   private final CrossOrigin crossOrigin;
 
-  /**
-   * Takes the dependencies of the filter that it replaces, and the CORS policy.
-   */
+  /** Takes the dependencies of the filter that it replaces, and the CORS policy. */
   @Inject
   public LocalNodeFilter(
       HttpServerConfiguration.CorsConfiguration configuration,

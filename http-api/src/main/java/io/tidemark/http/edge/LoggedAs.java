@@ -3,15 +3,14 @@ package io.tidemark.http.edge;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
-/**
- * Adds the request id and trace context to this thread's log lines until closed.
- */
+/** Adds the request id and trace context to this thread's log lines until closed. */
 public final class LoggedAs implements AutoCloseable {
 
   private final boolean traced;
 
   /**
    * Enters the logging context.
+   *
    * @param traceparent null if the request has none
    */
   public LoggedAs(String requestId, @Nullable String traceparent) {

@@ -7,7 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares the permission that a route requires. Every route must have this or {@link ForAnyone}; a route with neither rejects all requests. For a namespace permission, the path variable {@code name}, if present, is the namespace checked.
+ * Declares the permission that a route requires. Every route must have this or {@link ForAnyone}; a
+ * route with neither rejects all requests. For a namespace permission, the path variable {@code
+ * name}, if present, is the namespace checked.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

@@ -13,24 +13,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code If-Match} and {@code If-None-Match} conditions of a request (RFC 9110 section 13.1). The entity tag is a namespace's generation.
+ * The {@code If-Match} and {@code If-None-Match} conditions of a request (RFC 9110 section 13.1).
+ * The entity tag is a namespace's generation.
  */
 public sealed interface Preconditions {
 
   /** The most entity tags that one request may list. */
   int TAGS_MAX = 16;
 
-  /**
-   * A single condition, which the state machine checks atomically with the change.
-   */
+  /** A single condition, which the state machine checks atomically with the change. */
   record One(Precondition precondition) implements Preconditions {}
 
   /** The namespace must be at one of these generations. */
   record OneOf(NavigableSet<Long> generations) implements Preconditions {}
 
-  /**
-   * Parses the values of the two headers.
-   */
+  /** Parses the values of the two headers. */
   static Preconditions parse(List<String> ifMatch, List<String> ifNoneMatch)
       throws RefusedException {
     if (!ifNoneMatch.isEmpty()) {
@@ -57,6 +54,7 @@ public sealed interface Preconditions {
 
   /**
    * Returns whether a GET or HEAD request's {@code If-None-Match} matches the response.
+   *
    * @param tag the response's entity tag, or null
    */
   static boolean isKnown(HttpRequest<?> request, @Nullable String tag) {
@@ -72,9 +70,7 @@ public sealed interface Preconditions {
         .anyMatch(known -> known.equals("*") || known.equals(tag));
   }
 
-  /**
-   * Returns the exception for a failed precondition.
-   */
+  /** Returns the exception for a failed precondition. */
   static RefusedException unmet(String detail) {
     return Refusal.of(Problem.refused(Problem.Code.PRECONDITION_FAILED, detail)).asException();
   }
@@ -92,9 +88,7 @@ public sealed interface Preconditions {
     return new One(new Precondition.Absent());
   }
 
-  /**
-   * Returns the generations among the strong tags of a list. Other tags match nothing.
-   */
+  /** Returns the generations among the strong tags of a list. Other tags match nothing. */
   private static NavigableSet<Long> generations(String header) throws RefusedException {
     NavigableSet<Long> generations = new TreeSet<>();
     int tags = 0;

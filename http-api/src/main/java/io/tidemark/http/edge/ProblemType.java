@@ -5,6 +5,7 @@ import java.util.Locale;
 
 /**
  * An RFC 9457 problem type.
+ *
  * @param code stable, in snake_case
  * @param status the HTTP status
  * @param title the same for every problem of this type
@@ -82,7 +83,8 @@ public record ProblemType(String code, int status, String title) {
   }
 
   /**
-   * Returns the {@code type} member: an identifier, not a link, that is stable across nodes and versions.
+   * Returns the {@code type} member: an identifier, not a link, that is stable across nodes and
+   * versions.
    */
   String uri() {
     return "urn:tidemark:problem:" + code;

@@ -2,9 +2,7 @@ package io.tidemark.http.edge;
 
 import java.util.Set;
 
-/**
- * Rejects query parameters that a client would expect to have an effect but the route ignores.
- */
+/** Rejects query parameters that a client would expect to have an effect but the route ignores. */
 public interface QueryCheck {
 
   /**

@@ -9,18 +9,15 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Predicate;
 
 /**
- * An in-memory ring buffer of the latest requests. For {@code POST /generate} it records only failures. Thread-safe.
+ * An in-memory ring buffer of the latest requests. For {@code POST /generate} it records only
+ * failures. Thread-safe.
  */
 public final class RecentRequests {
 
-  /**
-   * The capacity of the buffer.
-   */
+  /** The capacity of the buffer. */
   static final int SIZE = 10_000;
 
-  /**
-   * The process-wide instance.
-   */
+  /** The process-wide instance. */
   public static final RecentRequests PROCESS = new RecentRequests();
 
   private final AtomicReferenceArray<Request> buffer = new AtomicReferenceArray<>(SIZE);
@@ -28,6 +25,7 @@ public final class RecentRequests {
 
   /**
    * A completed request.
+   *
    * @param micros the time from request to response; -1 if not measured
    * @param principal the caller; may be empty
    */
@@ -41,7 +39,8 @@ public final class RecentRequests {
       long micros) {
 
     /**
-     * Returns the path with secrets redacted, since a client may have sent a key in place of its id. Redacting here is cheaper than on write, because reads are rare.
+     * Returns the path with secrets redacted, since a client may have sent a key in place of its
+     * id. Redacting here is cheaper than on write, because reads are rare.
      */
     @Override
     public String path() {
@@ -49,16 +48,12 @@ public final class RecentRequests {
     }
   }
 
-  /**
-   * Records a request.
-   */
+  /** Records a request. */
   public void note(Request request) {
     buffer.set((int) (count.getAndIncrement() % SIZE), request);
   }
 
-  /**
-   * Returns up to {@code limit} matching requests, newest first.
-   */
+  /** Returns up to {@code limit} matching requests, newest first. */
   public List<Request> latest(Predicate<Request> filter, int limit) {
     List<Request> latest = new ArrayList<>();
     long end = count.get();

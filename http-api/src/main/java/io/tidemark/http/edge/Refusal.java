@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 
 /**
  * An error as it is reported to an HTTP client.
+ *
  * @param effect whether the request may have taken effect
  * @param retryable whether the same request can safely be retried and may then succeed
  * @param retryAfterSeconds 0 if unknown
@@ -22,9 +23,7 @@ public record Refusal(
     int retryAfterSeconds,
     List<FieldFault> faults) {
 
-  /**
-   * The media type of error responses.
-   */
+  /** The media type of error responses. */
   public static final String MEDIA_TYPE = "application/problem+json";
 
   private static final int LENGTH_GUESS = 512;
@@ -33,9 +32,7 @@ public record Refusal(
     faults = List.copyOf(faults);
   }
 
-  /**
-   * Converts an error from the node's services.
-   */
+  /** Converts an error from the node's services. */
   public static Refusal of(Problem problem) {
     return new Refusal(
         ProblemType.of(problem.code()),
@@ -46,24 +43,18 @@ public record Refusal(
         problem.faults());
   }
 
-  /**
-   * Returns an error of the HTTP layer. The request had no effect, and a retry would fail too.
-   */
+  /** Returns an error of the HTTP layer. The request had no effect, and a retry would fail too. */
   public static Refusal of(EdgeProblem problem, String detail) {
     return new Refusal(problem.type(), detail, Effect.REFUSED, false, 0, List.of());
   }
 
-  /**
-   * Returns the error for invalid fields or parameters.
-   */
+  /** Returns the error for invalid fields or parameters. */
   public static Refusal invalid(List<FieldFault> faults) {
     return new Refusal(
         EdgeProblem.REQUEST_INVALID.type(), sentence(faults), Effect.REFUSED, false, 0, faults);
   }
 
-  /**
-   * Returns an internal error. Its effect is unknown, unless the request is a read.
-   */
+  /** Returns an internal error. Its effect is unknown, unless the request is a read. */
   public static Refusal fault(String requestId, boolean reads) {
     return new Refusal(
         EdgeProblem.INTERNAL_ERROR.type(),
@@ -74,58 +65,47 @@ public record Refusal(
         List.of());
   }
 
-  /**
-   * Returns the error for a method that the path does not support.
-   */
+  /** Returns the error for a method that the path does not support. */
   public static Refusal methodNotAllowed(String method, String path, String allowed) {
     return of(
         EdgeProblem.METHOD_NOT_ALLOWED,
         "%s is not allowed for %s; use %s".formatted(method, path, allowed));
   }
 
-  /**
-   * Returns the error for a body over the size limit.
-   */
+  /** Returns the error for a body over the size limit. */
   public static Refusal bodyTooLarge() {
     return of(
         EdgeProblem.BODY_TOO_LARGE,
         "the body is larger than %d bytes".formatted(ServerBounds.BODY_BYTES_MAX));
   }
 
-  /**
-   * Returns the error for a body that does not match the framing in its headers.
-   */
+  /** Returns the error for a body that does not match the framing in its headers. */
   public static Refusal brokenBody() {
     return of(
         EdgeProblem.REQUEST_MALFORMED,
         "the body is not valid HTTP/1.1: its transfer coding is broken");
   }
 
-  /**
-   * Joins field errors into one human-readable message.
-   */
+  /** Joins field errors into one human-readable message. */
   public static String sentence(List<FieldFault> faults) {
     return faults.stream()
         .map(fault -> fault.field() + " " + fault.detail())
         .collect(Collectors.joining("; "));
   }
 
-  /**
-   * Returns the error for one invalid field or parameter.
-   */
+  /** Returns the error for one invalid field or parameter. */
   public static Refusal invalid(String field, String detail) {
     return invalid(List.of(new FieldFault(field, detail)));
   }
 
-  /**
-   * Returns the {@code Retry-After} value in seconds, at least 1.
-   */
+  /** Returns the {@code Retry-After} value in seconds, at least 1. */
   public String retryAfter() {
     return String.valueOf(Math.max(1, retryAfterSeconds));
   }
 
   /**
    * Returns the response body (RFC 9457).
+   *
    * @param repeatable whether it is harmless if the request takes effect twice
    */
   public byte[] json(String requestId, boolean repeatable) {
@@ -154,9 +134,7 @@ public record Refusal(
         });
   }
 
-  /**
-   * Returns an exception that fails the request with this error.
-   */
+  /** Returns an exception that fails the request with this error. */
   public RefusedException asException() {
     return new RefusedException(this);
   }

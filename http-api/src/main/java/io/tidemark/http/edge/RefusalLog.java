@@ -11,35 +11,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs server-side errors, with a rate limit: the first few per code and second, then a count of the rest. Thread-safe.
+ * Logs server-side errors, with a rate limit: the first few per code and second, then a count of
+ * the rest. Thread-safe.
  */
 public final class RefusalLog {
 
-  /**
-   * Lines per code and second. Further errors are only counted.
-   */
+  /** Lines per code and second. Further errors are only counted. */
   static final int LINES_MAX = 3;
 
   private static final Logger LOG = LoggerFactory.getLogger(RefusalLog.class);
 
   private static final int SERVER_FAULT = 500;
 
-  /**
-   * Codes that have a 5xx status but are caused by the namespace's rule.
-   */
-  private static final Set<String> CAUSED_BY_RULE = Set.of("sequence_exhausted", "layout_exhausted");
+  /** Codes that have a 5xx status but are caused by the namespace's rule. */
+  private static final Set<String> CAUSED_BY_RULE =
+      Set.of("sequence_exhausted", "layout_exhausted");
 
-  /**
-   * Internal errors are logged with their cause where they are caught.
-   */
+  /** Internal errors are logged with their cause where they are caught. */
   private static final String LOGGED_ELSEWHERE = EdgeProblem.INTERNAL_ERROR.type().code();
 
   private static final RefusalLog PROCESS =
       new RefusalLog(CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS), LOG::warn);
 
-  /**
-   * The number of errors per code in its current one-second interval.
-   */
+  /** The number of errors per code in its current one-second interval. */
   private final ConcurrentHashMap<String, Integer> counts = new ConcurrentHashMap<>();
 
   private final Executor afterASecond;
@@ -47,6 +41,7 @@ public final class RefusalLog {
 
   /**
    * Creates a log.
+   *
    * @param afterASecond runs each task one second later
    */
   RefusalLog(Executor afterASecond, Consumer<String> lines) {
@@ -56,6 +51,7 @@ public final class RefusalLog {
 
   /**
    * Logs an error if it is server-side and within the rate limit.
+   *
    * @param traceparent null if the request has none
    */
   public static void write(
@@ -65,9 +61,7 @@ public final class RefusalLog {
     }
   }
 
-  /**
-   * Returns whether a healthy cluster might have served the same request.
-   */
+  /** Returns whether a healthy cluster might have served the same request. */
   static boolean isServersFault(ProblemType type) {
     return type.status() >= SERVER_FAULT
         && !CAUSED_BY_RULE.contains(type.code())

@@ -1,7 +1,9 @@
 package io.tidemark.http.edge;
 
 /**
- * Fails a request with an error response. It is checked so that the compiler enforces handling. It has no stack trace, because it is an expected result that is only thrown to get out of a framework callback.
+ * Fails a request with an error response. It is checked so that the compiler enforces handling. It
+ * has no stack trace, because it is an expected result that is only thrown to get out of a
+ * framework callback.
  */
 public final class RefusedException extends Exception {
 
@@ -14,9 +16,7 @@ public final class RefusedException extends Exception {
     this.refusal = refusal;
   }
 
-  /**
-   * Returns the error to report.
-   */
+  /** Returns the error to report. */
   public Refusal refusal() {
     return refusal;
   }

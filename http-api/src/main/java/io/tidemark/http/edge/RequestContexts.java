@@ -17,55 +17,51 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the caller, from memory, for requests that are handled before Micronaut's router. Thread-safe.
+ * Identifies the caller, from memory, for requests that are handled before Micronaut's router.
+ * Thread-safe.
  */
 @Singleton
 public final class RequestContexts {
 
-  /**
-   * The context of an anonymous request while access is open.
-   */
+  /** The context of an anonymous request while access is open. */
   public static final RequestContext ANYONE = new RequestContext(Caller.ANYONE, "");
 
   private final Admission admission;
 
-  /**
-   * Creates an instance that identifies callers through {@code admission}.
-   */
+  /** Creates an instance that identifies callers through {@code admission}. */
   public RequestContexts(Admission admission) {
     this.admission = admission;
   }
 
   /**
-   * Returns a counter that increases whenever an access decision may have changed. A cached decision is valid only for the generation that was read before making it.
+   * Returns a counter that increases whenever an access decision may have changed. A cached
+   * decision is valid only for the generation that was read before making it.
    */
   public long generation() {
     return admission.generation();
   }
 
-  /**
-   * Returns the context for acting on another tenant, which requires a root key.
-   */
+  /** Returns the context for acting on another tenant, which requires a root key. */
   public RequestContext into(RequestContext context, TenantId tenant) throws RefusedException {
     Caller caller = context.caller();
     if (caller.pending() != null) {
       return new RequestContext(caller.in(tenant), context.requestId());
     }
     return switch (admission.into(caller, tenant)) {
-      case Answer.Granted<Caller>(Caller switched) -> new RequestContext(switched, context.requestId());
+      case Answer.Granted<Caller>(Caller switched) ->
+          new RequestContext(switched, context.requestId());
       case Answer.Denied<Caller>(Problem problem) -> throw Refusal.of(problem).asException();
     };
   }
 
-  /**
-   * Returns a new cache for one connection.
-   */
+  /** Returns a new cache for one connection. */
   public OfConnection connection() {
     return new OfConnection(admission);
   }
 
   /**
-   * Caches the caller of one connection. Most connections present the same credential every time, and then get the same context instance. Not thread-safe.
+   * Caches the caller of one connection. Most connections present the same credential every time,
+   * and then get the same context instance. Not thread-safe.
    */
   public static final class OfConnection {
 
@@ -81,9 +77,7 @@ public final class RequestContexts {
       this.admission = admission;
     }
 
-    /**
-     * Returns the caller's context, without a request id.
-     */
+    /** Returns the caller's context, without a request id. */
     public RequestContext of(HttpRequest head, SocketAddress from) {
       HttpHeaders headers = head.headers();
       String presented = headers.get(Credentials.AUTHORIZATION);
@@ -103,7 +97,8 @@ public final class RequestContexts {
     }
 
     /**
-     * Returns whether the last result of {@link #of} is still valid; a body can take long to arrive.
+     * Returns whether the last result of {@link #of} is still valid; a body can take long to
+     * arrive.
      */
     public boolean isCurrent() {
       return generation == admission.generation();

@@ -6,39 +6,30 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Accepts the client's request id or generates one. Thread-safe.
- */
+/** Accepts the client's request id or generates one. Thread-safe. */
 @Singleton
 public final class RequestIds {
 
-  /**
-   * The maximum length of a client's request id.
-   */
+  /** The maximum length of a client's request id. */
   public static final int LENGTH_MAX = 128;
 
-  /**
-   * How many numbers a {@link Series} reserves at once.
-   */
+  /** How many numbers a {@link Series} reserves at once. */
   private static final int SERIES_LENGTH = 256;
 
-  /**
-   * The ASCII characters that are safe in a header, a log line and a shell.
-   */
+  /** The ASCII characters that are safe in a header, a log line and a shell. */
   private static final boolean[] SAFE = safeCharacters();
 
   private final String prefix;
   private final AtomicLong counter = new AtomicLong();
 
-  /**
-   * Creates a generator whose ids share a random prefix.
-   */
+  /** Creates a generator whose ids share a random prefix. */
   public RequestIds(RandomGenerator random) {
     this.prefix = HexFormat.of().toHexDigits(random.nextLong()) + "-";
   }
 
   /**
    * Returns the id of a request.
+   *
    * @param given the client's id; replaced if it is too long or has unsafe characters
    */
   String of(@Nullable String given) {
@@ -47,9 +38,7 @@ public final class RequestIds {
         : prefix + Long.toHexString(counter.incrementAndGet());
   }
 
-  /**
-   * Returns whether a client's request id can be used unchanged.
-   */
+  /** Returns whether a client's request id can be used unchanged. */
   public static boolean isSafe(String given) {
     for (int i = 0; i < given.length(); i++) {
       if (!isSafeCharacter(given.charAt(i))) {
@@ -59,9 +48,7 @@ public final class RequestIds {
     return !given.isEmpty() && given.length() <= LENGTH_MAX;
   }
 
-  /**
-   * Returns whether a request id may contain the character.
-   */
+  /** Returns whether a request id may contain the character. */
   public static boolean isSafeCharacter(int c) {
     return c >= 0 && c < SAFE.length && SAFE[c];
   }
@@ -74,16 +61,12 @@ public final class RequestIds {
     return safe;
   }
 
-  /**
-   * Returns a generator for use by one thread at a time, such as a connection's.
-   */
+  /** Returns a generator for use by one thread at a time, such as a connection's. */
   public Series series() {
     return new Series();
   }
 
-  /**
-   * Reserves numbers in blocks, so that connections rarely contend on the counter.
-   */
+  /** Reserves numbers in blocks, so that connections rarely contend on the counter. */
   public final class Series {
 
     private long last;
@@ -91,16 +74,12 @@ public final class RequestIds {
 
     private Series() {}
 
-    /**
-     * Works like {@link RequestIds#of}.
-     */
+    /** Works like {@link RequestIds#of}. */
     public String of(@Nullable String given) {
       return given != null && isSafe(given) ? given : next();
     }
 
-    /**
-     * Generates a request id.
-     */
+    /** Generates a request id. */
     public String next() {
       if (last == end) {
         end = counter.addAndGet(SERIES_LENGTH);

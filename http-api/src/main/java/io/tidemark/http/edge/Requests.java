@@ -15,9 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/**
- * Parses the fields and parameters that several routes share.
- */
+/** Parses the fields and parameters that several routes share. */
 public final class Requests {
 
   private static final String NAME_GRAMMAR =
@@ -26,9 +24,7 @@ public final class Requests {
 
   private Requests() {}
 
-  /**
-   * Parses a JSON body.
-   */
+  /** Parses a JSON body. */
   public static JsonFields fields(byte[] body) throws RefusedException {
     try {
       return JsonFields.parse(body);
@@ -37,9 +33,7 @@ public final class Requests {
     }
   }
 
-  /**
-   * Rejects the request if any field is invalid or unknown. Call it after reading all fields.
-   */
+  /** Rejects the request if any field is invalid or unknown. Call it after reading all fields. */
   public static void check(JsonFields fields) throws RefusedException {
     var faults = fields.faults();
     if (!faults.isEmpty()) {
@@ -47,9 +41,7 @@ public final class Requests {
     }
   }
 
-  /**
-   * Parses a namespace name from a path.
-   */
+  /** Parses a namespace name from a path. */
   public static NamespaceName namespace(String text) throws RefusedException {
     if (!NamespaceName.isValid(text)) {
       throw Refusal.invalid("name", NAME_GRAMMAR).asException();
@@ -57,9 +49,7 @@ public final class Requests {
     return new NamespaceName(text);
   }
 
-  /**
-   * Parses a node name from a path.
-   */
+  /** Parses a node name from a path. */
   public static NodeName member(String text) throws RefusedException {
     if (!NodeName.isValid(text)) {
       throw Refusal.invalid("name", "is not the name of a node").asException();
@@ -67,9 +57,7 @@ public final class Requests {
     return new NodeName(text);
   }
 
-  /**
-   * Parses the query parameter {@code namespace}.
-   */
+  /** Parses the query parameter {@code namespace}. */
   public static Optional<NamespaceName> namespaceParameter(Exchange exchange)
       throws RefusedException {
     Optional<String> text = exchange.parameter("namespace");
@@ -79,9 +67,7 @@ public final class Requests {
     return text.map(NamespaceName::new);
   }
 
-  /**
-   * Parses the field {@code namespace}, and records a field error if it is invalid.
-   */
+  /** Parses the field {@code namespace}, and records a field error if it is invalid. */
   public static Optional<NamespaceName> namespaceField(JsonFields fields) {
     Optional<String> text = fields.text("namespace");
     if (text.isPresent() && !NamespaceName.isValid(text.get())) {
@@ -91,9 +77,7 @@ public final class Requests {
     return text.map(NamespaceName::new);
   }
 
-  /**
-   * Parses a tenant name from a path or a parameter.
-   */
+  /** Parses a tenant name from a path or a parameter. */
   public static TenantId tenant(String field, String text) throws RefusedException {
     // Tenant names have the same syntax as namespace names.
     if (!NamespaceName.isValid(text)) {
@@ -102,9 +86,7 @@ public final class Requests {
     return new TenantId(text);
   }
 
-  /**
-   * Parses the field {@code tenant}, and records a field error if it is invalid.
-   */
+  /** Parses the field {@code tenant}, and records a field error if it is invalid. */
   public static Optional<TenantId> tenantField(JsonFields fields) {
     Optional<String> text = fields.text("tenant");
     if (text.isPresent() && !NamespaceName.isValid(text.get())) {
@@ -114,9 +96,7 @@ public final class Requests {
     return text.map(TenantId::new);
   }
 
-  /**
-   * Parses a duration such as {@code 90d}, and records a field error if it is invalid.
-   */
+  /** Parses a duration such as {@code 90d}, and records a field error if it is invalid. */
   public static Optional<Duration> duration(JsonFields fields, String name) {
     Optional<String> given = fields.document(name);
     OptionalLong millis = given.map(DurationText::parse).orElse(OptionalLong.empty());
@@ -126,9 +106,7 @@ public final class Requests {
     return millis.isEmpty() ? Optional.empty() : Optional.of(Duration.ofMillis(millis.getAsLong()));
   }
 
-  /**
-   * Parses a limit. Returns 0, meaning unlimited, if the field is omitted.
-   */
+  /** Parses a limit. Returns 0, meaning unlimited, if the field is omitted. */
   public static long limit(JsonFields fields, String name) {
     boolean given = fields.has(name);
     long limit = fields.wideInteger(name, given ? 1 : 0);
@@ -138,9 +116,7 @@ public final class Requests {
     return limit;
   }
 
-  /**
-   * Parses the page size from the query parameter {@code limit}.
-   */
+  /** Parses the page size from the query parameter {@code limit}. */
   public static int pageSize(Exchange exchange, int defaultSize, int max) throws RefusedException {
     String text = exchange.parameter("limit").orElse(String.valueOf(defaultSize));
     int limit = text.matches("[0-9]{1,4}") ? Integer.parseInt(text) : 0;
@@ -151,9 +127,7 @@ public final class Requests {
     return limit;
   }
 
-  /**
-   * Parses the long-poll timeout from the query parameter {@code wait}.
-   */
+  /** Parses the long-poll timeout from the query parameter {@code wait}. */
   public static Optional<Duration> wait(Exchange exchange, Duration max) throws RefusedException {
     Optional<String> text = exchange.parameter("wait");
     if (text.isEmpty()) {
@@ -161,16 +135,13 @@ public final class Requests {
     }
     OptionalLong millis = DurationText.parse(text.get());
     if (millis.isEmpty() || millis.getAsLong() > max.toMillis()) {
-      throw Refusal.invalid(
-              "wait", "must be a duration of %d s at most".formatted(max.toSeconds()))
+      throw Refusal.invalid("wait", "must be a duration of %d s at most".formatted(max.toSeconds()))
           .asException();
     }
     return Optional.of(Duration.ofMillis(millis.getAsLong()));
   }
 
-  /**
-   * Parses the query parameter {@code consistency}, which defaults to linearizable.
-   */
+  /** Parses the query parameter {@code consistency}, which defaults to linearizable. */
   public static Consistency consistency(Exchange exchange) throws RefusedException {
     Optional<String> text = exchange.parameter("consistency");
     if (text.isEmpty()) {
@@ -183,27 +154,21 @@ public final class Requests {
                     .asException());
   }
 
-  /**
-   * Returns the enum constant with the given {@link #word}.
-   */
+  /** Returns the enum constant with the given {@link #word}. */
   public static <E extends Enum<E>> Optional<E> constant(Class<E> type, String word) {
     return Arrays.stream(type.getEnumConstants())
         .filter(constant -> word(constant).equals(word))
         .findFirst();
   }
 
-  /**
-   * Lists the API names of an enum's constants, for messages.
-   */
+  /** Lists the API names of an enum's constants, for messages. */
   public static <E extends Enum<E>> String words(Class<E> type) {
     return Arrays.stream(type.getEnumConstants())
         .map(Requests::word)
         .collect(Collectors.joining(", "));
   }
 
-  /**
-   * Returns the API name of a constant, normally its name in lower case.
-   */
+  /** Returns the API name of a constant, normally its name in lower case. */
   public static String word(Enum<?> constant) {
     return constant instanceof Role role ? role.word() : constant.name().toLowerCase(Locale.ROOT);
   }

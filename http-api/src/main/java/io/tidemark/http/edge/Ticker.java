@@ -1,13 +1,9 @@
 package io.tidemark.http.edge;
 
-/**
- * A monotonic clock.
- */
+/** A monotonic clock. */
 @FunctionalInterface
 public interface Ticker {
 
-  /**
-   * Returns nanoseconds since an arbitrary origin.
-   */
+  /** Returns nanoseconds since an arbitrary origin. */
   long nanos();
 }

@@ -15,9 +15,7 @@ public final class TraceContext {
 
   private TraceContext() {}
 
-  /**
-   * Returns the header value if it is well-formed, otherwise null.
-   */
+  /** Returns the header value if it is well-formed, otherwise null. */
   public static @Nullable String wellFormed(@Nullable String header) {
     return header != null && TRACEPARENT.matcher(header).matches() ? header : null;
   }

@@ -12,9 +12,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * Runs blocking requests, each on its own virtual thread, up to a concurrency limit.
- */
+/** Runs blocking requests, each on its own virtual thread, up to a concurrency limit. */
 @Singleton
 public final class WaitingCalls {
 
@@ -23,9 +21,7 @@ public final class WaitingCalls {
   private final WaitingBound bound;
   private final Semaphore permits;
 
-  /**
-   * Creates an executor with the given limit.
-   */
+  /** Creates an executor with the given limit. */
   public WaitingCalls(WaitingBound bound) {
     this.bound = bound;
     this.permits = new Semaphore(bound.callsMax());
@@ -33,6 +29,7 @@ public final class WaitingCalls {
 
   /**
    * Runs a task.
+   *
    * @param refused produces the result instead if the limit is reached or the node is stopping
    * @return a stage that completes after the task's permit is released
    */
@@ -55,9 +52,7 @@ public final class WaitingCalls {
     return CompletableFuture.completedFuture(refused.apply(Problem.unavailable(code, detail)));
   }
 
-  /**
-   * Interrupts the running tasks and rejects new ones.
-   */
+  /** Interrupts the running tasks and rejects new ones. */
   @PreDestroy
   public void interrupt() {
     virtualThreads.shutdownNow();

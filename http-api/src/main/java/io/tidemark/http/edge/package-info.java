@@ -1,5 +1,6 @@
 /**
- * What all HTTP requests share: request ids, authentication, threading, content negotiation, preconditions and error responses.
+ * What all HTTP requests share: request ids, authentication, threading, content negotiation,
+ * preconditions and error responses.
  */
 @NullMarked
 package io.tidemark.http.edge;

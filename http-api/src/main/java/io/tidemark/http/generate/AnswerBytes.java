@@ -9,13 +9,12 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes successful responses directly, producing the same bytes as the HTTP/1.1 codec would for an {@link HttpReply}. One instance per connection.
+ * Encodes successful responses directly, producing the same bytes as the HTTP/1.1 codec would for
+ * an {@link HttpReply}. One instance per connection.
  */
 final class AnswerBytes {
 
-  /**
-   * An upper bound on the size of the status line and headers.
-   */
+  /** An upper bound on the size of the status line and headers. */
   static final int HEAD_BYTES_MAX = 384;
 
   private static final byte[] TO_REQUEST_ID =
@@ -43,6 +42,7 @@ final class AnswerBytes {
 
   /**
    * Appends a response to a buffer, which grows as needed.
+   *
    * @param requestId the client's id, already validated; null to generate one
    */
   void write(ByteBuf out, Ask request, @Nullable String requestId, IdText body) {

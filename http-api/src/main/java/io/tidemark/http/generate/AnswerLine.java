@@ -10,15 +10,20 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues the responses of one connection and sends them in request order (RFC 9112 section 9.3.2). <ol> <li>A response that is ready early waits for those before it. <li>The queue holds at most {@link #ANSWERS_MAX} responses, and not many more IDs than one request may ask for. <li>Nothing is sent after a response that closes the connection. </ol>
- * 
+ * Queues the responses of one connection and sends them in request order (RFC 9112 section 9.3.2).
+ *
+ * <ol>
+ *   <li>A response that is ready early waits for those before it.
+ *   <li>The queue holds at most {@link #ANSWERS_MAX} responses, and not many more IDs than one
+ *       request may ask for.
+ *   <li>Nothing is sent after a response that closes the connection.
+ * </ol>
+ *
  * <p>Confined to the connection's event loop.
  */
 final class AnswerLine {
 
-  /**
-   * The maximum number of in-flight requests per connection.
-   */
+  /** The maximum number of in-flight requests per connection. */
   static final int ANSWERS_MAX = 64;
 
   private static final int IDS_MAX = IssueRequest.COUNT_MAX;
@@ -35,9 +40,7 @@ final class AnswerLine {
     this.ticker = ticker;
   }
 
-  /**
-   * The queue position of a response that is not ready or can't be sent yet.
-   */
+  /** The queue position of a response that is not ready or can't be sent yet. */
   static final class Turn {
 
     private final HttpCall call;
@@ -56,22 +59,19 @@ final class AnswerLine {
     return slots.isEmpty();
   }
 
-  /**
-   * Returns whether further requests must wait.
-   */
+  /** Returns whether further requests must wait. */
   boolean isFull() {
     return slots.size() >= ANSWERS_MAX || queuedIds >= IDS_MAX;
   }
 
-  /**
-   * Returns whether the connection is closing, so that nothing more will be sent.
-   */
+  /** Returns whether the connection is closing, so that nothing more will be sent. */
   boolean hasEnded() {
     return ended;
   }
 
   /**
    * Sends a response, or queues it behind earlier ones.
+   *
    * @param last whether to close the connection after it
    */
   void add(ChannelHandlerContext context, HttpCall call, HttpReply reply, boolean last) {
@@ -85,6 +85,7 @@ final class AnswerLine {
 
   /**
    * Reserves a position for a response that is not ready yet.
+   *
    * @param count how many IDs it will contain
    * @param last whether to close the connection after it
    */
@@ -95,9 +96,7 @@ final class AnswerLine {
     return slot;
   }
 
-  /**
-   * Supplies the response for a reserved position. {@link #sendReady} sends it.
-   */
+  /** Supplies the response for a reserved position. {@link #sendReady} sends it. */
   void fill(Turn slot, HttpReply reply) {
     if (ended) {
       reply.body().release();
@@ -108,6 +107,7 @@ final class AnswerLine {
 
   /**
    * Sends the ready responses at the head of the queue.
+   *
    * @param lastIfEmpty whether to close the connection after the response that empties the queue
    * @return whether any were sent
    */
@@ -127,9 +127,7 @@ final class AnswerLine {
     return sent;
   }
 
-  /**
-   * Flushes the written responses to the socket.
-   */
+  /** Flushes the written responses to the socket. */
   void flush(ChannelHandlerContext context) {
     if (flushNeeded) {
       flushNeeded = false;
@@ -137,9 +135,7 @@ final class AnswerLine {
     }
   }
 
-  /**
-   * Discards unsent responses because the connection is closing.
-   */
+  /** Discards unsent responses because the connection is closing. */
   void end() {
     ended = true;
     for (Turn slot : slots) {

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A parsed {@code /generate} request, with the response format that it selects.
+ *
  * @param counted whether a count was given, even a count of 1
  * @param plain whether to return the IDs as lines of text
  */
@@ -42,18 +43,14 @@ record Ask(IssueRequest request, boolean counted, boolean plain) {
   private static final List<String> FIELDS = List.of("namespace", "format", "date", "ref", "count");
   private static final QueryParameters QUERY_CHECK = new QueryParameters();
 
-  /**
-   * An alias for the default kind.
-   */
+  /** An alias for the default kind. */
   private static final String ALIAS_OF_UUID7 = "uuid";
 
   int count() {
     return request.count();
   }
 
-  /**
-   * Returns the request that an empty body stands for.
-   */
+  /** Returns the request that an empty body stands for. */
   static Ask ofNothing(RequestContext context, boolean plain) {
     Ask shared = plain ? EMPTY_PLAIN : EMPTY;
     return shared.isOf(context)
@@ -61,17 +58,16 @@ record Ask(IssueRequest request, boolean counted, boolean plain) {
         : new Ask(new IssueRequest(context, DEFAULT.source(), 1), false, plain);
   }
 
-  /**
-   * Returns whether the request has this context instance, which a connection reuses.
-   */
+  /** Returns whether the request has this context instance, which a connection reuses. */
   @SuppressWarnings("ReferenceEquality") // An equal context would be valid too; it only costs
-                                         // another parse.
+  // another parse.
   boolean isOf(RequestContext context) {
     return request.context() == context;
   }
 
   /**
    * Parses the body and the query parameters that stand for body fields.
+   *
    * @param query still URL-encoded; empty if there is none
    */
   static Ask read(RequestContext context, String query, byte[] body, boolean plain)
@@ -100,9 +96,7 @@ record Ask(IssueRequest request, boolean counted, boolean plain) {
         plain);
   }
 
-  /**
-   * Parses the document reference, or returns null if there is none.
-   */
+  /** Parses the document reference, or returns null if there is none. */
   private static @Nullable Repetition ref(JsonFields fields, boolean ofKind, OptionalLong count) {
     Optional<String> given = fields.text("ref");
     if (given.isEmpty()) {
@@ -118,16 +112,12 @@ record Ask(IssueRequest request, boolean counted, boolean plain) {
     return new Repetition.ByRef(given.get());
   }
 
-  /**
-   * Returns a copy with the given idempotency key.
-   */
+  /** Returns a copy with the given idempotency key. */
   Ask repeatedBy(Repetition name) {
     return new Ask(request.repeatedBy(name), counted, plain);
   }
 
-  /**
-   * Returns the tenant named in the query, or null if there is none.
-   */
+  /** Returns the tenant named in the query, or null if there is none. */
   static @Nullable TenantId tenant(String query) throws RefusedException {
     if (!query.contains(TENANT)) {
       return null;
@@ -139,9 +129,7 @@ record Ask(IssueRequest request, boolean counted, boolean plain) {
     return values.isEmpty() ? null : Requests.tenant(TENANT, values.getFirst());
   }
 
-  /**
-   * Returns a copy with another caller.
-   */
+  /** Returns a copy with another caller. */
   Ask by(RequestContext context) {
     return new Ask(
         new IssueRequest(
@@ -150,9 +138,7 @@ record Ask(IssueRequest request, boolean counted, boolean plain) {
         plain);
   }
 
-  /**
-   * Parses the document date, or returns null if there is none.
-   */
+  /** Parses the document date, or returns null if there is none. */
   private static @Nullable DocumentDate date(JsonFields fields, boolean ofKind) {
     Optional<String> given = fields.text("date");
     Optional<DocumentDate> date = given.flatMap(DocumentDate::parse);
@@ -164,9 +150,7 @@ record Ask(IssueRequest request, boolean counted, boolean plain) {
     return date.orElse(null);
   }
 
-  /**
-   * Adds the query parameters that stand for body fields, and rejects those of related routes.
-   */
+  /** Adds the query parameters that stand for body fields, and rejects those of related routes. */
   private static void addParameters(JsonFields fields, String query) throws RefusedException {
     Map<String, List<String>> parameters = parameters(query);
     if (!FIELDS.containsAll(parameters.keySet())) {

@@ -10,13 +10,12 @@ import io.tidemark.http.edge.ServerBounds;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects a request's body and parses it together with the query. Connections usually repeat the same request, so the last parse result is cached. Confined to the connection's event loop.
+ * Collects a request's body and parses it together with the query. Connections usually repeat the
+ * same request, so the last parse result is cached. Confined to the connection's event loop.
  */
 final class AskReader {
 
-  /**
-   * Requests with a longer query and body are not cached.
-   */
+  /** Requests with a longer query and body are not cached. */
   private static final int CACHED_BYTES_MAX = 256;
 
   private @Nullable ByteBuf collected;
@@ -24,9 +23,7 @@ final class AskReader {
   private ByteBuf lastBody = Unpooled.EMPTY_BUFFER;
   private Ask lastRequest = Ask.ofNothing(RequestContexts.ANYONE, false);
 
-  /**
-   * Returns whether part of the body has arrived.
-   */
+  /** Returns whether part of the body has arrived. */
   boolean hasBegun() {
     return collected != null;
   }
@@ -54,6 +51,7 @@ final class AskReader {
 
   /**
    * Parses the request when the last part of its body arrives.
+   *
    * @param part the last part, not yet added
    */
   Ask read(ByteBuf part, HttpCall call, ByteBufAllocator allocator) throws RefusedException {
@@ -69,18 +67,14 @@ final class AskReader {
     }
   }
 
-  /**
-   * Returns whether this part would take the body over the size limit.
-   */
+  /** Returns whether this part would take the body over the size limit. */
   boolean isTooMuch(ByteBuf part) {
     ByteBuf body = collected;
     int length = body == null ? 0 : body.readableBytes();
     return part.readableBytes() > ServerBounds.BODY_BYTES_MAX - length;
   }
 
-  /**
-   * Discards the collected body.
-   */
+  /** Discards the collected body. */
   void clear() {
     ByteBuf body = collected;
     collected = null;

@@ -12,13 +12,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Provides the {@code Date} header (RFC 9110 section 6.6.1), formatted once per second. Thread-safe.
+ * Provides the {@code Date} header (RFC 9110 section 6.6.1), formatted once per second.
+ * Thread-safe.
  */
 final class Dates {
 
-  /**
-   * Spells out the names, because Netty's formatter makes the JDK load all locales at startup.
-   */
+  /** Spells out the names, because Netty's formatter makes the JDK load all locales at startup. */
   private static final DateTimeFormatter FORMAT =
       new DateTimeFormatterBuilder()
           .appendText(

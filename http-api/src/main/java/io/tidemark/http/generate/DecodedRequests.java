@@ -7,31 +7,22 @@ import io.netty.handler.codec.http.LastHttpContent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records what the codec decoded from the bytes that it last received. {@link GenerateHandler} writes it and {@link RepeatedRequests} reads it. Confined to the connection's event loop.
+ * Records what the codec decoded from the bytes that it last received. {@link GenerateHandler}
+ * writes it and {@link RepeatedRequests} reads it. Confined to the connection's event loop.
  */
 final class DecodedRequests {
 
-  /**
-   * Where the bytes passed to the codec ended.
-   */
+  /** Where the bytes passed to the codec ended. */
   enum End {
-    /**
-     * After exactly one complete request.
-     */
+    /** After exactly one complete request. */
     OF_REQUEST,
-    /**
-     * After the headers of one request whose body, of known length, is still to come.
-     */
+    /** After the headers of one request whose body, of known length, is still to come. */
     OF_HEAD,
-    /**
-     * Anywhere else, or at an unknown position.
-     */
+    /** Anywhere else, or at an unknown position. */
     UNKNOWN
   }
 
-  /**
-   * A request whose repeats can be served without decoding.
-   */
+  /** A request whose repeats can be served without decoding. */
   record Repeatable(HttpRequest head, Ask ask) {}
 
   private int heads;
@@ -40,9 +31,7 @@ final class DecodedRequests {
   private @Nullable HttpRequest head;
   private @Nullable Repeatable repeatable;
 
-  /**
-   * Resets the state, because the next bytes start a request.
-   */
+  /** Resets the state, because the next bytes start a request. */
   void begin() {
     heads = 0;
     parts = 0;
@@ -51,9 +40,7 @@ final class DecodedRequests {
     repeatable = null;
   }
 
-  /**
-   * Records a message from the codec.
-   */
+  /** Records a message from the codec. */
   void note(Object message) {
     if (message instanceof HttpRequest request) {
       heads++;
@@ -69,6 +56,7 @@ final class DecodedRequests {
 
   /**
    * Marks a request as served from memory, so that identical bytes can be served the same way.
+   *
    * @param served ignored unless it is the latest decoded request, which a held one may not be
    */
   @SuppressWarnings("ReferenceEquality") // The same instance, not an equal one.
@@ -78,16 +66,12 @@ final class DecodedRequests {
     }
   }
 
-  /**
-   * Returns the request if identical bytes can be served without decoding, otherwise null.
-   */
+  /** Returns the request if identical bytes can be served without decoding, otherwise null. */
   @Nullable Repeatable repeatable() {
     return repeatable;
   }
 
-  /**
-   * Returns where the bytes since {@link #begin} ended.
-   */
+  /** Returns where the bytes since {@link #begin} ended. */
   End end() {
     HttpRequest only = head;
     if (heads != 1 || only == null || only.decoderResult().isFailure() || ends > 1) {
@@ -99,9 +83,7 @@ final class DecodedRequests {
     return parts == 0 && !HttpUtil.isTransferEncodingChunked(only) ? End.OF_HEAD : End.UNKNOWN;
   }
 
-  /**
-   * Returns the length of the body that is still to come.
-   */
+  /** Returns the length of the body that is still to come. */
   long bodyBytes() {
     HttpRequest only = head;
     return only == null ? 0 : HttpUtil.getContentLength(only, 0L);

@@ -36,9 +36,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Gets IDs from the node and encodes the response bodies. Shared by all connections.
- */
+/** Gets IDs from the node and encodes the response bodies. Shared by all connections. */
 final class Desk {
 
   private static final Logger LOG = LoggerFactory.getLogger(Desk.class);
@@ -51,9 +49,7 @@ final class Desk {
   private static final byte[] LAST_END = ascii("\"");
   private static final byte[] OBJECT_END = ascii("}");
 
-  /**
-   * Larger bodies go into direct buffers, which the socket reads without a copy.
-   */
+  /** Larger bodies go into direct buffers, which the socket reads without a copy. */
   private static final int HEAP_BYTES_MAX = 512;
 
   private final IdIssuing issuing;
@@ -83,16 +79,12 @@ final class Desk {
     this.crossOrigin = crossOrigin;
   }
 
-  /**
-   * Returns a request factory for one connection.
-   */
+  /** Returns a request factory for one connection. */
   HttpCalls calls(Ticker ticker) {
     return new HttpCalls(contexts.connection(), requestIds.series(), crossOrigin, ticker);
   }
 
-  /**
-   * Applies the query's tenant and the idempotency key, if any, to a request.
-   */
+  /** Applies the query's tenant and the idempotency key, if any, to a request. */
   Ask addressed(HttpCall call, Ask parsed) throws RefusedException {
     TenantId tenant = Ask.tenant(call.query());
     Ask addressed = tenant == null ? parsed : parsed.by(contexts.into(call.context(), tenant));
@@ -104,9 +96,7 @@ final class Desk {
     return name == null ? addressed : addressed.repeatedBy(name);
   }
 
-  /**
-   * Returns the generation for cached requests; see {@link RequestContexts#generation}.
-   */
+  /** Returns the generation for cached requests; see {@link RequestContexts#generation}. */
   long generation() {
     return contexts.generation();
   }
@@ -115,9 +105,7 @@ final class Desk {
     return requestIds.series();
   }
 
-  /**
-   * Serves a request from memory, or returns null if it has to wait.
-   */
+  /** Serves a request from memory, or returns null if it has to wait. */
   @Nullable HttpReply tryIssue(HttpCall call, Ask parsed, ByteBufAllocator allocator) {
     if (parsed.request().repetition() != null) {
       return null;
@@ -138,7 +126,9 @@ final class Desk {
 
   /**
    * Serves a repeat of an earlier request from memory.
-   * @return the body, or null if the request must take the normal path; no IDs reach the client in that case
+   *
+   * @return the body, or null if the request must take the normal path; no IDs reach the client in
+   *     that case
    */
   @Nullable IdText tryIssueAgain(Ask parsed) {
     IdText text = beginBody(parsed);
@@ -155,14 +145,27 @@ final class Desk {
 
   /**
    * Serves a request that has to wait.
+   *
    * @param callback receives the response, on the connection's event loop
    */
-  void issue(ChannelHandlerContext context, HttpCall call, Ask parsed, Consumer<HttpReply> callback) {
+  void issue(
+      ChannelHandlerContext context, HttpCall call, Ask parsed, Consumer<HttpReply> callback) {
     if (parsed.request().repetition() == null) {
-      replyWhenDone(context, call, issueAsync(call, parsed), ids -> reply(call, parsed, ids, context.alloc()), callback);
+      replyWhenDone(
+          context,
+          call,
+          issueAsync(call, parsed),
+          ids -> reply(call, parsed, ids, context.alloc()),
+          callback);
     } else {
-      CompletionStage<Answer<OnceIds>> idempotent = issueIdempotent(call, parsed.request().named(call.id()));
-      replyWhenDone(context, call, idempotent, ids -> idempotentReply(call, parsed, ids, context.alloc()), callback);
+      CompletionStage<Answer<OnceIds>> idempotent =
+          issueIdempotent(call, parsed.request().named(call.id()));
+      replyWhenDone(
+          context,
+          call,
+          idempotent,
+          ids -> idempotentReply(call, parsed, ids, context.alloc()),
+          callback);
     }
   }
 
@@ -185,7 +188,8 @@ final class Desk {
   }
 
   /**
-   * Closes the connection after a failure such as running out of memory. Later responses would otherwise wait forever for the missing one.
+   * Closes the connection after a failure such as running out of memory. Later responses would
+   * otherwise wait forever for the missing one.
    */
   private static boolean abandon(ChannelHandlerContext context, HttpCall call, Throwable thrown) {
     if (context.channel().isOpen()) {
@@ -222,16 +226,16 @@ final class Desk {
         if (idempotent.again()) {
           headers.put(IdempotencyKey.REPLAYED, "true");
         }
-        idempotent.until()
+        idempotent
+            .until()
             .ifPresent(end -> headers.put(IdempotencyKey.EXPIRES, expiries.of(end.toEpochMilli())));
-        yield reply(call, parsed, Answer.of(text -> text.addAll(idempotent.ids())), allocator).with(headers);
+        yield reply(call, parsed, Answer.of(text -> text.addAll(idempotent.ids())), allocator)
+            .with(headers);
       }
     };
   }
 
-  /**
-   * Issues asynchronously, and uses a virtual thread only if the node has to block.
-   */
+  /** Issues asynchronously, and uses a virtual thread only if the node has to block. */
   private CompletionStage<Answer<Consumer<IdText>>> issueAsync(HttpCall call, Ask parsed) {
     IssueRequest request = parsed.request().named(call.id());
     try {
@@ -274,9 +278,7 @@ final class Desk {
     };
   }
 
-  /**
-   * Logs an internal error and returns its response.
-   */
+  /** Logs an internal error and returns its response. */
   private HttpReply fault(HttpCall call, Throwable cause) {
     try (var _ = call.logged()) {
       Errors.report(call.id(), call.method(), call.path(), cause);
@@ -296,7 +298,8 @@ final class Desk {
 
   private static HttpReply finishReply(Ask parsed, IdText text, ByteBufAllocator allocator) {
     end(parsed, text);
-    return HttpReply.ids(parsed.plain() ? HttpReply.PLAIN : HttpReply.JSON, copied(text, allocator));
+    return HttpReply.ids(
+        parsed.plain() ? HttpReply.PLAIN : HttpReply.JSON, copied(text, allocator));
   }
 
   private static void end(Ask parsed, IdText text) {

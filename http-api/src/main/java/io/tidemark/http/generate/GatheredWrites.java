@@ -9,29 +9,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Coalesces the small writes between two flushes, so that a batch of pipelined responses passes through the rest of the pipeline and the socket's queue as one buffer. <ol> <li>Bytes are sent in the order in which they were written. <li>A message with a non-void promise is sent separately, after those before it. <li>At most {@link #GATHERED_BYTES_MAX} are buffered, and only until the next flush. <li>No message is lost: if there is no memory to coalesce it, it is sent separately. </ol>
- * 
+ * Coalesces the small writes between two flushes, so that a batch of pipelined responses passes
+ * through the rest of the pipeline and the socket's queue as one buffer.
+ *
+ * <ol>
+ *   <li>Bytes are sent in the order in which they were written.
+ *   <li>A message with a non-void promise is sent separately, after those before it.
+ *   <li>At most {@link #GATHERED_BYTES_MAX} are buffered, and only until the next flush.
+ *   <li>No message is lost: if there is no memory to coalesce it, it is sent separately.
+ * </ol>
+ *
  * <p>Confined to the connection's event loop.
  */
 final class GatheredWrites extends ChannelDuplexHandler {
 
   private static final Logger LOG = LoggerFactory.getLogger(GatheredWrites.class);
 
-  /**
-   * Larger messages are not worth copying.
-   */
+  /** Larger messages are not worth copying. */
   static final int SMALL_BYTES_MAX = 1_024;
 
   static final int GATHERED_BYTES_MAX = 16 << 10;
 
   /**
-   * The initial capacity of a coalescing buffer. It is small because Netty queues many of them for a client that does not read, and counts only their content, not their capacity.
+   * The initial capacity of a coalescing buffer. It is small because Netty queues many of them for
+   * a client that does not read, and counts only their content, not their capacity.
    */
   private static final int GATHERED_BYTES_MIN = 1_024;
 
-  /**
-   * The writes since the last flush: the original buffer if there was one, otherwise a copy.
-   */
+  /** The writes since the last flush: the original buffer if there was one, otherwise a copy. */
   private @Nullable ByteBuf gathered;
 
   private boolean copied;
@@ -67,7 +72,8 @@ final class GatheredWrites extends ChannelDuplexHandler {
   }
 
   /**
-   * Closes the connection. Failed writes with a void promise are reported here, so a response is missing.
+   * Closes the connection. Failed writes with a void promise are reported here, so a response is
+   * missing.
    */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
@@ -101,9 +107,7 @@ final class GatheredWrites extends ChannelDuplexHandler {
     gather(context, small);
   }
 
-  /**
-   * Appends a message to the buffer. Returns false, changing nothing, if memory runs out.
-   */
+  /** Appends a message to the buffer. Returns false, changing nothing, if memory runs out. */
   private boolean join(ChannelHandlerContext context, ByteBuf before, ByteBuf small) {
     int bytes = before.readableBytes() + small.readableBytes();
     ByteBuf room;

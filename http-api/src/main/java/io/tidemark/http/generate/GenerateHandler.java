@@ -23,7 +23,19 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the {@code /generate} requests and all CORS preflights of one connection, and passes other requests on to Micronaut. <ol> <li>Responses are sent in request order, including Micronaut's. A request for this handler is held while Micronaut has requests in flight, and vice versa. <li>Nothing blocks. A request that can't be served from memory waits asynchronously, and later requests are processed meanwhile, up to the capacity of {@link AnswerLine}. <li>Reading pauses while a request is held, the response queue is full or the client is not reading. Held messages therefore come from a single read. <li>The responses to one read are sent with one flush. <li>A server-initiated close waits for the responses to the requests already read. </ol>
+ * Serves the {@code /generate} requests and all CORS preflights of one connection, and passes other
+ * requests on to Micronaut.
+ *
+ * <ol>
+ *   <li>Responses are sent in request order, including Micronaut's. A request for this handler is
+ *       held while Micronaut has requests in flight, and vice versa.
+ *   <li>Nothing blocks. A request that can't be served from memory waits asynchronously, and later
+ *       requests are processed meanwhile, up to the capacity of {@link AnswerLine}.
+ *   <li>Reading pauses while a request is held, the response queue is full or the client is not
+ *       reading. Held messages therefore come from a single read.
+ *   <li>The responses to one read are sent with one flush.
+ *   <li>A server-initiated close waits for the responses to the requests already read.
+ * </ol>
  */
 final class GenerateHandler extends ChannelDuplexHandler {
 
@@ -34,16 +46,12 @@ final class GenerateHandler extends ChannelDuplexHandler {
   private final AskReader requestReader = new AskReader();
   private final ArrayDeque<Object> held = new ArrayDeque<>(0);
 
-  /**
-   * What the next inbound message is part of.
-   */
+  /** What the next inbound message is part of. */
   private Reading reading = Reading.HEAD;
 
   private @Nullable HttpCall call;
 
-  /**
-   * The number of requests in flight in Micronaut.
-   */
+  /** The number of requests in flight in Micronaut. */
   private int passed;
 
   private boolean inBatch;
@@ -56,21 +64,13 @@ final class GenerateHandler extends ChannelDuplexHandler {
   private @Nullable ChannelPromise closeWanted;
 
   private enum Reading {
-    /**
-     * The start of a new request.
-     */
+    /** The start of a new request. */
     HEAD,
-    /**
-     * The body of a request that this handler will serve.
-     */
+    /** The body of a request that this handler will serve. */
     OWN_BODY,
-    /**
-     * The body of a request that this handler has already responded to.
-     */
+    /** The body of a request that this handler has already responded to. */
     UNWANTED_BODY,
-    /**
-     * The body of a request that Micronaut serves.
-     */
+    /** The body of a request that Micronaut serves. */
     PASSED_BODY
   }
 
@@ -116,9 +116,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
     closeIfQuiet(context);
   }
 
-  /**
-   * Defers Micronaut's read while reading is paused.
-   */
+  /** Defers Micronaut's read while reading is paused. */
   @Override
   public void read(ChannelHandlerContext context) {
     if (mayRead(context)) {
@@ -128,9 +126,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
     }
   }
 
-  /**
-   * Tracks the responses that Micronaut writes.
-   */
+  /** Tracks the responses that Micronaut writes. */
   @Override
   public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
     boolean interim = false;
@@ -204,7 +200,8 @@ final class GenerateHandler extends ChannelDuplexHandler {
   }
 
   /**
-   * Returns whether a message can be processed now. A body always can; a new request waits until the other side (this handler or Micronaut) has sent its responses.
+   * Returns whether a message can be processed now. A body always can; a new request waits until
+   * the other side (this handler or Micronaut) has sent its responses.
    */
   private boolean canTake(ChannelHandlerContext context, Object message) {
     if (reading != Reading.HEAD || lastRequestRead || !(message instanceof HttpRequest head)) {
@@ -309,7 +306,9 @@ final class GenerateHandler extends ChannelDuplexHandler {
     HttpCall current = calls.again(context.channel(), begun);
     Ask request;
     try {
-      request = service.addressed(current, requestReader.read(lastPart.content(), current, context.alloc()));
+      request =
+          service.addressed(
+              current, requestReader.read(lastPart.content(), current, context.alloc()));
     } catch (RefusedException e) {
       requestReader.clear();
       respond(context, current, HttpReply.problem(current, e.refusal()));
@@ -330,9 +329,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
     responses.add(context, current, reply, isLast());
   }
 
-  /**
-   * Returns whether the connection closes after the response to the request just read.
-   */
+  /** Returns whether the connection closes after the response to the request just read. */
   private boolean isLast() {
     return lastRequestRead || (closeWanted != null && responses.isEmpty() && held.isEmpty());
   }
@@ -349,9 +346,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
         });
   }
 
-  /**
-   * Resumes sending and reading after whatever blocked them has cleared.
-   */
+  /** Resumes sending and reading after whatever blocked them has cleared. */
   private void proceed(ChannelHandlerContext context) {
     if (proceeding) {
       return;
@@ -404,9 +399,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
     }
   }
 
-  /**
-   * Returns whether the connection is idle, so that a new request could be served immediately.
-   */
+  /** Returns whether the connection is idle, so that a new request could be served immediately. */
   boolean isAtRest() {
     return reading == Reading.HEAD
         && passed == 0

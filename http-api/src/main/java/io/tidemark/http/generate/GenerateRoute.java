@@ -18,7 +18,9 @@ import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Installs a {@link GenerateHandler} before Micronaut's handler on every HTTP/1 connection and every HTTP/2 stream. With HTTP/1 it sits between {@link BrokenHeads} and {@link BrokenBodies}, and {@link GatheredWrites} and {@link RepeatedRequests} sit between the socket and the codec.
+ * Installs a {@link GenerateHandler} before Micronaut's handler on every HTTP/1 connection and
+ * every HTTP/2 stream. With HTTP/1 it sits between {@link BrokenHeads} and {@link BrokenBodies},
+ * and {@link GatheredWrites} and {@link RepeatedRequests} sit between the socket and the codec.
  */
 public final class GenerateRoute implements NettyServerCustomizer {
 
@@ -37,6 +39,7 @@ public final class GenerateRoute implements NettyServerCustomizer {
 
   /**
    * Creates the instance for one server.
+   *
    * @param crossOrigin the CORS policy
    * @param wall the clock for the {@code Date} header
    * @param ticker the clock for durations in the access log
@@ -73,7 +76,8 @@ public final class GenerateRoute implements NettyServerCustomizer {
   }
 
   /**
-   * Installs {@link RepeatedRequests} before the first read, so that it sees the start of every request. If a cleartext connection turns out to use HTTP/2, the handler removes itself.
+   * Installs {@link RepeatedRequests} before the first read, so that it sees the start of every
+   * request. If a cleartext connection turns out to use HTTP/2, the handler removes itself.
    */
   @Override
   public void onInitialPipelineBuilt() {

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The HTTP-level details of one {@code /generate} request.
+ *
  * @param head the request line and headers
  * @param context the caller, without a request id
  * @param id the request id, supplied by the client or generated
@@ -37,16 +38,12 @@ record HttpCall(
 
   private static final List<String> OFFERS = List.of(Answers.JSON, Answers.PLAIN);
 
-  /**
-   * Returns the path of the request target.
-   */
+  /** Returns the path of the request target. */
   String path() {
     return Route.path(head.uri());
   }
 
-  /**
-   * Returns the query string, or an empty string.
-   */
+  /** Returns the query string, or an empty string. */
   String query() {
     return Route.query(head.uri());
   }
@@ -63,24 +60,18 @@ record HttpCall(
     return new LoggedAs(id, traceparent());
   }
 
-  /**
-   * Returns whether the response must have no body.
-   */
+  /** Returns whether the response must have no body. */
   boolean wantsHeadOnly() {
     return head.method().equals(HttpMethod.HEAD);
   }
 
-  /**
-   * Returns whether the connection stays open after this request.
-   */
+  /** Returns whether the connection stays open after this request. */
   boolean keepsConnection() {
     return head.protocolVersion().isKeepAliveDefault()
         && !head.headers().containsValue(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE, true);
   }
 
-  /**
-   * Returns the response if the headers determine it, or null if the body must be read.
-   */
+  /** Returns the response if the headers determine it, or null if the body must be read. */
   @Nullable HttpReply answeredUnread() {
     if (!head.method().equals(HttpMethod.POST)) {
       return crossOrigin.containsKey(CrossOrigin.ALLOW_METHODS)
@@ -91,9 +82,7 @@ record HttpCall(
     return tooLarge ? HttpReply.problem(this, Refusal.bodyTooLarge()) : null;
   }
 
-  /**
-   * Rejects a compressed body.
-   */
+  /** Rejects a compressed body. */
   void requireReadableBody() throws RefusedException {
     HttpHeaders headers = head.headers();
     if (headers.contains(HttpHeaderNames.CONTENT_ENCODING)
@@ -108,18 +97,14 @@ record HttpCall(
     }
   }
 
-  /**
-   * Returns whether an identical request would get the same response, apart from the IDs.
-   */
+  /** Returns whether an identical request would get the same response, apart from the IDs. */
   boolean isRepeatable() {
     return keepsConnection()
         && crossOrigin.isEmpty()
         && !head.headers().contains(HttpHeaderNames.EXPECT);
   }
 
-  /**
-   * Returns whether the client wants the IDs as lines of text.
-   */
+  /** Returns whether the client wants the IDs as lines of text. */
   boolean wantsPlain() throws RefusedException {
     // Most clients send no Accept header.
     return head.headers().contains(HttpHeaderNames.ACCEPT)

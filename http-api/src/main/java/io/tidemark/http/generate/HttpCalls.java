@@ -13,7 +13,8 @@ import io.tidemark.http.edge.Ticker;
 import java.util.Map;
 
 /**
- * Selects the requests for {@link GenerateHandler} and identifies their callers. One instance per connection.
+ * Selects the requests for {@link GenerateHandler} and identifies their callers. One instance per
+ * connection.
  */
 final class HttpCalls {
 
@@ -34,7 +35,8 @@ final class HttpCalls {
   }
 
   /**
-   * Returns whether a request is for {@code /generate} or is a CORS preflight for any route. Undecodable requests always go to Micronaut.
+   * Returns whether a request is for {@code /generate} or is a CORS preflight for any route.
+   * Undecodable requests always go to Micronaut.
    */
   boolean isOwn(HttpRequest head) {
     return head.decoderResult().isSuccess()
@@ -51,7 +53,8 @@ final class HttpCalls {
   }
 
   /**
-   * Returns the request, with its caller identified again if access rules have changed since it began.
+   * Returns the request, with its caller identified again if access rules have changed since it
+   * began.
    */
   HttpCall again(Channel channel, HttpCall begun) {
     return contexts.isCurrent()

@@ -26,6 +26,7 @@ import java.util.Map;
 
 /**
  * A response that has not been sent yet.
+ *
  * @param extra additional headers
  */
 record HttpReply(
@@ -53,37 +54,27 @@ record HttpReply(
   private static final HttpHeadersFactory TRUSTED_NAMES =
       DefaultHttpHeadersFactory.headersFactory().withNameValidation(false);
 
-  /**
-   * Content lengths below this are formatted in advance.
-   */
+  /** Content lengths below this are formatted in advance. */
   private static final int CACHED_LENGTH_END = 512;
 
   private static final AsciiString[] CACHED_LENGTHS = cachedLengths();
 
-  /**
-   * Returns a successful response with IDs.
-   */
+  /** Returns a successful response with IDs. */
   static HttpReply ids(AsciiString contentType, ByteBuf body) {
     return new HttpReply(HttpResponseStatus.OK, contentType, body, Map.of());
   }
 
-  /**
-   * Returns whether the response contains IDs.
-   */
+  /** Returns whether the response contains IDs. */
   boolean isOfIds() {
     return status.equals(HttpResponseStatus.OK);
   }
 
-  /**
-   * Returns a preflight response. Its CORS headers come from the {@link HttpCall}.
-   */
+  /** Returns a preflight response. Its CORS headers come from the {@link HttpCall}. */
   static HttpReply preflight() {
     return new HttpReply(HttpResponseStatus.NO_CONTENT, PLAIN, Unpooled.EMPTY_BUFFER, Map.of());
   }
 
-  /**
-   * Logs an error and returns its response.
-   */
+  /** Logs an error and returns its response. */
   static HttpReply problem(HttpCall call, Refusal refusal) {
     RefusalLog.write(refusal, call.method(), call.path(), call.id(), call.traceparent());
     int status = refusal.type().status();
@@ -121,15 +112,14 @@ record HttpReply(
         extraName == null ? Map.of() : Map.of(extraName, extraValue));
   }
 
-  /**
-   * Returns a copy with the given additional headers.
-   */
+  /** Returns a copy with the given additional headers. */
   HttpReply with(Map<AsciiString, CharSequence> headers) {
     return new HttpReply(status, contentType, body, headers);
   }
 
   /**
    * Builds the Netty message.
+   *
    * @param last whether the connection closes after it
    */
   FullHttpResponse message(HttpCall call, AsciiString date, boolean last) {
@@ -157,7 +147,8 @@ record HttpReply(
   }
 
   /**
-   * Drops the body of a HEAD response. The HTTP/1.1 codec does this itself, but the HTTP/2 codec does not.
+   * Drops the body of a HEAD response. The HTTP/1.1 codec does this itself, but the HTTP/2 codec
+   * does not.
    */
   private static ByteBuf dropped(ByteBuf body) {
     body.release();
@@ -182,9 +173,7 @@ record HttpReply(
     return headers;
   }
 
-  /**
-   * Formats a content length.
-   */
+  /** Formats a content length. */
   static CharSequence length(int bytes) {
     return bytes < CACHED_LENGTH_END ? CACHED_LENGTHS[bytes] : Integer.toString(bytes);
   }

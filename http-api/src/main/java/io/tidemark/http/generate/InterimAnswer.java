@@ -26,7 +26,8 @@ final class InterimAnswer {
   private InterimAnswer() {}
 
   /**
-   * Sends {@code 100 Continue}. It bypasses the HTTP/1 codec, which would treat it as the final response to the request.
+   * Sends {@code 100 Continue}. It bypasses the HTTP/1 codec, which would treat it as the final
+   * response to the request.
    */
   static void send(ChannelHandlerContext context) {
     ChannelHandlerContext codec = context.pipeline().context(HttpServerCodec.class);

@@ -9,23 +9,29 @@ import io.tidemark.node.service.IdText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves requests whose bytes match the {@link RequestPattern} of the previous request, without decoding them. Most clients send the same request over and over. Sits before the HTTP/1 codec. <ol> <li>Only bytes that the codec decoded as one complete request are cached, and they are matched only at a request boundary. The codec would therefore decode a match as the same request. <li>A request that can't be served from memory right now goes to the codec unchanged, with no IDs issued for it. <li>The cached access decision is valid only until the access rules change. <li>Responses stay in request order: this handler writes its own before passing more bytes to the codec. <li>The handler removes itself if a request boundary is uncertain or requests don't repeat. </ol>
+ * Serves requests whose bytes match the {@link RequestPattern} of the previous request, without
+ * decoding them. Most clients send the same request over and over. Sits before the HTTP/1 codec.
+ *
+ * <ol>
+ *   <li>Only bytes that the codec decoded as one complete request are cached, and they are matched
+ *       only at a request boundary. The codec would therefore decode a match as the same request.
+ *   <li>A request that can't be served from memory right now goes to the codec unchanged, with no
+ *       IDs issued for it.
+ *   <li>The cached access decision is valid only until the access rules change.
+ *   <li>Responses stay in request order: this handler writes its own before passing more bytes to
+ *       the codec.
+ *   <li>The handler removes itself if a request boundary is uncertain or requests don't repeat.
+ * </ol>
  */
 final class RepeatedRequests extends ChannelInboundHandlerAdapter {
 
-  /**
-   * Longer requests are not cached.
-   */
+  /** Longer requests are not cached. */
   private static final int CACHED_BYTES_MAX = 1_024;
 
-  /**
-   * The handler removes itself after this many consecutive cache misses.
-   */
+  /** The handler removes itself after this many consecutive cache misses. */
   private static final int MISSES_MAX = 1_000;
 
-  /**
-   * Beyond this, responses go to the socket's queue, which applies backpressure.
-   */
+  /** Beyond this, responses go to the socket's queue, which applies backpressure. */
   private static final int BUFFERED_BYTES_MAX = 16 << 10;
 
   private static final int HEAD_END = 0x0D0A0D0A; // CR LF CR LF
@@ -37,22 +43,19 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
 
   /**
    * The cached request.
+   *
    * @param generation the access generation in which it was authorized
    */
   private record Cached(RequestPattern pattern, Ask ask, long generation) {}
 
   private @Nullable Cached last;
 
-  /**
-   * The access generation when decoding of the current request began.
-   */
+  /** The access generation when decoding of the current request began. */
   private long generation;
 
   private int misses;
 
-  /**
-   * The last four bytes of the headers read so far.
-   */
+  /** The last four bytes of the headers read so far. */
   private int headTail;
 
   private boolean inHead;
@@ -168,9 +171,7 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /**
-   * Passes the available bytes of the next request to the codec, and checks what it decoded.
-   */
+  /** Passes the available bytes of the next request to the codec, and checks what it decoded. */
   private void passRequest(ChannelHandlerContext context, ByteBuf bytes) {
     int begin = bytes.readerIndex();
     boolean whole = !inHead && bodyBytesLeft == 0;
@@ -228,9 +229,7 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
     return headTail != HEAD_END;
   }
 
-  /**
-   * Caches a completed request, since the next one may be identical.
-   */
+  /** Caches a completed request, since the next one may be identical. */
   private void cache(ByteBuf bytes, int begin, boolean whole) {
     int length = bytes.readerIndex() - begin;
     DecodedRequests.Repeatable request = decoded.repeatable();

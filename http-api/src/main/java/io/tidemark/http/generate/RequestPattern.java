@@ -17,7 +17,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of a request, with wildcards for the values of correlation headers, which only identify the request in logs and traces and differ every time. <ol> <li>A wildcard covers the whole value of a header that the codec found exactly once. <li>A wildcard matches only a valid request id. That contains no whitespace or line breaks, so the codec would find the same headers and the same body. </ol>
+ * The bytes of a request, with wildcards for the values of correlation headers, which only identify
+ * the request in logs and traces and differ every time.
+ *
+ * <ol>
+ *   <li>A wildcard covers the whole value of a header that the codec found exactly once.
+ *   <li>A wildcard matches only a valid request id. That contains no whitespace or line breaks, so
+ *       the codec would find the same headers and the same body.
+ * </ol>
  */
 final class RequestPattern {
   private static final List<AsciiString> CORRELATION_HEADERS =
@@ -35,13 +42,12 @@ final class RequestPattern {
   private final ByteBuf known;
   private final List<Wildcard> wildcards;
 
-  /**
-   * The position of a wildcard in the cached bytes.
-   */
+  /** The position of a wildcard in the cached bytes. */
   private record Wildcard(int begin, int end, boolean isRequestId) {}
 
   /**
    * A matching request.
+   *
    * @param requestId the client's id; null if the request has none
    */
   record Match(int lengthBytes, @Nullable String requestId) {}
@@ -53,6 +59,7 @@ final class RequestPattern {
 
   /**
    * Builds the pattern of one complete request.
+   *
    * @param head what the codec decoded from the bytes
    * @return null if the request id header has an unusual form
    */
@@ -83,9 +90,7 @@ final class RequestPattern {
     return new Wildcard(begin, begin + value.length(), name.equals(HttpReply.REQUEST_ID));
   }
 
-  /**
-   * Matches the start of the readable bytes. Returns null if they differ or are incomplete.
-   */
+  /** Matches the start of the readable bytes. Returns null if they differ or are incomplete. */
   @Nullable Match match(ByteBuf bytes) {
     int at = bytes.readerIndex();
     int knownAt = 0;
@@ -114,9 +119,7 @@ final class RequestPattern {
     return ByteBufUtil.equals(known, knownBegin, bytes, at, knownEnd - knownBegin);
   }
 
-  /**
-   * Returns the length of a header value; negative if it is too long or incomplete.
-   */
+  /** Returns the length of a header value; negative if it is too long or incomplete. */
   private static int valueLength(ByteBuf bytes, int at) {
     int reach = Math.min(RequestIds.LENGTH_MAX + 1, bytes.writerIndex() - at);
     return bytes.forEachByte(at, reach, RequestIds::isSafeCharacter) - at;

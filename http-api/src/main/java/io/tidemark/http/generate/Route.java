@@ -3,9 +3,7 @@ package io.tidemark.http.generate;
 import java.net.URI;
 import java.net.URISyntaxException;
 
-/**
- * Recognizes the request targets of {@code /generate} (RFC 9112 section 3.2).
- */
+/** Recognizes the request targets of {@code /generate} (RFC 9112 section 3.2). */
 final class Route {
 
   private static final String SHORT = "/generate";
@@ -13,9 +11,7 @@ final class Route {
 
   private Route() {}
 
-  /**
-   * Returns whether a request target is this route, ignoring the query.
-   */
+  /** Returns whether a request target is this route, ignoring the query. */
   static boolean isNamedBy(String target) {
     if (target.equals(SHORT) || target.equals(LONG)) {
       return true;
@@ -29,17 +25,13 @@ final class Route {
         || (path.endsWith("/") && (path.equals(SHORT + "/") || path.equals(LONG + "/")));
   }
 
-  /**
-   * Returns the query of a request target, or an empty string.
-   */
+  /** Returns the query of a request target, or an empty string. */
   static String query(String target) {
     int mark = target.indexOf('?');
     return mark < 0 ? "" : target.substring(mark + 1);
   }
 
-  /**
-   * Returns the path of a request target, or an empty string if the target is malformed.
-   */
+  /** Returns the path of a request target, or an empty string if the target is malformed. */
   static String path(String target) {
     if (target.equals(SHORT) || target.equals(LONG)) {
       return target;

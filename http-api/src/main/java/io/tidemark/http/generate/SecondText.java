@@ -5,9 +5,7 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Formats timestamps to whole seconds and caches the last result. Thread-safe.
- */
+/** Formats timestamps to whole seconds and caches the last result. Thread-safe. */
 final class SecondText {
 
   private static final long MILLIS_PER_SECOND = 1_000;

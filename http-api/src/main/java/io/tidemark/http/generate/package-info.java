@@ -1,5 +1,6 @@
 /**
- * The hot path, {@code POST /generate}. It is served in the connection's Netty pipeline, before Micronaut's router, which handles all other requests.
+ * The hot path, {@code POST /generate}. It is served in the connection's Netty pipeline, before
+ * Micronaut's router, which handles all other requests.
  */
 @NullMarked
 package io.tidemark.http.generate;

@@ -4,14 +4,10 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Parses and formats durations written as a whole number and one unit, such as {@code 5d}.
- */
+/** Parses and formats durations written as a whole number and one unit, such as {@code 5d}. */
 public final class DurationText {
 
-  /**
-   * The error message for an invalid duration.
-   */
+  /** The error message for an invalid duration. */
   public static final String FAULT =
       "must be a positive whole number and a unit (s, m, h or d), such as \"15m\"";
 
@@ -21,9 +17,7 @@ public final class DurationText {
 
   private DurationText() {}
 
-  /**
-   * Returns the duration in milliseconds, or empty if the text is invalid.
-   */
+  /** Returns the duration in milliseconds, or empty if the text is invalid. */
   public static OptionalLong parse(String text) {
     Matcher matcher = FORM.matcher(text);
     return matcher.matches()
@@ -32,9 +26,7 @@ public final class DurationText {
         : OptionalLong.empty();
   }
 
-  /**
-   * Formats a duration of whole seconds in the largest unit that divides it.
-   */
+  /** Formats a duration of whole seconds in the largest unit that divides it. */
   public static String of(long millis) {
     int unit = 0;
     while (unit < UNIT_MILLIS.length - 1 && millis % UNIT_MILLIS[unit] != 0) {

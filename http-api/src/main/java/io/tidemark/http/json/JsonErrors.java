@@ -10,9 +10,7 @@ import java.util.List;
  */
 public final class JsonErrors {
 
-  /**
-   * A phrase in Jackson's message and the description that replaces it. The first match wins.
-   */
+  /** A phrase in Jackson's message and the description that replaces it. The first match wins. */
   private record Cause(String phrase, String description) {}
 
   private static final List<Cause> CAUSES =
@@ -35,9 +33,7 @@ public final class JsonErrors {
 
   private JsonErrors() {}
 
-  /**
-   * Describes the error, with its position if known.
-   */
+  /** Describes the error, with its position if known. */
   public static String describe(JsonProcessingException error) {
     // An unquoted word of the input must not select the description.
     String message =

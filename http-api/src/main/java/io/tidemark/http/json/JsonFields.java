@@ -22,17 +22,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a request body, which a handler consumes one by one. Errors are collected, so that the client sees all of them at once. Fields that are never consumed are rejected as unknown. A {@code null} field is treated as omitted.
+ * The fields of a request body, which a handler consumes one by one. Errors are collected, so that
+ * the client sees all of them at once. Fields that are never consumed are rejected as unknown. A
+ * {@code null} field is treated as omitted.
  */
 public final class JsonFields {
 
-  /**
-   * The maximum number of errors reported for one body.
-   */
+  /** The maximum number of errors reported for one body. */
   public static final int FAULTS_MAX = 20;
 
   /**
-   * The limit up to which a double, the number type of many clients, represents every integer exactly.
+   * The limit up to which a double, the number type of many clients, represents every integer
+   * exactly.
    */
   public static final long EXACT_MAX = 1L << 53;
 
@@ -42,9 +43,7 @@ public final class JsonFields {
   private static final Instant TIME_EXAMPLE = Instant.parse("2024-01-01T00:00:00Z");
   private static final Pattern UNIX_TIME = Pattern.compile("[0-9]{9,14}");
 
-  /**
-   * Smaller Unix times are taken as seconds; as milliseconds they would be before 1973.
-   */
+  /** Smaller Unix times are taken as seconds; as milliseconds they would be before 1973. */
   private static final long UNIX_SECONDS_END = 100_000_000_000L;
 
   private final String prefix;
@@ -52,9 +51,7 @@ public final class JsonFields {
   private final List<JsonFields> nested = new ArrayList<>();
   private final List<FieldFault> faults;
 
-  /**
-   * Creates fields whose errors are recorded with {@code prefix} before the field name.
-   */
+  /** Creates fields whose errors are recorded with {@code prefix} before the field name. */
   private JsonFields(String prefix, List<FieldFault> faults) {
     this.prefix = prefix;
     this.faults = faults;
@@ -62,6 +59,7 @@ public final class JsonFields {
 
   /**
    * Parses a body.
+   *
    * @param body a JSON object; an empty body is treated as an empty object
    */
   public static JsonFields parse(byte[] body) throws MalformedJsonException {
@@ -75,9 +73,7 @@ public final class JsonFields {
     return fields;
   }
 
-  /**
-   * Consumes a string.
-   */
+  /** Consumes a string. */
   public Optional<String> text(String name) {
     return switch (take(name)) {
       case null -> Optional.empty();
@@ -89,9 +85,7 @@ public final class JsonFields {
     };
   }
 
-  /**
-   * Consumes any value and returns it as compact JSON, or unquoted if it is a string.
-   */
+  /** Consumes any value and returns it as compact JSON, or unquoted if it is a string. */
   public Optional<String> document(String name) {
     return switch (take(name)) {
       case null -> Optional.empty();
@@ -100,9 +94,7 @@ public final class JsonFields {
     };
   }
 
-  /**
-   * Consumes an integer, written as a JSON number without fraction or exponent.
-   */
+  /** Consumes an integer, written as a JSON number without fraction or exponent. */
   public OptionalLong integer(String name, long min, long max) {
     JsonValue value = take(name);
     if (value == null) {
@@ -118,9 +110,7 @@ public final class JsonFields {
     return OptionalLong.empty();
   }
 
-  /**
-   * Consumes a boolean; false if omitted.
-   */
+  /** Consumes a boolean; false if omitted. */
   public boolean flag(String name) {
     return switch (take(name)) {
       case null -> false;
@@ -134,6 +124,7 @@ public final class JsonFields {
 
   /**
    * Consumes a 64-bit integer, written as a string of digits or as a JSON number up to 2^53.
+   *
    * @param defaultValue returned if the field is omitted
    */
   public long wideInteger(String name, long defaultValue) {
@@ -162,9 +153,7 @@ public final class JsonFields {
     return defaultValue;
   }
 
-  /**
-   * Consumes an RFC 3339 timestamp.
-   */
+  /** Consumes an RFC 3339 timestamp. */
   public Optional<Instant> time(String name) {
     JsonValue value = take(name);
     if (value == null) {
@@ -187,9 +176,7 @@ public final class JsonFields {
     }
   }
 
-  /**
-   * Returns an example for the error message: the input as a Unix time if it looks like one.
-   */
+  /** Returns an example for the error message: the input as a Unix time if it looks like one. */
   private static Instant exampleTime(String text) {
     if (!UNIX_TIME.matcher(text).matches()) {
       return TIME_EXAMPLE;
@@ -199,15 +186,14 @@ public final class JsonFields {
   }
 
   /**
-   * Adds a query parameter as if it were a body field. Records an error if the body has a different value.
+   * Adds a query parameter as if it were a body field. Records an error if the body has a different
+   * value.
    */
   public void addText(String name, String value) {
     add(name, new Text(value));
   }
 
-  /**
-   * Like {@link #addText}, for a numeric field.
-   */
+  /** Like {@link #addText}, for a numeric field. */
   public void addNumber(String name, String value) {
     add(name, INTEGER.matcher(value).matches() ? new Numeral(value) : new Text(value));
   }
@@ -226,9 +212,7 @@ public final class JsonFields {
     }
   }
 
-  /**
-   * Consumes a nested object, whose errors are reported with the body's; empty if omitted.
-   */
+  /** Consumes a nested object, whose errors are reported with the body's; empty if omitted. */
   public Optional<JsonFields> object(String name) {
     return switch (take(name)) {
       case null -> Optional.empty();
@@ -245,9 +229,7 @@ public final class JsonFields {
     };
   }
 
-  /**
-   * Consumes an array of objects, whose errors are reported with the body's; empty if omitted.
-   */
+  /** Consumes an array of objects, whose errors are reported with the body's; empty if omitted. */
   public List<JsonFields> objects(String name) {
     List<JsonFields> objects = new ArrayList<>();
     for (JsonValue item : items(name, "must be an array of objects")) {
@@ -264,9 +246,7 @@ public final class JsonFields {
     return objects;
   }
 
-  /**
-   * Consumes an array of strings; empty if omitted.
-   */
+  /** Consumes an array of strings; empty if omitted. */
   public List<String> strings(String name) {
     List<String> strings = new ArrayList<>();
     for (JsonValue item : items(name, "must be an array of strings")) {
@@ -290,9 +270,7 @@ public final class JsonFields {
     };
   }
 
-  /**
-   * Consumes an object with string values; empty if omitted.
-   */
+  /** Consumes an object with string values; empty if omitted. */
   public SortedMap<String, String> texts(String name) {
     SortedMap<String, String> texts = new TreeMap<>();
     switch (take(name)) {
@@ -314,16 +292,12 @@ public final class JsonFields {
     return texts;
   }
 
-  /**
-   * Returns whether there are no unconsumed fields and no errors.
-   */
+  /** Returns whether there are no unconsumed fields and no errors. */
   public boolean isEmpty() {
     return unconsumed.isEmpty() && faults.isEmpty();
   }
 
-  /**
-   * Returns whether a field is present and not {@code null}, without consuming it.
-   */
+  /** Returns whether a field is present and not {@code null}, without consuming it. */
   public boolean has(String name) {
     JsonValue value = unconsumed.get(name);
     return value != null && !(value instanceof Null);
@@ -339,7 +313,8 @@ public final class JsonFields {
   }
 
   /**
-   * Records an error for a field. Only the first error per field is kept, so that a value of the wrong type is not also reported as missing.
+   * Records an error for a field. Only the first error per field is kept, so that a value of the
+   * wrong type is not also reported as missing.
    */
   public void fault(String name, String detail) {
     String field = prefix + name;
@@ -349,9 +324,7 @@ public final class JsonFields {
     }
   }
 
-  /**
-   * Returns all errors, including unknown fields. Call it after consuming every known field.
-   */
+  /** Returns all errors, including unknown fields. Call it after consuming every known field. */
   public List<FieldFault> faults() {
     unconsumed.keySet().forEach(name -> fault(quoted(name), "is not a field of this request"));
     unconsumed.clear();
@@ -373,9 +346,7 @@ public final class JsonFields {
     }
   }
 
-  /**
-   * Parses a 64-bit integer; empty if the text is not one.
-   */
+  /** Parses a 64-bit integer; empty if the text is not one. */
   private static OptionalLong asLong(String digits) {
     try {
       return OptionalLong.of(Long.parseLong(digits));

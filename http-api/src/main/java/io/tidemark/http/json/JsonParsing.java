@@ -23,19 +23,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A strict JSON parser: one value, valid UTF-8, no trailing content, bounded depth.
- */
+/** A strict JSON parser: one value, valid UTF-8, no trailing content, bounded depth. */
 final class JsonParsing {
 
-  /**
-   * The maximum nesting depth, far more than the API's own fields need.
-   */
+  /** The maximum nesting depth, far more than the API's own fields need. */
   static final int DEPTH_MAX = 16;
 
-  /**
-   * Duplicate fields are accepted here, so that {@link JsonFields} can report them by name.
-   */
+  /** Duplicate fields are accepted here, so that {@link JsonFields} can report them by name. */
   private static final JsonFactory FACTORY =
       new JsonFactoryBuilder()
           // The default pool is per thread, but every request has a new virtual thread.
@@ -52,6 +46,7 @@ final class JsonParsing {
 
   /**
    * Parses a whole body.
+   *
    * @return null if the body is empty or only whitespace
    */
   static @Nullable JsonValue parse(byte[] body) throws MalformedJsonException {
@@ -78,7 +73,8 @@ final class JsonParsing {
   }
 
   /**
-   * Decodes strictly. Jackson would accept some invalid sequences and auto-detect UTF-16 and UTF-32.
+   * Decodes strictly. Jackson would accept some invalid sequences and auto-detect UTF-16 and
+   * UTF-32.
    */
   private static String decoded(byte[] body) throws MalformedJsonException {
     try {
@@ -124,9 +120,7 @@ final class JsonParsing {
     return new Items(values);
   }
 
-  /**
-   * Returns the current string, rejecting unpaired surrogates (RFC 8259 section 8.2).
-   */
+  /** Returns the current string, rejecting unpaired surrogates (RFC 8259 section 8.2). */
   private static String text(JsonParser parser) throws IOException, MalformedJsonException {
     String text = parser.getText();
     for (int i = 0; i < text.length(); i++) {

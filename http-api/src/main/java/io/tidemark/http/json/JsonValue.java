@@ -26,6 +26,7 @@ sealed interface JsonValue {
 
   /**
    * An object, with its fields in input order, including duplicates.
+   *
    * @param fields names are unescaped
    */
   record Members(List<Field> fields) implements JsonValue {}

@@ -9,9 +9,7 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/**
- * Serializes JSON.
- */
+/** Serializes JSON. */
 public final class JsonWriting {
 
   private static final JsonFactory FACTORY =
@@ -22,14 +20,13 @@ public final class JsonWriting {
   /** Writes one JSON object. */
   @FunctionalInterface
   public interface Content {
-    /**
-     * Writes the fields of the object, without the enclosing braces.
-     */
+    /** Writes the fields of the object, without the enclosing braces. */
     void write(JsonGenerator json) throws IOException;
   }
 
   /**
    * Returns a JSON object as UTF-8.
+   *
    * @param lengthGuess the estimated size in bytes
    */
   public static byte[] object(int lengthGuess, Content content) {
@@ -44,9 +41,7 @@ public final class JsonWriting {
     return bytes.toByteArray();
   }
 
-  /**
-   * Returns a parsed value as compact JSON.
-   */
+  /** Returns a parsed value as compact JSON. */
   static String text(JsonValue value) {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = FACTORY.createGenerator(text)) {
@@ -57,9 +52,7 @@ public final class JsonWriting {
     return text.toString();
   }
 
-  /**
-   * The recursion is bounded by the parser's depth limit.
-   */
+  /** The recursion is bounded by the parser's depth limit. */
   private static void write(JsonGenerator json, JsonValue value) throws IOException {
     switch (value) {
       case JsonValue.Text(String text) -> json.writeString(text);

@@ -1,8 +1,6 @@
 package io.tidemark.http.json;
 
-/**
- * Signals a body that is not valid JSON (RFC 8259) or exceeds the parser's limits.
- */
+/** Signals a body that is not valid JSON (RFC 8259) or exceeds the parser's limits. */
 public final class MalformedJsonException extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -14,9 +12,7 @@ public final class MalformedJsonException extends Exception {
     this.reason = reason;
   }
 
-  /**
-   * Returns what is wrong, and where.
-   */
+  /** Returns what is wrong, and where. */
   public String reason() {
     return reason;
   }

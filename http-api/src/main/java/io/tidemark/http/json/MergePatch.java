@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A JSON merge patch (RFC 7396): its fields replace those of an object, {@code null} removes one, and nested objects are merged in the same way.
+ * A JSON merge patch (RFC 7396): its fields replace those of an object, {@code null} removes one,
+ * and nested objects are merged in the same way.
  */
 public final class MergePatch {
 
@@ -24,7 +25,10 @@ public final class MergePatch {
   private MergePatch() {}
 
   /**
-   * Applies a patch. A top-level field that the patch removes is kept as {@code null}, which is treated as omitted, so that unknown fields are still rejected. Duplicate fields in the patch are rejected too.
+   * Applies a patch. A top-level field that the patch removes is kept as {@code null}, which is
+   * treated as omitted, so that unknown fields are still rejected. Duplicate fields in the patch
+   * are rejected too.
+   *
    * @param object a JSON object
    * @param without fields to drop from the object first
    * @param patch a request body; an empty one changes nothing
@@ -62,9 +66,7 @@ public final class MergePatch {
     return new Members(fields);
   }
 
-  /**
-   * Returns the fields of a nested object, or an empty list if there is no such object.
-   */
+  /** Returns the fields of a nested object, or an empty list if there is no such object. */
   private static List<Field> membersOf(List<Field> target, String name) {
     return target.stream()
         .filter(field -> field.name().equals(name))

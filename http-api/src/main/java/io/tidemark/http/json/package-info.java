@@ -1,6 +1,4 @@
-/**
- * Strict parsing of JSON request bodies, and serialization of responses.
- */
+/** Strict parsing of JSON request bodies, and serialization of responses. */
 @NullMarked
 package io.tidemark.http.json;
 

@@ -11,9 +11,7 @@ import io.tidemark.core.TokenIssuer;
 import io.tidemark.node.service.Problem.Code;
 import java.util.List;
 
-/**
- * The operations on API keys, tokens, tenants and the access mode.
- */
+/** The operations on API keys, tokens, tenants and the access mode. */
 final class AccessCalls {
 
   private static final int KEYS_OF_PAGE_MAX = 1_000;
@@ -28,10 +26,12 @@ final class AccessCalls {
                       .formatted(Grant.NAMESPACES_MAX))
               .atTimes());
 
-  private static final Field GRANTS = Field.objects("grants", GRANT, "The roles granted, and their namespaces");
+  private static final Field GRANTS =
+      Field.objects("grants", GRANT, "The roles granted, and their namespaces");
 
   private static final Field WARNINGS =
-      Field.texts("warnings", "Issues that an operator should fix; omitted if there are none").atTimes();
+      Field.texts("warnings", "Issues that an operator should fix; omitted if there are none")
+          .atTimes();
 
   private static final Model KEY_LIMITS =
       Model.answer("KeyLimits", Field.value("ids_per_second", "Null for no limit").orNull());
@@ -51,7 +51,8 @@ final class AccessCalls {
               Field.text("created_by", "The principal that created the key").orNull(),
               Field.time("expires_at", "When the key expires").orNull(),
               Field.time("last_used", "When the key was last used").orNull(),
-              Field.time("former_secret_until", "When the previous secret expires, after a rotation")
+              Field.time(
+                      "former_secret_until", "When the previous secret expires, after a rotation")
                   .orNull()
                   .atTimes(),
               WARNINGS),
@@ -65,7 +66,9 @@ final class AccessCalls {
           "TenantLimits",
           Field.value("ids_per_second", "Null for no limit").orNull().atTimes(),
           Field.value("ids_per_day", "Null for no limit").orNull().atTimes(),
-          Field.number("namespaces", "Maximum number of namespaces; null for no limit").orNull().atTimes());
+          Field.number("namespaces", "Maximum number of namespaces; null for no limit")
+              .orNull()
+              .atTimes());
 
   private static final Model TENANT =
       Model.answer(
@@ -114,7 +117,8 @@ final class AccessCalls {
                           "denials",
                           Model.answer(
                               "Denial",
-                              Field.text("principal", "The caller; null if it presented no key").orNull(),
+                              Field.text("principal", "The caller; null if it presented no key")
+                                  .orNull(),
                               Field.text("from", "The client's address"),
                               Field.word("permission", Permission.class, "The missing permission"),
                               Field.text("namespace", "The namespace concerned").orNull(),
@@ -127,14 +131,16 @@ final class AccessCalls {
               .gives(
                   Model.answer(
                       "AccessChange",
-                      List.of(Field.word("mode", AccessMode.class, "Whether credentials are required")),
+                      List.of(
+                          Field.word("mode", AccessMode.class, "Whether credentials are required")),
                       Usual.IN_FORCE)),
           Call.of("POST /v1/access/check", "checkAccess", "Check whether a key has a permission")
               .takes(
                   Model.request(
                       "AccessCheck",
                       Field.text("key", "The id of the key").needed(),
-                      Field.word("permission", Permission.class, "The permission to check").needed(),
+                      Field.word("permission", Permission.class, "The permission to check")
+                          .needed(),
                       Field.text("namespace", "The namespace to check")))
               .gives(
                   Model.answer(
@@ -148,11 +154,15 @@ final class AccessCalls {
                   "getProof",
                   "Get the path of the file that proves ownership of the node")
               .gives(Model.answer("Proof", Field.text("file", "A path on the node's disk"))),
-          Call.of("POST /v1/access/root-key", "resetRootKey", "Create a new root key with proof of ownership")
+          Call.of(
+                  "POST /v1/access/root-key",
+                  "resetRootKey",
+                  "Create a new root key with proof of ownership")
               .note("Revokes all other root keys.")
               .takes(
                   Model.request(
-                      "RootKeyRequest", Field.text("proof", "The content of the proof file").needed()))
+                      "RootKeyRequest",
+                      Field.text("proof", "The content of the proof file").needed()))
               .gives(HttpStatus.CREATED, KEY)
               .refuses(Code.CREDENTIALS_INVALID),
           Call.of("GET /v1/keys", "listKeys", "List API keys, without their secrets")
@@ -167,9 +177,12 @@ final class AccessCalls {
                   Model.request(
                       "KeyRequest",
                       TENANT_OF_REQUEST,
-                      Field.text("description", "Free-form text").max(KeyRecord.DESCRIPTION_LENGTH_MAX),
+                      Field.text("description", "Free-form text")
+                          .max(KeyRecord.DESCRIPTION_LENGTH_MAX),
                       GRANTS.needed().max(Grants.COUNT_MAX),
-                      Field.texts("networks", "Networks from which the key is valid, such as 10.1.0.0/16")
+                      Field.texts(
+                              "networks",
+                              "Networks from which the key is valid, such as 10.1.0.0/16")
                           .max(KeyRecord.NETWORKS_MAX),
                       Field.object("limits", KEY_LIMITS, "The key's rate limit"),
                       Field.text("expires_in", "The key's lifetime, such as 90d")))
@@ -196,7 +209,8 @@ final class AccessCalls {
               .forAnyKey()
               .takes(
                   Model.request(
-                      "TokenRequest", Field.text("expires_in", "The token's lifetime, such as 10m")))
+                      "TokenRequest",
+                      Field.text("expires_in", "The token's lifetime, such as 10m")))
               .gives(
                   HttpStatus.CREATED,
                   Model.answer(
@@ -212,7 +226,8 @@ final class AccessCalls {
           Call.of("GET /v1/token-issuers", "listTokenIssuers", "List trusted token issuers")
               .gives(
                   Model.answer(
-                      "TokenIssuers", Field.objects("token_issuers", TOKEN_ISSUER, "All trusted issuers"))),
+                      "TokenIssuers",
+                      Field.objects("token_issuers", TOKEN_ISSUER, "All trusted issuers"))),
           Call.of("GET /v1/token-issuers/{issuer}", "getTokenIssuer", "Get a token issuer")
               .gives(TOKEN_ISSUER)
               .refuses(Code.TOKEN_ISSUER_NOT_FOUND),
@@ -238,7 +253,10 @@ final class AccessCalls {
                       GRANTS.needed().max(Grants.COUNT_MAX)))
               .gives(TOKEN_ISSUER)
               .refuses(Code.ISSUER_KEYS_MISSING, Code.RULE_INVALID, Code.TENANT_NOT_FOUND),
-          Call.of("DELETE /v1/token-issuers/{issuer}", "deleteTokenIssuer", "Stop trusting a token issuer")
+          Call.of(
+                  "DELETE /v1/token-issuers/{issuer}",
+                  "deleteTokenIssuer",
+                  "Stop trusting a token issuer")
               .gives(Usual.DELETED)
               .refuses(Code.TOKEN_ISSUER_NOT_FOUND),
           Call.of("GET /v1/tenants", "listTenants", "List tenants")
@@ -250,7 +268,8 @@ final class AccessCalls {
               .takes(
                   Model.request(
                       "TenantRequest",
-                      Field.object("limits", TENANT_LIMITS, "The quotas; an omitted one is unlimited")))
+                      Field.object(
+                          "limits", TENANT_LIMITS, "The quotas; an omitted one is unlimited")))
               .gives(TENANT)
               .gives(HttpStatus.CREATED, TENANT),
           Call.of("DELETE /v1/tenants/{tenant}", "deleteTenant", "Delete a tenant")

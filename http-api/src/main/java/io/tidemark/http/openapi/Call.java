@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Builds one OpenAPI operation: a route with its parameters, request body and responses.
- */
+/** Builds one OpenAPI operation: a route with its parameters, request body and responses. */
 final class Call {
 
   private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
@@ -35,6 +33,7 @@ final class Call {
 
   /**
    * Starts the description of an operation.
+   *
    * @param route method and path, such as {@code GET /v1/leases/{name}}
    * @param id the operation id, which generated clients use as the method name
    */
@@ -49,17 +48,13 @@ final class Call {
     return call;
   }
 
-  /**
-   * Sets the longer description.
-   */
+  /** Sets the longer description. */
   Call note(String text) {
     json.put(DESCRIPTION, text);
     return this;
   }
 
-  /**
-   * Marks the operation as open to any valid API key, regardless of its grants.
-   */
+  /** Marks the operation as open to any valid API key, regardless of its grants. */
   Call forAnyKey() {
     forAnyKey = true;
     return this;
@@ -86,9 +81,7 @@ final class Call {
     return this;
   }
 
-  /**
-   * Adds a JSON response with status 200.
-   */
+  /** Adds a JSON response with status 200. */
   Call gives(Model body) {
     return gives(HttpStatus.OK, body);
   }
@@ -99,26 +92,20 @@ final class Call {
     return this;
   }
 
-  /**
-   * Adds a text response. If there are several media types, {@code Accept} selects one.
-   */
+  /** Adds a text response. If there are several media types, {@code Accept} selects one. */
   Call givesText(String mediaType) {
     content(HttpStatus.OK, mediaType).putObject("schema").put("type", "string");
     return this;
   }
 
-  /**
-   * Adds a binary response.
-   */
+  /** Adds a binary response. */
   Call givesFile(String mediaType) {
     givesText(mediaType);
     content(HttpStatus.OK, mediaType).withObjectProperty("schema").put("format", "binary");
     return this;
   }
 
-  /**
-   * Adds a newline-delimited JSON response.
-   */
+  /** Adds a newline-delimited JSON response. */
   Call givesLines(Model line) {
     models.add(line);
     givesText("application/x-ndjson");
@@ -126,9 +113,7 @@ final class Call {
     return this;
   }
 
-  /**
-   * Adds a header to the responses declared so far.
-   */
+  /** Adds a header to the responses declared so far. */
   Call tells(Field header) {
     for (JsonNode response : json.path("responses")) {
       ObjectNode entry = header.parameter("header").without(List.of("name", "in", "required"));
@@ -137,9 +122,7 @@ final class Call {
     return this;
   }
 
-  /**
-   * Declares the errors specific to this operation. The default response covers all others.
-   */
+  /** Declares the errors specific to this operation. The default response covers all others. */
   Call refuses(Problem.Code... codes) {
     for (Problem.Code code : codes) {
       ProblemType type = Refusal.of(Problem.refused(code, "")).type();
@@ -155,7 +138,8 @@ final class Call {
   }
 
   /**
-   * Returns whether a successful response can be JSON. If not, errors must not be declared as JSON either, because generated Python clients would then accept only JSON.
+   * Returns whether a successful response can be JSON. If not, errors must not be declared as JSON
+   * either, because generated Python clients would then accept only JSON.
    */
   boolean givesJson() {
     JsonNode forms = json.at("/responses/200/content");

@@ -6,9 +6,7 @@ import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.service.Problem.Code;
 import java.util.List;
 
-/**
- * The operations on the cluster and its members.
- */
+/** The operations on the cluster and its members. */
 final class ClusterCalls {
 
   private static final Model MEMBER =
@@ -31,7 +29,8 @@ final class ClusterCalls {
           Field.flag("draining", "Whether it is drained"),
           Field.text("trouble", "What is wrong with it, if anything").orNull(),
           Field.time("clock", "Its wall-clock time").orNull(),
-          Field.number("clock_offset_millis", "How far its clock is ahead of the median clock").orNull(),
+          Field.number("clock_offset_millis", "How far its clock is ahead of the median clock")
+              .orNull(),
           Field.number("disk_usable_bytes", "Free space on its data disk").orNull(),
           Field.number("disk_total_bytes", "Size of its data disk").orNull(),
           Field.number("map_used_bytes", "Space used in its live store").orNull(),
@@ -56,7 +55,8 @@ final class ClusterCalls {
           Field.number("epoch", "Increases with every restore"),
           Field.text("leader", "The leader's name").orNull(),
           Field.number("term", "The Raft term").orNull(),
-          Field.time("replicated_time", "The time that a majority of the clocks has reached").orNull(),
+          Field.time("replicated_time", "The time that a majority of the clocks has reached")
+              .orNull(),
           Field.number("configuration_index", "Log index of the last membership change").orNull(),
           Field.text("self", "The node that served this request"),
           Field.word("access", AccessMode.class, "Whether credentials are required").orNull(),
@@ -69,12 +69,14 @@ final class ClusterCalls {
       Model.answer(
           "MemberChange",
           Field.text("name", "The member's name"),
-          Field.word("state", "done, in_progress", "Repeat the request while the change is in progress"),
+          Field.word(
+              "state", "done, in_progress", "Repeat the request while the change is in progress"),
           Field.number("configuration_index", "Log index of this change").orNull());
 
   private static final Field EXPECTED =
-      Field.number("configuration_index", "Apply the change only if the last membership change has"
-                                          + " this index");
+      Field.number(
+          "configuration_index",
+          "Apply the change only if the last membership change has" + " this index");
 
   private static final Model DRAIN_STATE =
       Model.answer(
@@ -86,7 +88,8 @@ final class ClusterCalls {
 
   static final List<Call> ALL =
       List.of(
-          Call.of("GET /v1/cluster", "getCluster", "Get the status of the cluster and its members").gives(CLUSTER),
+          Call.of("GET /v1/cluster", "getCluster", "Get the status of the cluster and its members")
+              .gives(CLUSTER),
           Call.of("POST /v1/cluster/commit", "commitEntry", "Commit a no-op log entry")
               .gives(
                   Model.answer(
@@ -95,7 +98,10 @@ final class ClusterCalls {
                       Field.number("index", "The entry's log index"),
                       Field.text("leader", "The leader's name").orNull(),
                       Field.fraction("millis", "How long it took"))),
-          Call.of("POST /v1/cluster/transfer-leader", "transferLeader", "Transfer leadership to another voter")
+          Call.of(
+                  "POST /v1/cluster/transfer-leader",
+                  "transferLeader",
+                  "Transfer leadership to another voter")
               .takes(
                   Model.request(
                       "TransferRequest",
@@ -106,7 +112,8 @@ final class ClusterCalls {
                       Field.text("from", "The previous leader").orNull(),
                       Field.text("leader", "The current leader")))
               .refuses(Code.MEMBER_NOT_FOUND, Code.MEMBER_UNFIT),
-          membershipChange("POST /v1/cluster/members", "addMember", "Add a node that is waiting to join")
+          membershipChange(
+                  "POST /v1/cluster/members", "addMember", "Add a node that is waiting to join")
               .takes(
                   Model.request(
                       "AddRequest",
@@ -114,7 +121,9 @@ final class ClusterCalls {
                       Field.text("raft_address", "HOST:PORT").needed(),
                       Field.word("role", "voter, listener", "Its role, by default voter"))),
           membershipChange(
-              "POST /v1/cluster/members/{name}/promote", "promoteMember", "Promote a listener to voter"),
+              "POST /v1/cluster/members/{name}/promote",
+              "promoteMember",
+              "Promote a listener to voter"),
           membershipChange(
                   "POST /v1/cluster/members/{name}/replace",
                   "replaceMember",
@@ -128,10 +137,14 @@ final class ClusterCalls {
           Call.of("POST /v1/cluster/members/{name}/drain", "drainMember", "Drain a member")
               .takes(
                   Model.request(
-                      "DrainRequest", Field.flag("force", "Drain it even if no other voter is serving")))
+                      "DrainRequest",
+                      Field.flag("force", "Drain it even if no other voter is serving")))
               .gives(DRAIN_STATE)
               .refuses(Code.MEMBER_NOT_FOUND, Code.LAST_SERVING_MEMBER),
-          Call.of("POST /v1/cluster/members/{name}/undrain", "undrainMember", "Return a drained member to service")
+          Call.of(
+                  "POST /v1/cluster/members/{name}/undrain",
+                  "undrainMember",
+                  "Return a drained member to service")
               .gives(DRAIN_STATE)
               .refuses(Code.MEMBER_NOT_FOUND),
           Call.of(
@@ -148,7 +161,10 @@ final class ClusterCalls {
                       Field.number("size_bytes", "Size of the snapshot file"),
                       Field.number("millis", "How long it took")))
               .refuses(Code.MEMBER_NOT_FOUND, Code.SNAPSHOT_RUNNING, Code.SNAPSHOT_FAILED),
-          Call.of("GET /v1/cluster/snapshot", "downloadSnapshot", "Download a snapshot of the whole state")
+          Call.of(
+                  "GET /v1/cluster/snapshot",
+                  "downloadSnapshot",
+                  "Download a snapshot of the whole state")
               .note("The snapshot contains the cluster's secret.")
               .givesFile("application/octet-stream")
               .refuses(Code.BACKUP_FAILED));

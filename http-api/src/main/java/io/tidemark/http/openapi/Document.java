@@ -23,9 +23,7 @@ final class Document {
       Every response has an `X-Request-Id` header, which echoes the request's if it had one.\
       """;
 
-  /**
-   * The security schemes, which are the two ways to present a credential.
-   */
+  /** The security schemes, which are the two ways to present a credential. */
   private static final List<String> SCHEMES = List.of("bearer", "api_key");
 
   private record Subject(String name, List<Call> calls) {}
@@ -47,6 +45,7 @@ final class Document {
 
   /**
    * Builds the document.
+   *
    * @param routes the required permission by method and path; empty for a public route
    */
   static ObjectNode of(Map<String, Optional<Permission>> routes) {

@@ -4,9 +4,7 @@ import io.tidemark.node.service.Events;
 import io.tidemark.node.service.Problem.Code;
 import java.util.List;
 
-/**
- * The operations on the audit log.
- */
+/** The operations on the audit log. */
 final class EventCalls {
 
   private static final Field LAST = Field.text("Last-Event-ID", "The event id to resume after");
@@ -25,10 +23,14 @@ final class EventCalls {
           Field.text("object", "The object acted on").atTimes(),
           Field.text("outcome", "`done` or `refused`").atTimes(),
           Field.text("request_id", "The id of the request that caused it").atTimes(),
-          Field.any("lost", "Sent on its own if events after the requested one are no"
-                            + " longer retained").atTimes(),
-          Field.any("forked", "Sent on its own if the requested event is not in this"
-                              + " cluster's history").atTimes());
+          Field.any(
+                  "lost",
+                  "Sent on its own if events after the requested one are no" + " longer retained")
+              .atTimes(),
+          Field.any(
+                  "forked",
+                  "Sent on its own if the requested event is not in this" + " cluster's history")
+              .atTimes());
 
   static final List<Call> ALL =
       List.of(
@@ -44,7 +46,10 @@ final class EventCalls {
               .tells(LAST)
               .tells(Field.text("Tidemark-Scope", SCOPE))
               .refuses(Code.EVENT_NOT_FOUND),
-          Call.of("GET /v1/events/checkpoint", "getCheckpoint", "Get a signed checkpoint of the events up to a given one")
+          Call.of(
+                  "GET /v1/events/checkpoint",
+                  "getCheckpoint",
+                  "Get a signed checkpoint of the events up to a given one")
               .query(Field.text("event", "The event id; defaults to the latest"))
               .gives(
                   Model.answer(
@@ -62,9 +67,14 @@ final class EventCalls {
                       Field.text("name", "The pseudonym used in events"),
                       Field.text("principal", "The principal behind it")))
               .refuses(Code.PERSON_NOT_FOUND),
-          Call.of("DELETE /v1/events/persons/{name}", "erasePerson", "Erase the identity behind a pseudonym")
+          Call.of(
+                  "DELETE /v1/events/persons/{name}",
+                  "erasePerson",
+                  "Erase the identity behind a pseudonym")
               .query(Usual.TENANT)
-              .gives(Model.answer("ErasedPerson", Field.flag("erased", "Whether the identity was stored")))
+              .gives(
+                  Model.answer(
+                      "ErasedPerson", Field.flag("erased", "Whether the identity was stored")))
               .refuses(Code.PERSON_NOT_FOUND));
 
   private EventCalls() {}

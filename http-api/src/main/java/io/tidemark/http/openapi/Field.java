@@ -7,8 +7,11 @@ import java.util.List;
 
 /**
  * A field of a request or response body, a parameter or a header.
- * 
- * <p>Fields never declare a {@code default}: generated clients would send it, and namespaces of other kinds reject the defaults of sequences. They never declare an {@code enum} either, because generated clients fail on values added later.
+ *
+ * <p>Fields never declare a {@code default}: generated clients would send it, and namespaces of
+ * other kinds reject the defaults of sequences. They never declare an {@code enum} either, because
+ * generated clients fail on values added later.
+ *
  * @param schema the field's JSON Schema
  * @param models the models of the objects that it contains
  */
@@ -17,21 +20,13 @@ record Field(String name, ObjectNode schema, Presence presence, List<Model> mode
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final String TYPE = "type";
 
-  /**
-   * When a field is present.
-   */
+  /** When a field is present. */
   enum Presence {
-    /**
-     * Always present in a response, optional in a request.
-     */
+    /** Always present in a response, optional in a request. */
     USUAL,
-    /**
-     * Optional in a response too.
-     */
+    /** Optional in a response too. */
     AT_TIMES,
-    /**
-     * Required in a request.
-     */
+    /** Required in a request. */
     NEEDED
   }
 
@@ -39,22 +34,19 @@ record Field(String name, ObjectNode schema, Presence presence, List<Model> mode
     return typed("string", name, description);
   }
 
-  /**
-   * Returns a string field whose description lists the constants of an enum.
-   */
+  /** Returns a string field whose description lists the constants of an enum. */
   static <E extends Enum<E>> Field word(String name, Class<E> type, String description) {
     return word(name, Requests.words(type), description);
   }
 
-  /**
-   * Returns a string field whose description lists the given values.
-   */
+  /** Returns a string field whose description lists the given values. */
   static Field word(String name, String words, String description) {
     return text(name, "%s: %s".formatted(description, words));
   }
 
   /**
-   * Returns a 64-bit integer field, such as a sequence value. It is encoded as a string, because JavaScript and many other JSON parsers store numbers as doubles.
+   * Returns a 64-bit integer field, such as a sequence value. It is encoded as a string, because
+   * JavaScript and many other JSON parsers store numbers as doubles.
    */
   static Field value(String name, String description) {
     Field field = text(name, description);
@@ -62,18 +54,14 @@ record Field(String name, ObjectNode schema, Presence presence, List<Model> mode
     return field;
   }
 
-  /**
-   * Returns a field for an integer that a double represents exactly.
-   */
+  /** Returns a field for an integer that a double represents exactly. */
   static Field number(String name, String description) {
     Field field = typed("integer", name, description);
     field.schema.put("format", "int64");
     return field;
   }
 
-  /**
-   * Returns a bounded 32-bit integer field.
-   */
+  /** Returns a bounded 32-bit integer field. */
   static Field number(String name, int min, int max, String description) {
     Field field = typed("integer", name, description);
     field.schema.put("format", "int32").put("minimum", min).put("maximum", max);
@@ -88,18 +76,14 @@ record Field(String name, ObjectNode schema, Presence presence, List<Model> mode
     return typed("boolean", name, description);
   }
 
-  /**
-   * Returns an RFC 3339 timestamp field.
-   */
+  /** Returns an RFC 3339 timestamp field. */
   static Field time(String name, String description) {
     Field field = text(name, description);
     field.schema.put("format", "date-time");
     return field;
   }
 
-  /**
-   * Returns a field that holds any JSON value.
-   */
+  /** Returns a field that holds any JSON value. */
   static Field any(String name, String description) {
     return new Field(name, described(description), Presence.USUAL, List.of());
   }
@@ -109,36 +93,28 @@ record Field(String name, ObjectNode schema, Presence presence, List<Model> mode
     return new Field(name, schema, Presence.USUAL, List.of(model));
   }
 
-  /**
-   * Returns an array of objects.
-   */
+  /** Returns an array of objects. */
   static Field objects(String name, Model model, String description) {
     Field field = typed("array", name, description);
     field.schema.set("items", model.reference());
     return new Field(name, field.schema, Presence.USUAL, List.of(model));
   }
 
-  /**
-   * Returns an array of strings.
-   */
+  /** Returns an array of strings. */
   static Field texts(String name, String description) {
     Field field = typed("array", name, description);
     field.schema.putObject("items").put(TYPE, "string");
     return field;
   }
 
-  /**
-   * Returns an object with arbitrary keys and string values.
-   */
+  /** Returns an object with arbitrary keys and string values. */
   static Field map(String name, String description) {
     Field field = typed("object", name, description);
     field.schema.putObject("additionalProperties").put(TYPE, "string");
     return field;
   }
 
-  /**
-   * Returns a nullable copy.
-   */
+  /** Returns a nullable copy. */
   Field orNull() {
     ObjectNode nullable = schema.deepCopy();
     if (schema.has(TYPE)) {
@@ -153,32 +129,24 @@ record Field(String name, ObjectNode schema, Presence presence, List<Model> mode
     return new Field(name, nullable, presence, models);
   }
 
-  /**
-   * Returns a copy that responses may omit.
-   */
+  /** Returns a copy that responses may omit. */
   Field atTimes() {
     return new Field(name, schema, Presence.AT_TIMES, models);
   }
 
-  /**
-   * Returns a copy that requests must include.
-   */
+  /** Returns a copy that requests must include. */
   Field needed() {
     return new Field(name, schema, Presence.NEEDED, models);
   }
 
-  /**
-   * Returns a copy with a maximum string length or array size.
-   */
+  /** Returns a copy with a maximum string length or array size. */
   Field max(int length) {
     boolean array = schema.path(TYPE).asText().equals("array");
     ObjectNode bounded = schema.deepCopy().put(array ? "maxItems" : "maxLength", length);
     return new Field(name, bounded, presence, models);
   }
 
-  /**
-   * Returns this field as an OpenAPI path, query or header parameter.
-   */
+  /** Returns this field as an OpenAPI path, query or header parameter. */
   ObjectNode parameter(String in) {
     ObjectNode parameter = JSON.objectNode().put("name", name).put("in", in);
     parameter.set("description", schema.path("description"));

@@ -12,9 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The operations that issue and decode IDs.
- */
+/** The operations that issue and decode IDs. */
 final class IdCalls {
 
   private static final Model GENERATE_REQUEST =
@@ -22,12 +20,17 @@ final class IdCalls {
           "GenerateRequest",
           Field.text("namespace", "The namespace; `default` if neither this nor `format` is given"),
           Field.word("format", formats(), "A built-in kind of ID, instead of a namespace"),
-          Field.number("count", 1, IssueRequest.COUNT_MAX, "Number of IDs; if given, the response has `ids` instead"
-                                                           + " of `id`"),
-          Field.text("date", "A date, such as 2026-11-30, that selects the period; the"
-                             + " period must be open"),
-          Field.text("ref", "The caller's reference to a document, which always gets the"
-                            + " same number")
+          Field.number(
+              "count",
+              1,
+              IssueRequest.COUNT_MAX,
+              "Number of IDs; if given, the response has `ids` instead" + " of `id`"),
+          Field.text(
+              "date",
+              "A date, such as 2026-11-30, that selects the period; the" + " period must be open"),
+          Field.text(
+                  "ref",
+                  "The caller's reference to a document, which always gets the" + " same number")
               .max(Repetition.LENGTH_MAX));
 
   private static final Model GENERATED =
@@ -88,20 +91,21 @@ final class IdCalls {
           "DecodedId",
           List.of(
               Field.text("id", "The ID as given"),
-              Field.flag("ambiguous", "Whether there are several interpretations, listed in"
-                                      + " `candidates`"),
-              Field.objects("candidates", Model.answer("IdReading", READING), "The possible interpretations")
+              Field.flag(
+                  "ambiguous",
+                  "Whether there are several interpretations, listed in" + " `candidates`"),
+              Field.objects(
+                      "candidates",
+                      Model.answer("IdReading", READING),
+                      "The possible interpretations")
                   .atTimes()),
           READING);
 
   static final List<Call> ALL =
       List.of(
           generate("POST /generate", "generateIds", "Issue IDs"),
-generate("POST /v1/generate", "generateIdsV1", "Issue IDs (alias of `/generate`)"),
-          Call.of(
-                  "GET /v1/namespaces/{name}/refs/{ref}",
-                  "getDocument",
-                  "Get a document's number")
+          generate("POST /v1/generate", "generateIdsV1", "Issue IDs (alias of `/generate`)"),
+          Call.of("GET /v1/namespaces/{name}/refs/{ref}", "getDocument", "Get a document's number")
               .gives(DOCUMENT)
               .refuses(Code.NAMESPACE_NOT_FOUND, Code.REF_NOT_FOUND),
           Call.of(
@@ -125,29 +129,29 @@ generate("POST /v1/generate", "generateIdsV1", "Issue IDs (alias of `/generate`)
 
   private IdCalls() {}
 
-private static Call generate(String route, String id, String summary) {
-return Call.of(route, id, summary).note("Each field can also be sent as a query parameter. Retrying is safe: IDs in a lost"
-+ " response are skipped and never issued again.").header(Usual.IDEMPOTENCY_KEY)
-              .takes(GENERATE_REQUEST)
-              .gives(GENERATED)
-              .givesText(Answers.PLAIN)
-              .tells(Usual.REPLAYED)
-              .tells(
-                  Field.time(
-                      IdempotencyKey.EXPIRES.toString(),
-                      "When the idempotency record expires"))
-              .refuses(
-                  Code.IDEMPOTENCY_KEY_REQUIRED,
-                  Code.NAMESPACE_NOT_FOUND,
-                  Code.PERIOD_NOT_OPEN,
-                  Code.IDEMPOTENCY_KEY_REUSED,
-                  Code.NOT_REPEATABLE,
-                  Code.RANGE_EXHAUSTED,
-                  Code.CLOCK_OUT_OF_BOUNDS,
-                  Code.WORKERS_EXHAUSTED,
-                  Code.SEQUENCE_EXHAUSTED,
-                  Code.LAYOUT_EXHAUSTED);
-}
+  private static Call generate(String route, String id, String summary) {
+    return Call.of(route, id, summary)
+        .note(
+            "Each field can also be sent as a query parameter. Retrying is safe: IDs in a lost"
+                + " response are skipped and never issued again.")
+        .header(Usual.IDEMPOTENCY_KEY)
+        .takes(GENERATE_REQUEST)
+        .gives(GENERATED)
+        .givesText(Answers.PLAIN)
+        .tells(Usual.REPLAYED)
+        .tells(Field.time(IdempotencyKey.EXPIRES.toString(), "When the idempotency record expires"))
+        .refuses(
+            Code.IDEMPOTENCY_KEY_REQUIRED,
+            Code.NAMESPACE_NOT_FOUND,
+            Code.PERIOD_NOT_OPEN,
+            Code.IDEMPOTENCY_KEY_REUSED,
+            Code.NOT_REPEATABLE,
+            Code.RANGE_EXHAUSTED,
+            Code.CLOCK_OUT_OF_BOUNDS,
+            Code.WORKERS_EXHAUSTED,
+            Code.SEQUENCE_EXHAUSTED,
+            Code.LAYOUT_EXHAUSTED);
+  }
 
   private static String formats() {
     return Stream.of(Kind.values())

@@ -5,25 +5,28 @@ import io.tidemark.core.PoolRecord;
 import io.tidemark.node.service.Problem.Code;
 import java.util.List;
 
-/**
- * The operations on leases and worker numbers.
- */
+/** The operations on leases and worker numbers. */
 final class LeaseCalls {
 
-  private static final Field TOKEN = Field.value("token", "A fencing token, larger than that of any previous holder");
+  private static final Field TOKEN =
+      Field.value("token", "A fencing token, larger than that of any previous holder");
 
   private static final Model LEASE =
       Model.answer(
           "Lease",
           Field.text("holder", "The current holder"),
           TOKEN,
-          Field.number("ttl_remaining_millis", "The remaining time; measure it from when the request was sent"));
+          Field.number(
+              "ttl_remaining_millis",
+              "The remaining time; measure it from when the request was sent"));
 
   static final List<Call> ALL =
       List.of(
           Call.of("GET /v1/leases/{name}", "getLease", "Get the holder of a lease")
               .note("With `wait`, blocks until the holder of `token` has lost the lease.")
-              .query(Field.text("wait", "How long to wait, such as 30s"), Field.value("token", "The fencing token to watch"))
+              .query(
+                  Field.text("wait", "How long to wait, such as 30s"),
+                  Field.value("token", "The fencing token to watch"))
               .gives(LEASE)
               .refuses(Code.LEASE_NOT_FOUND),
           Call.of("PUT /v1/leases/{name}", "acquireLease", "Acquire or renew a lease")
@@ -56,7 +59,9 @@ final class LeaseCalls {
                       "WorkerNumber",
                       Field.number("worker", "The worker number"),
                       Field.time("not_before", "The earliest timestamp that the generator may use"),
-                      Field.time("not_after", "Use only timestamps before this, regardless of the local clock"),
+                      Field.time(
+                          "not_after",
+                          "Use only timestamps before this, regardless of the local clock"),
                       TOKEN))
               .refuses(Code.WORKERS_EXHAUSTED));
 

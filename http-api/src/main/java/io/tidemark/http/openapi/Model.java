@@ -9,14 +9,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
-/**
- * A named object schema. Generated clients turn it into a class.
- */
+/** A named object schema. Generated clients turn it into a class. */
 record Model(String name, ObjectNode schema, List<Model> parts) {
 
-  /**
-   * Constraints that later releases may relax, so they are left out of response schemas.
-   */
+  /** Constraints that later releases may relax, so they are left out of response schemas. */
   private static final Set<String> BOUNDS =
       Set.of("minimum", "maximum", "maxLength", "maxItems", "pattern");
 
@@ -24,16 +20,12 @@ record Model(String name, ObjectNode schema, List<Model> parts) {
     parts = List.copyOf(parts);
   }
 
-  /**
-   * Returns the schema of a response or a part of one. It allows additional fields.
-   */
+  /** Returns the schema of a response or a part of one. It allows additional fields. */
   static Model answer(String name, Field... fields) {
     return answer(name, List.of(fields));
   }
 
-  /**
-   * Returns a response schema made of several groups of fields.
-   */
+  /** Returns a response schema made of several groups of fields. */
   @SafeVarargs
   static Model answer(String name, List<Field>... groups) {
     List<Field> fields = new ArrayList<>();
@@ -45,16 +37,12 @@ record Model(String name, ObjectNode schema, List<Model> parts) {
     return model;
   }
 
-  /**
-   * Returns a response schema with no declared fields.
-   */
+  /** Returns a response schema with no declared fields. */
   static Model free(String name) {
     return model(name, List.of(), true);
   }
 
-  /**
-   * Returns the schema of a request body. It allows no additional fields.
-   */
+  /** Returns the schema of a request body. It allows no additional fields. */
   static Model request(String name, Field... fields) {
     return request(name, List.of(fields));
   }
@@ -69,7 +57,9 @@ record Model(String name, ObjectNode schema, List<Model> parts) {
     ArrayNode always = JsonNodeFactory.instance.arrayNode();
     for (Field field : fields) {
       properties.set(field.name(), field.schema().deepCopy());
-      if (isResponse ? field.presence() != Presence.AT_TIMES : field.presence() == Presence.NEEDED) {
+      if (isResponse
+          ? field.presence() != Presence.AT_TIMES
+          : field.presence() == Presence.NEEDED) {
         always.add(field.name());
       }
     }
@@ -81,16 +71,12 @@ record Model(String name, ObjectNode schema, List<Model> parts) {
         name, schema, fields.stream().flatMap(field -> field.models().stream()).toList());
   }
 
-  /**
-   * Returns a {@code $ref} to this model.
-   */
+  /** Returns a {@code $ref} to this model. */
   ObjectNode reference() {
     return JsonNodeFactory.instance.objectNode().put("$ref", "#/components/schemas/" + name);
   }
 
-  /**
-   * Returns this model and all models nested in it.
-   */
+  /** Returns this model and all models nested in it. */
   Collection<Model> all() {
     List<Model> all = new ArrayList<>(List.of(this));
     parts.forEach(part -> all.addAll(part.all()));

@@ -13,9 +13,7 @@ import io.tidemark.period.Reset;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The operations on namespaces, their rules and their gaps.
- */
+/** The operations on namespaces, their rules and their gaps. */
 final class NamespaceCalls {
 
   private static final Model LAYOUT =
@@ -29,15 +27,15 @@ final class NamespaceCalls {
           Field.number("sequence_bits", "Width of the counter within a tick").atTimes(),
           Field.word("order", FieldOrder.class, "The order of the bit fields").atTimes());
 
-  /**
-   * The fields of a rule, in both requests and responses.
-   */
+  /** The fields of a rule, in both requests and responses. */
   private static final List<Field> RULE =
       List.of(
           Field.word("kind", Kind.class, "The kind of ID, by default `uuid7`"),
-          Field.word("rendering", UuidRendering.class, "The text format of `uuid7` and `uuid4`").atTimes(),
+          Field.word("rendering", UuidRendering.class, "The text format of `uuid7` and `uuid4`")
+              .atTimes(),
           Field.text("prefix", "The prefix; required for `typeid`").atTimes(),
-          Field.object("layout", LAYOUT, "The bit layout of `snowflake` and `snowflake53`").atTimes(),
+          Field.object("layout", LAYOUT, "The bit layout of `snowflake` and `snowflake53`")
+              .atTimes(),
           Field.word("mode", SequenceMode.class, "How a sequence is issued, by default `range`")
               .atTimes(),
           Field.value("start", "The first value, by default 1").atTimes(),
@@ -45,7 +43,9 @@ final class NamespaceCalls {
           Field.value("max", "The last value; null for the 63-bit maximum").orNull().atTimes(),
           Field.value("range_size_min", "The smallest range that a busy node reserves").atTimes(),
           Field.value("range_size_max", "The largest range that a busy node reserves").atTimes(),
-          Field.text("template", "The format of the IDs; null for plain decimal numbers").orNull().atTimes(),
+          Field.text("template", "The format of the IDs; null for plain decimal numbers")
+              .orNull()
+              .atTimes(),
           Field.word("reset", Reset.class, "How often the sequence resets").atTimes(),
           Field.text("year_starts", "The first day of the year, such as 04-01").atTimes(),
           Field.text("late", "How long a period stays open after its end, such as 5d").atTimes(),
@@ -73,8 +73,9 @@ final class NamespaceCalls {
               Field.number("generation", "Increases with every change; also sent as the `ETag`")),
           RULE,
           List.of(
-              Field.flag("frozen", "Whether the settings that could cause duplicates have"
-                                   + " become immutable"),
+              Field.flag(
+                  "frozen",
+                  "Whether the settings that could cause duplicates have" + " become immutable"),
               Field.time("changed_at", "When the rule last changed").orNull(),
               Field.time("exhausted_at", "When the namespace runs out of IDs").orNull().atTimes(),
               Field.value("high_water_mark", "The first value that was never reserved")
@@ -96,7 +97,10 @@ final class NamespaceCalls {
           Field.text("first", "The first number, formatted"),
           Field.text("last", "The last number, formatted"),
           Field.value("count", "How many numbers the gap contains"),
-          Field.word("cause", "open, voided, expired, cancelled, raised, restored, unknown", "The cause of the gap"),
+          Field.word(
+              "cause",
+              "open, voided, expired, cancelled, raised, restored, unknown",
+              "The cause of the gap"),
           Field.text("reason", "The reason given by the caller").orNull(),
           Field.time("time", "When the gap was recorded"),
           Field.text("by", "The principal that caused it; null for the cluster itself").orNull(),
@@ -130,7 +134,10 @@ final class NamespaceCalls {
               .gives(NAMESPACE)
               .tells(ETAG)
               .refuses(Code.NAMESPACE_NOT_FOUND),
-          Call.of("PUT /v1/namespaces/{name}", "putNamespace", "Create or replace a namespace's rule")
+          Call.of(
+                  "PUT /v1/namespaces/{name}",
+                  "putNamespace",
+                  "Create or replace a namespace's rule")
               .note("Omitted fields take their defaults.")
               .header(IF_MATCH, IF_NONE_MATCH)
               .takes(RULE_REQUEST)
@@ -143,7 +150,10 @@ final class NamespaceCalls {
                   Code.PRECONDITION_FAILED,
                   Code.RULE_INVALID,
                   Code.STATE_FULL),
-          Call.of("PATCH /v1/namespaces/{name}", "patchNamespace", "Update fields of a namespace's rule")
+          Call.of(
+                  "PATCH /v1/namespaces/{name}",
+                  "patchNamespace",
+                  "Update fields of a namespace's rule")
               .note("Omitted fields are unchanged; null restores the default (RFC 7396).")
               .header(IF_MATCH)
               .takes(RULE_REQUEST)

@@ -4,9 +4,7 @@ import io.micronaut.http.HttpStatus;
 import io.tidemark.http.edge.Answers;
 import java.util.List;
 
-/**
- * The operations on the node that receives the request: health, diagnostics and API reference.
- */
+/** The operations on the node that receives the request: health, diagnostics and API reference. */
 final class NodeCalls {
 
   private static final String PAGE = "text/html";
@@ -51,8 +49,7 @@ final class NodeCalls {
                       "Version",
                       Field.text("version", "The release"),
                       Field.text("build", "The commit"))),
-          Call.of("GET /metrics", "getMetrics", "Get Prometheus metrics")
-              .givesText(Answers.PLAIN),
+          Call.of("GET /metrics", "getMetrics", "Get Prometheus metrics").givesText(Answers.PLAIN),
           Call.of("GET /logs", "listRequests", "List the node's recent requests")
               .query(
                   Field.text("request_id", "Only the request with this id"),

@@ -20,24 +20,22 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Serves {@code GET /openapi.json} and {@code GET /docs}. Both are built on first use.
- */
+/** Serves {@code GET /openapi.json} and {@code GET /docs}. Both are built on first use. */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
 @ForAnyone
 final class OpenApiResource {
 
   private final Router router;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
   private @Nullable Rendered rendered;
 
   private record Rendered(String json, String page) {}
 
-  OpenApiResource(Router router, Exchanges exchanges, Answers answers) {
+  OpenApiResource(Router router, Exchanges exchanges, Answers responses) {
     this.router = router;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Get("/openapi.json")
@@ -45,8 +43,8 @@ final class OpenApiResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, List.of(Answers.JSON));
-          return answers.text(exchange, Answers.JSON, rendered().json());
+          responses.negotiated(exchange, List.of(Answers.JSON));
+          return responses.text(exchange, Answers.JSON, rendered().json());
         });
   }
 
@@ -55,7 +53,7 @@ final class OpenApiResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, List.of(MediaType.TEXT_HTML));
+          responses.negotiated(exchange, List.of(MediaType.TEXT_HTML));
           return answers
               .text(exchange, "text/html; charset=utf-8", rendered().page())
               .header("Content-Security-Policy", ReferencePage.POLICY);
@@ -72,9 +70,7 @@ final class OpenApiResource {
     return cached;
   }
 
-  /**
-   * Returns the permission that each route requires.
-   */
+  /** Returns the permission that each route requires. */
   private Map<String, Optional<Permission>> permissions() {
     Map<String, Optional<Permission>> permissions =
         router
@@ -91,9 +87,7 @@ final class OpenApiResource {
     return permissions;
   }
 
-  /**
-   * Returns the method and path template, without the plus that marks a rest-of-path variable.
-   */
+  /** Returns the method and path template, without the plus that marks a rest-of-path variable. */
   private static String name(UriRouteInfo<?, ?> route) {
     return "%s %s"
         .formatted(

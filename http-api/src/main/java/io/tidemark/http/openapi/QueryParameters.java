@@ -13,8 +13,10 @@ import java.util.stream.Stream;
 
 /**
  * Decides which query parameters each route rejects, based on the OpenAPI operations.
- * 
- * <p>A route accepts the parameters that it declares. It rejects its own body fields, and the parameters and body fields of related routes. Other names are ignored, because proxies and cache busters add them. Probes, metrics and the API reference ignore all names.
+ *
+ * <p>A route accepts the parameters that it declares. It rejects its own body fields, and the
+ * parameters and body fields of related routes. Other names are ignored, because proxies and cache
+ * busters add them. Probes, metrics and the API reference ignore all names.
  */
 @Singleton
 public final class QueryParameters implements QueryCheck {
@@ -49,9 +51,7 @@ public final class QueryParameters implements QueryCheck {
   /** Built on first use, so that it doesn't delay a node's start. */
   private static final class Table {
 
-    /**
-     * The rejection message, by route and parameter.
-     */
+    /** The rejection message, by route and parameter. */
     static final Map<String, Map<String, String>> REFUSED = build();
 
     private static Map<String, Map<String, String>> build() {

@@ -9,9 +9,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
-/**
- * Renders the OpenAPI document as an HTML page without scripts.
- */
+/** Renders the OpenAPI document as an HTML page without scripts. */
 final class ReferencePage {
 
   private static final String STYLE =
@@ -30,9 +28,7 @@ final class ReferencePage {
       i { opacity: .7; }
       """;
 
-  /**
-   * The content security policy: the page loads nothing else and can't be framed.
-   */
+  /** The content security policy: the page loads nothing else and can't be framed. */
   static final String POLICY =
       "default-src 'none'; style-src 'sha256-%s'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
           .formatted(hash(STYLE));
@@ -165,9 +161,7 @@ final class ReferencePage {
     html.append(text);
   }
 
-  /**
-   * Escapes a description for HTML and renders backticks as code.
-   */
+  /** Escapes a description for HTML and renders backticks as code. */
   private static String text(JsonNode node) {
     return node.asText()
         .replace("&", "&amp;")

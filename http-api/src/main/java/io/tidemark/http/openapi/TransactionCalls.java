@@ -13,9 +13,7 @@ import io.tidemark.node.service.Problem.Code;
 import io.tidemark.node.service.Transactions;
 import java.util.List;
 
-/**
- * The operations on transactions, compensations and their destinations.
- */
+/** The operations on transactions, compensations and their destinations. */
 final class TransactionCalls {
 
   private static final String NUMBER_AT_VALUES = "commit, reserve";
@@ -29,8 +27,9 @@ final class TransactionCalls {
   private static final Model REASON_REQUEST = Model.request("Reason", REASON);
 
   private static final Field ATTEMPT =
-      Field.text("attempt", "From the response that opened the transaction; a stale value"
-                            + " is rejected with 409");
+      Field.text(
+          "attempt",
+          "From the response that opened the transaction; a stale value" + " is rejected with 409");
 
   private static final Field CALL_URL =
       Field.text("url", "The URL to call").needed().max(CallAddress.LENGTH_MAX);
@@ -57,7 +56,10 @@ final class TransactionCalls {
           Field.text("ref", "A free-form note, such as the document's name")
               .max(BindRef.REF_LENGTH_MAX),
           Field.text("ttl", "How long it may stay open, such as 15m"),
-          Field.objects("compensations", COMPENSATION_REQUEST, "Webhooks to call if the transaction is aborted")
+          Field.objects(
+                  "compensations",
+                  COMPENSATION_REQUEST,
+                  "Webhooks to call if the transaction is aborted")
               .max(Compensation.COUNT_MAX));
 
   private static final Model TRANSACTION =
@@ -65,8 +67,9 @@ final class TransactionCalls {
           "Transaction",
           Field.text("id", "The transaction id"),
           Field.word("state", TransactionState.class, "The transaction's state"),
-          Field.text("attempt", "Changes when the transaction is reopened; null if it was"
-                                + " never opened")
+          Field.text(
+                  "attempt",
+                  "Changes when the transaction is reopened; null if it was" + " never opened")
               .orNull(),
           Field.text("ref", "The caller's name for the document").orNull(),
           Field.time("opened_at", "When it was opened"),
@@ -107,7 +110,10 @@ final class TransactionCalls {
           Field.text("name", "The destination's name"),
           Field.text("url", "Compensations may call this URL and paths below it"),
           Field.time("changed_at", "When it last changed"),
-          Field.time("former_secret_until", "Until when requests are also signed with the previous secret").orNull(),
+          Field.time(
+                  "former_secret_until",
+                  "Until when requests are also signed with the previous secret")
+              .orNull(),
           Field.text("secret", "The signing secret, returned only when it is new").atTimes());
 
   static final List<Call> ALL =
@@ -115,7 +121,8 @@ final class TransactionCalls {
           Call.of("GET /v1/transactions", "listTransactions", "List transactions")
               .query(
                   Field.word("state", TransactionState.class, "Only transactions in this state"),
-                  Field.text("namespace", "Only transactions that reserve numbers in this namespace"),
+                  Field.text(
+                      "namespace", "Only transactions that reserve numbers in this namespace"),
                   Usual.limit(Transactions.PAGE_MAX),
                   Usual.PAGE_TOKEN)
               .gives(
@@ -127,7 +134,10 @@ final class TransactionCalls {
           opening("POST /v1/transactions", "openTransaction", "Open a transaction")
               .note("The id is generated, or derived from the `Idempotency-Key`.")
               .header(Usual.IDEMPOTENCY_KEY),
-          opening("PUT /v1/transactions/{id}", "putTransaction", "Open a transaction with a given id")
+          opening(
+                  "PUT /v1/transactions/{id}",
+                  "putTransaction",
+                  "Open a transaction with a given id")
               .note("Repeating the request returns the same transaction."),
           Call.of("GET /v1/transactions/{id}", "getTransaction", "Get a transaction")
               .note(ALSO_FOR_ISSUERS)
@@ -138,12 +148,13 @@ final class TransactionCalls {
                   Model.request(
                       "CommitRequest",
                       Field.flag(
-                          "after_restore", "Confirms, after a restore, that the document has no"
-                                           + " numbers yet"),
+                          "after_restore",
+                          "Confirms, after a restore, that the document has no" + " numbers yet"),
                       ATTEMPT)),
           ending("void", "voidTransaction", "Void an open transaction")
               .takes(Model.request("VoidRequest", REASON, ATTEMPT)),
-          ending("cancel", "cancelTransaction", "Cancel the document of a committed transaction").takes(REASON_REQUEST),
+          ending("cancel", "cancelTransaction", "Cancel the document of a committed transaction")
+              .takes(REASON_REQUEST),
           Call.of(
                   "POST /v1/transactions/{id}/compensations",
                   "addCompensation",
@@ -168,14 +179,14 @@ final class TransactionCalls {
                       Field.objects("compensations", COMPENSATION, "One page of compensations"),
                       Usual.NEXT_PAGE_TOKEN))
               .refuses(Code.PAGE_TOKEN_INVALID),
-          Call.of(
-                  "GET /v1/compensations/{id}",
-                  "getCompensation",
-                  "Get a compensation")
+          Call.of("GET /v1/compensations/{id}", "getCompensation", "Get a compensation")
               .note(ALSO_FOR_ISSUERS)
               .gives(COMPENSATION)
               .refuses(Code.COMPENSATION_NOT_FOUND),
-          Call.of("POST /v1/compensations/{id}/retry", "retryCompensation", "Retry a compensation now")
+          Call.of(
+                  "POST /v1/compensations/{id}/retry",
+                  "retryCompensation",
+                  "Retry a compensation now")
               .gives(COMPENSATION)
               .refuses(Code.COMPENSATION_NOT_FOUND, Code.COMPENSATION_CONFLICT),
           Call.of(
@@ -185,10 +196,14 @@ final class TransactionCalls {
               .takes(REASON_REQUEST)
               .gives(COMPENSATION)
               .refuses(Code.COMPENSATION_NOT_FOUND, Code.COMPENSATION_CONFLICT),
-          Call.of("GET /v1/destinations", "listDestinations", "List the allowed destinations of compensations")
+          Call.of(
+                  "GET /v1/destinations",
+                  "listDestinations",
+                  "List the allowed destinations of compensations")
               .gives(
                   Model.answer(
-                      "Destinations", Field.objects("destinations", DESTINATION, "All destinations"))),
+                      "Destinations",
+                      Field.objects("destinations", DESTINATION, "All destinations"))),
           Call.of(
                   "PUT /v1/destinations/{destination}",
                   "putDestination",
@@ -198,7 +213,8 @@ final class TransactionCalls {
                   Model.request(
                       "DestinationRequest",
                       Field.text("url", "Allows this URL and all paths below it").needed(),
-                      Field.text("secret", "The signing secret, `whsec_...`; generated if omitted")))
+                      Field.text(
+                          "secret", "The signing secret, `whsec_...`; generated if omitted")))
               .gives(DESTINATION)
               .gives(HttpStatus.CREATED, DESTINATION),
           Call.of(

@@ -11,14 +11,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Fields and models that several operations share.
- */
+/** Fields and models that several operations share. */
 final class Usual {
 
-  /**
-   * The body of every error response.
-   */
+  /** The body of every error response. */
   static final Model PROBLEM =
       Model.answer(
           "Problem",
@@ -27,8 +23,9 @@ final class Usual {
           Field.number("status", "The HTTP status"),
           Field.text("detail", "What went wrong, and how to fix it"),
           Field.text("code", "The stable code that clients should match on. " + codes()),
-          Field.text("request_id", "The value of the `X-Request-Id` header, also found in"
-                                   + " the node's log"),
+          Field.text(
+              "request_id",
+              "The value of the `X-Request-Id` header, also found in" + " the node's log"),
           Field.word("outcome", Problem.Effect.class, "Whether the request may have taken effect"),
           Field.flag("retryable", "Whether the same request can safely be retried"),
           Field.objects(
@@ -44,7 +41,10 @@ final class Usual {
       Field.text("tenant", "The tenant to act on; only a root key may name another tenant");
 
   static final Field CONSISTENCY =
-      Field.word("consistency", Consistency.class, "The read consistency; `local` reads this node's applied state");
+      Field.word(
+          "consistency",
+          Consistency.class,
+          "The read consistency; `local` reads this node's applied state");
 
   static final Field PAGE_TOKEN =
       Field.text("page_token", "`next_page_token` of the previous page; omit for the first page");
@@ -53,15 +53,14 @@ final class Usual {
       Field.text("next_page_token", "Null on the last page").orNull();
 
   static final Field IDEMPOTENCY_KEY =
-      Field.text(
-          IdempotencyKey.NAME.toString(), "A random key that makes the request idempotent");
+      Field.text(IdempotencyKey.NAME.toString(), "A random key that makes the request idempotent");
 
   static final Field REPLAYED =
-      Field.text(IdempotencyKey.REPLAYED.toString(), "`true` if this is the replayed result of an earlier request");
+      Field.text(
+          IdempotencyKey.REPLAYED.toString(),
+          "`true` if this is the replayed result of an earlier request");
 
-  /**
-   * The fields that report how far a change has propagated.
-   */
+  /** The fields that report how far a change has propagated. */
   static final List<Field> IN_FORCE =
       List.of(
           Field.texts("in_force_on", "Nodes that have applied the change"),
@@ -70,30 +69,27 @@ final class Usual {
               Model.answer(
                   "HoldingNode",
                   Field.text("node", "The node's name"),
-                  Field.time("until", "The latest time at which it stops using the previous state")),
+                  Field.time(
+                      "until", "The latest time at which it stops using the previous state")),
               "Nodes that may still use the previous state"));
 
-  /**
-   * The same fields as optional, for models that reads return too.
-   */
+  /** The same fields as optional, for models that reads return too. */
   static final List<Field> IN_FORCE_AFTER_CHANGES = IN_FORCE.stream().map(Field::atTimes).toList();
 
-  /**
-   * The response to a deletion.
-   */
+  /** The response to a deletion. */
   static final Model DELETED =
       Model.answer(
           "Deleted",
           Stream.concat(
-                  Stream.of(Field.text("name", "The name of the deleted object"), Field.flag("deleted", "True")),
+                  Stream.of(
+                      Field.text("name", "The name of the deleted object"),
+                      Field.flag("deleted", "True")),
                   IN_FORCE_AFTER_CHANGES.stream())
               .toList());
 
   private Usual() {}
 
-  /**
-   * Returns the page size parameter.
-   */
+  /** Returns the page size parameter. */
   static Field limit(int max) {
     return Field.number("limit", 1, max, "Maximum number of items to return");
   }

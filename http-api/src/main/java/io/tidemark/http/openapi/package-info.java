@@ -1,6 +1,4 @@
-/**
- * Describes the HTTP API as an OpenAPI document and as an HTML reference page.
- */
+/** Describes the HTTP API as an OpenAPI document and as an HTML reference page. */
 @NullMarked
 package io.tidemark.http.openapi;
 

@@ -29,7 +29,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** {@code /v1/access}: whether access is enforced. */
+/**
+ * {@code /v1/access}: the access mode, permission checks and root key recovery.
+ */
 @Controller(value = "/v1/access", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class AccessResource {
 
@@ -37,12 +39,12 @@ final class AccessResource {
 
   private final Services services;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  AccessResource(Services services, Exchanges exchanges, Answers answers) {
+  AccessResource(Services services, Exchanges exchanges, Answers responses) {
     this.services = services;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Get
@@ -51,15 +53,15 @@ final class AccessResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
-          Standing standing = answers.granted(services.open().access().access(exchange.context()));
-          return answers.json(
+          responses.negotiated(exchange, OFFERS);
+          Standing status = responses.granted(services.open().access().access(exchange.context()));
+          return responses.json(
               exchange,
               json -> {
-                json.writeStringField("mode", standing.mode().word());
-                json.writeNumberField("root_keys", standing.rootKeys());
+                json.writeStringField("mode", status.mode().word());
+                json.writeNumberField("root_keys", status.rootKeys());
                 json.writeArrayFieldStart("denials");
-                for (Denial denial : standing.denials()) {
+                for (Denial denial : status.denials()) {
                   json.writeStartObject();
                   AccessWriting.write(json, denial);
                   json.writeEndObject();
@@ -76,7 +78,7 @@ final class AccessResource {
   }
 
   private HttpResponse<byte[]> put(Exchange exchange, byte[] body) throws RefusedException {
-    answers.negotiated(exchange, OFFERS);
+    responses.negotiated(exchange, OFFERS);
     JsonFields fields = Requests.fields(body);
     if (!fields.has("mode")) {
       fields.fault("mode", "is required: " + Requests.words(AccessMode.class));
@@ -84,8 +86,8 @@ final class AccessResource {
     AccessMode mode = RuleReading.constant(fields, "mode", AccessMode.class, AccessMode.OFF);
     Requests.check(fields);
     Changed<AccessMode> changed =
-        answers.granted(services.open().access().setMode(exchange.context(), mode));
-    return answers.json(
+        responses.granted(services.open().access().setMode(exchange.context(), mode));
+    return responses.json(
         exchange,
         json -> {
           json.writeStringField("mode", changed.value().word());
@@ -93,16 +95,18 @@ final class AccessResource {
         });
   }
 
-  /** The way in when there is no root key, or none any more: by proof of the disk. */
+  /**
+   * Starts root key recovery, in which the caller proves that it can read the node's disk.
+   */
   @Get("/proof")
   @ForAnyone
   CompletionStage<HttpResponse<byte[]>> proof(HttpRequest<?> request) {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           String file = services.open().access().proofFile().toString();
-          return answers.json(exchange, json -> json.writeStringField("file", file));
+          return responses.json(exchange, json -> json.writeStringField("file", file));
         });
   }
 
@@ -112,18 +116,18 @@ final class AccessResource {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           JsonFields fields = Requests.fields(body);
           Optional<String> proof = fields.text("proof");
           if (proof.isEmpty()) {
             fields.fault(
-                "proof", "is required: what stands in the file that /v1/access/proof names");
+                "proof", "is required: the content of the file that /v1/access/proof names");
           }
           Requests.check(fields);
           Issued issued =
-              answers.granted(
+              responses.granted(
                   services.open().access().resetRootKey(exchange.context(), proof.orElse("")));
-          return answers.json(
+          return responses.json(
               exchange, HttpStatus.CREATED, json -> AccessWriting.write(json, issued));
         });
   }
@@ -135,7 +139,7 @@ final class AccessResource {
   }
 
   private HttpResponse<byte[]> check(Exchange exchange, byte[] body) throws RefusedException {
-    answers.negotiated(exchange, OFFERS);
+    responses.negotiated(exchange, OFFERS);
     JsonFields fields = Requests.fields(body);
     Optional<KeyId> key = fields.text("key").filter(KeyId::isValid).map(KeyId::new);
     if (key.isEmpty()) {
@@ -149,11 +153,11 @@ final class AccessResource {
     Optional<NamespaceName> namespace = Requests.namespaceField(fields);
     Requests.check(fields);
     Verdict verdict =
-        answers.granted(
+        responses.granted(
             services
                 .open()
                 .access()
                 .check(exchange.context(), key.orElseThrow(), permission, namespace));
-    return answers.json(exchange, json -> AccessWriting.write(json, verdict));
+    return responses.json(exchange, json -> AccessWriting.write(json, verdict));
   }
 }

@@ -18,19 +18,25 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes keys, tenants and what is about them. */
+/**
+ * Writes API keys, tenants and related objects as JSON.
+ */
 final class AccessWriting {
 
   private AccessWriting() {}
 
-  /** A key that was made or rotated: here alone the key itself is told. */
+  /**
+   * Writes a newly created or rotated key. This is the only response that contains the secret.
+   */
   static void write(JsonGenerator json, Issued issued) throws IOException {
     json.writeStringField("key", issued.key().reveal());
     write(json, issued.record());
     writeForce(json, issued.inForce());
   }
 
-  /** What is known of a key. */
+  /**
+   * Writes a key's metadata.
+   */
   static void write(JsonGenerator json, KeyRecord key) throws IOException {
     json.writeStringField("id", key.id().value());
     json.writeStringField("tenant", key.tenant().value());
@@ -54,7 +60,9 @@ final class AccessWriting {
     writeWarnings(json, ClusterRoles.warnings(key.tenant(), key.grants()));
   }
 
-  /** Writes nothing if there are none. */
+  /**
+   * Writes the warnings, omitting the field if there are none.
+   */
   static void writeWarnings(JsonGenerator json, List<String> warnings) throws IOException {
     if (!warnings.isEmpty()) {
       json.writeArrayFieldStart("warnings");
@@ -109,7 +117,9 @@ final class AccessWriting {
     json.writeStringField("detail", verdict.detail());
   }
 
-  /** How far a change is in force. */
+  /**
+   * Writes which nodes have applied a change and which may still use the previous state.
+   */
   static void writeForce(JsonGenerator json, InForce force) throws IOException {
     json.writeArrayFieldStart("in_force_on");
     for (NodeName node : force.on()) {

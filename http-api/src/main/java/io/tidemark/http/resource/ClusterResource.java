@@ -28,7 +28,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** {@code GET /v1/cluster}: the members and how they are. */
+/**
+ * {@code GET /v1/cluster}: the status of the cluster and its members.
+ */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
 final class ClusterResource {
 
@@ -36,12 +38,12 @@ final class ClusterResource {
 
   private final NodeServices node;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  ClusterResource(NodeServices node, Exchanges exchanges, Answers answers) {
+  ClusterResource(NodeServices node, Exchanges exchanges, Answers responses) {
     this.node = node;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Get("/v1/cluster")
@@ -50,9 +52,9 @@ final class ClusterResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, List.of(Answers.JSON));
+          responses.negotiated(exchange, List.of(Answers.JSON));
           Overview overview = node.overview(exchange.context());
-          return answers.json(exchange, json -> write(json, overview));
+          return responses.json(exchange, json -> write(json, overview));
         });
   }
 
@@ -67,7 +69,7 @@ final class ClusterResource {
     json.writeStringField("access", overview.access().map(AccessMode::word).orElse(null));
     writeKnown(json, "rows", overview.rows());
     writeKnown(json, "rows_max", overview.rowsMax());
-    OptionalLong middle = overview.middleClockMillis();
+    OptionalLong median = overview.middleClockMillis();
     long commit = overview.members().stream().mapToLong(MemberStatus::commitIndex).max().orElse(-1);
     json.writeArrayFieldStart("members");
     for (MemberStatus member : overview.members()) {
@@ -75,9 +77,9 @@ final class ClusterResource {
       write(json, member, commit);
       IncarnationNumber process = overview.incarnations().get(member.name());
       writeKnown(json, "incarnation", process == null ? -1 : process.value());
-      writeOffset(json, member.clockMillis(), middle);
+      writeOffset(json, member.clockMillis(), median);
       Vitals vitals = member.vitals() == null ? UNKNOWN : member.vitals();
-      writeRoom(json, vitals);
+      writeStorage(json, vitals);
       writeTls(json, vitals.tls());
       json.writeEndObject();
     }
@@ -85,7 +87,9 @@ final class ClusterResource {
     writePending(json, overview.pending());
   }
 
-  /** Who becomes a member once it has caught up. */
+  /**
+   * Writes the node that becomes a member once it has caught up.
+   */
   private static void writePending(JsonGenerator json, Optional<PendingMember> pending)
       throws IOException {
     if (pending.isEmpty()) {
@@ -104,7 +108,8 @@ final class ClusterResource {
   }
 
   /**
-   * @param commit the highest index that any member knows to be committed; -1 if unknown
+   * Writes a member's status.
+   * @param commit the highest commit index of any member; -1 if unknown
    */
   private static void write(JsonGenerator json, MemberStatus member, long commit)
       throws IOException {
@@ -127,17 +132,19 @@ final class ClusterResource {
     writeTime(json, "clock", member.clockMillis());
   }
 
-  /** How far a member's clock is ahead of the middle one. */
-  private static void writeOffset(JsonGenerator json, long clockMillis, OptionalLong middle)
+  /**
+   * Writes how far a member's clock is ahead of the median clock.
+   */
+  private static void writeOffset(JsonGenerator json, long clockMillis, OptionalLong median)
       throws IOException {
-    if (clockMillis <= 0 || middle.isEmpty()) {
+    if (clockMillis <= 0 || median.isEmpty()) {
       json.writeNullField("clock_offset_millis");
     } else {
-      json.writeNumberField("clock_offset_millis", clockMillis - middle.getAsLong());
+      json.writeNumberField("clock_offset_millis", clockMillis - median.getAsLong());
     }
   }
 
-  private static void writeRoom(JsonGenerator json, Vitals vitals) throws IOException {
+  private static void writeStorage(JsonGenerator json, Vitals vitals) throws IOException {
     boolean diskKnown = vitals.diskTotalBytes() > 0;
     writeKnown(json, "disk_usable_bytes", diskKnown ? vitals.diskUsableBytes() : -1);
     writeKnown(json, "disk_total_bytes", diskKnown ? vitals.diskTotalBytes() : -1);

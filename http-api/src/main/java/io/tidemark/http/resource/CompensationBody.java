@@ -7,22 +7,28 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 
-/** Reads calls that undo something. */
+/**
+ * Parses compensations from request bodies.
+ */
 final class CompensationBody {
 
-  /** What is posted if the caller says nothing. */
+  /**
+   * The default webhook body.
+   */
   private static final String EMPTY = "{}";
 
   private CompensationBody() {}
 
-  /** The compensations that a transaction begins with. */
+  /**
+   * Parses the compensations that a transaction is opened with.
+   */
   static List<Compensation> list(JsonFields fields) {
     List<Compensation> calls =
         fields.objects("compensations").stream().map(CompensationBody::read).toList();
     if (calls.size() > Compensation.COUNT_MAX) {
-      fields.fault("compensations", "has up to %d items".formatted(Compensation.COUNT_MAX));
+      fields.fault("compensations", "must have at most %d items".formatted(Compensation.COUNT_MAX));
     } else if (new HashSet<>(calls).size() < calls.size()) {
-      fields.fault("compensations", "has two items that are the same; give them different bodies");
+      fields.fault("compensations", "has two identical items; give them different bodies");
     }
     return calls;
   }
@@ -44,7 +50,9 @@ final class CompensationBody {
     if (CallAddress.parse(url).isEmpty()) {
       fields.fault(
           "url",
-          "must be http:// or https:// with a host and a path, such as https://shop.example.com/undo, up to %d characters, without user or fragment, and in its path without %%25 or dots that lead upwards"
+          ("must be http:// or https:// with a host and a path, such as"
+          + " https://shop.example.com/undo, up to %d characters, without user info or a"
+          + " fragment, and without %%25 or .. segments in the path")
               .formatted(CallAddress.LENGTH_MAX));
     }
   }

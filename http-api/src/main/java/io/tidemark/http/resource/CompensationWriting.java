@@ -6,7 +6,9 @@ import io.tidemark.node.service.Compensations.Standing;
 import java.io.IOException;
 import java.time.Instant;
 
-/** Writes compensations. */
+/**
+ * Writes compensations as JSON.
+ */
 final class CompensationWriting {
 
   private CompensationWriting() {}

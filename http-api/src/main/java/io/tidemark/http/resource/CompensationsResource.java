@@ -23,7 +23,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** {@code /v1/compensations}: what undoes the steps of transactions elsewhere. */
+/**
+ * {@code /v1/compensations}: the webhooks that undo a transaction's steps in other systems.
+ */
 @Controller(value = "/v1/compensations", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class CompensationsResource {
 
@@ -32,12 +34,12 @@ final class CompensationsResource {
 
   private final Services services;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  CompensationsResource(Services services, Exchanges exchanges, Answers answers) {
+  CompensationsResource(Services services, Exchanges exchanges, Answers responses) {
     this.services = services;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Get
@@ -46,10 +48,10 @@ final class CompensationsResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           int limit = Requests.pageSize(exchange, LIMIT_DEFAULT, Compensations.PAGE_MAX);
           Page page =
-              answers.granted(
+              responses.granted(
                   compensations()
                       .list(
                           exchange.context(),
@@ -57,7 +59,7 @@ final class CompensationsResource {
                           exchange.parameter("transaction").orElse(null),
                           limit,
                           exchange.parameter("page_token")));
-          return answers.json(
+          return responses.json(
               exchange,
               json -> {
                 json.writeArrayFieldStart("compensations");
@@ -87,9 +89,9 @@ final class CompensationsResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
-          Standing compensation = answers.granted(compensations().get(exchange.context(), id));
-          return answers.json(exchange, json -> CompensationWriting.write(json, compensation));
+          responses.negotiated(exchange, OFFERS);
+          Standing compensation = responses.granted(compensations().get(exchange.context(), id));
+          return responses.json(exchange, json -> CompensationWriting.write(json, compensation));
         });
   }
 
@@ -99,10 +101,10 @@ final class CompensationsResource {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           Requests.check(Requests.fields(body));
-          Standing compensation = answers.granted(compensations().retry(exchange.context(), id));
-          return answers.json(exchange, json -> CompensationWriting.write(json, compensation));
+          Standing compensation = responses.granted(compensations().retry(exchange.context(), id));
+          return responses.json(exchange, json -> CompensationWriting.write(json, compensation));
         });
   }
 
@@ -112,11 +114,11 @@ final class CompensationsResource {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           String reason = TransactionBody.reason(body);
           Standing compensation =
-              answers.granted(compensations().dismiss(exchange.context(), id, reason));
-          return answers.json(exchange, json -> CompensationWriting.write(json, compensation));
+              responses.granted(compensations().dismiss(exchange.context(), id, reason));
+          return responses.json(exchange, json -> CompensationWriting.write(json, compensation));
         });
   }
 

@@ -1,12 +1,13 @@
 package io.tidemark.http.resource;
 
 /**
- * A table as RFC 4180 writes it. What people have typed stays text where the file is opened: no
- * spreadsheet takes a cell for a formula.
+ * Builds an RFC 4180 CSV file. Cells are escaped so that spreadsheets never evaluate them as formulas.
  */
 final class CsvText {
 
-  /** With these a formula begins. */
+  /**
+   * The characters that can start a formula.
+   */
   private static final String FORMULAS = "=+-@\t\r";
 
   private final StringBuilder text = new StringBuilder();

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/** {@code GET /v1/cluster/debug/...}: this process, for whoever looks for a fault. */
+/**
+ * {@code GET /v1/cluster/debug/...}: troubleshooting information about this process.
+ */
 @Controller(value = "/v1/cluster/debug", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class DebugResource {
 
@@ -21,12 +23,12 @@ final class DebugResource {
 
   private final Diagnostics diagnostics;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  DebugResource(Diagnostics diagnostics, Exchanges exchanges, Answers answers) {
+  DebugResource(Diagnostics diagnostics, Exchanges exchanges, Answers responses) {
     this.diagnostics = diagnostics;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Get("/config")
@@ -35,8 +37,8 @@ final class DebugResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, List.of(Answers.JSON));
-          return answers.json(
+          responses.negotiated(exchange, List.of(Answers.JSON));
+          return responses.json(
               exchange,
               json -> {
                 for (Map.Entry<String, String> setting : diagnostics.configuration().entrySet()) {
@@ -46,15 +48,17 @@ final class DebugResource {
         });
   }
 
-  /** It stops all threads for a moment, so not on the event loop. */
+  /**
+   * A thread dump pauses all threads briefly, so it runs off the event loop.
+   */
   @Get("/threads")
   @Needs(Permission.OPERATE)
   CompletionStage<HttpResponse<byte[]>> threads(HttpRequest<?> request) {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, List.of(Answers.PLAIN));
-          return answers.text(exchange, TEXT, diagnostics.threads());
+          responses.negotiated(exchange, List.of(Answers.PLAIN));
+          return responses.text(exchange, TEXT, diagnostics.threads());
         });
   }
 
@@ -64,8 +68,8 @@ final class DebugResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, List.of(Answers.PLAIN));
-          return answers.text(exchange, TEXT, diagnostics.log());
+          responses.negotiated(exchange, List.of(Answers.PLAIN));
+          return responses.text(exchange, TEXT, diagnostics.log());
         });
   }
 }

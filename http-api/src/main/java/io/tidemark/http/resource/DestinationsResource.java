@@ -30,7 +30,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** {@code /v1/destinations}: where compensations may go. */
+/**
+ * {@code /v1/destinations}: the URLs that compensations may call.
+ */
 @Controller(value = "/v1/destinations", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class DestinationsResource {
 
@@ -38,12 +40,12 @@ final class DestinationsResource {
 
   private final Services services;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  DestinationsResource(Services services, Exchanges exchanges, Answers answers) {
+  DestinationsResource(Services services, Exchanges exchanges, Answers responses) {
     this.services = services;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Get
@@ -52,9 +54,9 @@ final class DestinationsResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
-          List<Destination> all = answers.granted(destinations().all(exchange.context()));
-          return answers.json(
+          responses.negotiated(exchange, OFFERS);
+          List<Destination> all = responses.granted(destinations().all(exchange.context()));
+          return responses.json(
               exchange,
               json -> {
                 json.writeArrayFieldStart("destinations");
@@ -68,7 +70,9 @@ final class DestinationsResource {
         });
   }
 
-  /** With a {@code secret}, that one signs from now on; without, the one that there is. */
+  /**
+   * Creates or updates a destination. An existing signing secret is kept unless the body has one.
+   */
   @Put("/{destination}")
   @Needs(Permission.ROOT)
   CompletionStage<HttpResponse<byte[]>> put(
@@ -76,22 +80,23 @@ final class DestinationsResource {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           JsonFields fields = Requests.fields(body);
           String url = fields.text("url").orElse("");
           CompensationBody.checkUrl(fields, url);
           if (url.indexOf('?') >= 0) {
-            fields.fault("url", "must not have a query; it allows all below its path");
+            fields.fault("url", "must not have a query; a destination allows every URL"
+                                + " below its path");
           }
           Optional<String> secret = fields.text("secret");
           if (secret.filter(text -> !WebhookSecret.isSecret(text)).isPresent()) {
             fields.fault(
                 "secret",
-                "must be whsec_ and %d to %d bytes in base 64; leave it out to have one drawn"
+                "must be whsec_ and %d to %d bytes in Base64; omit it to have one generated"
                     .formatted(WebhookSecret.BYTES_MIN, WebhookSecret.BYTES_MAX));
           }
           Requests.check(fields);
-          return told(
+          return respond(
               exchange,
               destinations()
                   .put(
@@ -109,9 +114,9 @@ final class DestinationsResource {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           Requests.check(Requests.fields(body));
-          return told(
+          return respond(
               exchange, destinations().rotate(exchange.context(), Requests.namespace(destination)));
         });
   }
@@ -123,11 +128,11 @@ final class DestinationsResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           NamespaceName deleted =
-              answers.granted(
+              responses.granted(
                   destinations().delete(exchange.context(), Requests.namespace(destination)));
-          return answers.json(
+          return responses.json(
               exchange,
               json -> {
                 json.writeStringField("name", deleted.value());
@@ -136,10 +141,10 @@ final class DestinationsResource {
         });
   }
 
-  private HttpResponse<byte[]> told(Exchange exchange, Answer<Destinations.Put> answer)
+  private HttpResponse<byte[]> respond(Exchange exchange, Answer<Destinations.Put> result)
       throws RefusedException {
-    Destinations.Put put = answers.granted(answer);
-    return answers.json(
+    Destinations.Put put = responses.granted(result);
+    return responses.json(
         exchange,
         put.created() ? HttpStatus.CREATED : HttpStatus.OK,
         json -> {

@@ -2,15 +2,23 @@ package io.tidemark.http.resource;
 
 import java.util.Map;
 
-/** Port: what a process tells of itself to whoever looks for a fault. Nothing in it is a secret. */
+/**
+ * Provides troubleshooting information about the process. None of it contains secrets.
+ */
 public interface Diagnostics {
 
-  /** What the node runs with, by the settings' names in the file; secrets are hidden. */
+  /**
+   * Returns the effective settings by their names in the configuration file, with secrets redacted.
+   */
   Map<String, String> configuration();
 
-  /** What every platform thread does. Bounded. */
+  /**
+   * Returns a size-limited dump of all platform threads.
+   */
   String threads();
 
-  /** The last lines of the log, the oldest first. Bounded. */
+  /**
+   * Returns a size-limited tail of the log, oldest line first.
+   */
   String log();
 }

@@ -28,12 +28,12 @@ final class DutyResource {
 
   private final Services services;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  DutyResource(Services services, Exchanges exchanges, Answers answers) {
+  DutyResource(Services services, Exchanges exchanges, Answers responses) {
     this.services = services;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Post("/drain")
@@ -50,15 +50,15 @@ final class DutyResource {
 
   private HttpResponse<byte[]> change(Exchange exchange, String name, boolean drained, byte[] body)
       throws RefusedException {
-    answers.negotiated(exchange, List.of(Answers.JSON));
+    responses.negotiated(exchange, List.of(Answers.JSON));
     NodeName member = Requests.member(name);
     JsonFields fields = Requests.fields(body);
     boolean force = drained && fields.flag("force");
     Requests.check(fields);
     DutyChange change =
-        answers.granted(
+        responses.granted(
             services.open().operations().drain(exchange.context(), member, drained, force));
-    return answers.json(
+    return responses.json(
         exchange,
         json -> {
           json.writeStringField("node", change.member().value());

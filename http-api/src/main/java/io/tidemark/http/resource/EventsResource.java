@@ -25,7 +25,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** {@code /v1/events}: what people and programs have changed. */
+/**
+ * {@code /v1/events}: the audit log.
+ */
 @Controller(value = "/v1/events", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class EventsResource {
 
@@ -33,25 +35,29 @@ final class EventsResource {
   private static final String LINES = "application/x-ndjson";
   private static final String STREAM = "text/event-stream";
 
-  /** Says where to go on; a browser that connects again sends it back. */
+  /**
+   * The position to resume from. A browser sends it back when it reconnects.
+   */
   private static final String LAST_EVENT = "Last-Event-ID";
 
   /** A header, because existing readers take every line of the body for an event or a gap. */
   private static final String SCOPE = "Tidemark-Scope";
 
-  /** Whoever reads a stream connects again and again; nothing is missed in between. */
+  /**
+   * A stream is a series of long polls. The client reconnects each time and misses no events.
+   */
   private static final Duration STREAM_WAIT = Duration.ofSeconds(30);
 
-  private static final String AGAIN = "retry: 100\n\n";
+  private static final String RETRY_FIELD = "retry: 100\n\n";
 
   private final Services services;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  EventsResource(Services services, Exchanges exchanges, Answers answers) {
+  EventsResource(Services services, Exchanges exchanges, Answers responses) {
     this.services = services;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Get
@@ -61,9 +67,9 @@ final class EventsResource {
   }
 
   private HttpResponse<byte[]> get(Exchange exchange) throws RefusedException {
-    boolean stream = answers.negotiated(exchange, List.of(LINES, STREAM)).equals(STREAM);
+    boolean stream = responses.negotiated(exchange, List.of(LINES, STREAM)).equals(STREAM);
     Optional<String> after = exchange.parameter("after");
-    Optional<String> known =
+    Optional<String> cursor =
         Optional.ofNullable(exchange.request().getHeaders().get(LAST_EVENT))
             .or(() -> after)
             .filter(text -> !text.isEmpty());
@@ -71,7 +77,7 @@ final class EventsResource {
         Requests.wait(exchange, Events.WAIT_MAX).orElse(stream ? STREAM_WAIT : Duration.ZERO);
     int limit = Requests.pageSize(exchange, LIMIT_DEFAULT, Events.PAGE_MAX);
     Page page =
-        answers.granted(services.open().events().after(exchange.context(), known, limit, wait));
+        responses.granted(services.open().events().after(exchange.context(), cursor, limit, wait));
     return answers
         .text(
             exchange,
@@ -83,20 +89,20 @@ final class EventsResource {
 
   private static String lines(Page page) {
     StringBuilder text = new StringBuilder();
-    page.missing().ifPresent(missing -> text.append(told(missing)).append('\n'));
+    page.missing().ifPresent(missing -> text.append(notice(missing)).append('\n'));
     page.events().forEach(event -> text.append(event.line()).append('\n'));
     return text.toString();
   }
 
   private static String stream(Page page) {
-    StringBuilder text = new StringBuilder(AGAIN);
+    StringBuilder text = new StringBuilder(RETRY_FIELD);
     page.missing()
         .ifPresent(
             missing ->
                 text.append("event: ")
                     .append(missing.sort())
                     .append("\ndata: ")
-                    .append(told(missing))
+                    .append(notice(missing))
                     .append("\n\n"));
     for (Event event : page.events()) {
       text.append("id: ").append(event.id());
@@ -105,8 +111,10 @@ final class EventsResource {
     return text.append("id: ").append(page.last()).append("\n\n").toString();
   }
 
-  /** Ids have no characters that JSON would write otherwise. */
-  private static String told(Missing missing) {
+  /**
+   * Formats a notice of missing events. Event ids need no JSON escaping.
+   */
+  private static String notice(Missing missing) {
     return missing
         .common()
         .map(id -> ",\"common\":\"%s\"".formatted(id))
@@ -122,10 +130,10 @@ final class EventsResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, List.of(Answers.JSON));
+          responses.negotiated(exchange, List.of(Answers.JSON));
           String principal =
-              answers.granted(services.open().events().person(exchange.context(), name));
-          return answers.json(
+              responses.granted(services.open().events().person(exchange.context(), name));
+          return responses.json(
               exchange,
               json -> {
                 json.writeStringField("name", name);
@@ -140,11 +148,11 @@ final class EventsResource {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          answers.negotiated(exchange, List.of(Answers.JSON));
+          responses.negotiated(exchange, List.of(Answers.JSON));
           Requests.check(Requests.fields(body));
           boolean erased =
-              answers.granted(services.open().events().erase(exchange.context(), name));
-          return answers.json(exchange, json -> json.writeBooleanField("erased", erased));
+              responses.granted(services.open().events().erase(exchange.context(), name));
+          return responses.json(exchange, json -> json.writeBooleanField("erased", erased));
         });
   }
 
@@ -154,14 +162,14 @@ final class EventsResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, List.of(Answers.JSON));
+          responses.negotiated(exchange, List.of(Answers.JSON));
           Checkpoint checkpoint =
-              answers.granted(
+              responses.granted(
                   services
                       .open()
                       .events()
                       .checkpoint(exchange.context(), exchange.parameter("event")));
-          return answers.json(
+          return responses.json(
               exchange,
               json -> {
                 json.writeStringField("event", checkpoint.event());

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Reads what a rule says of the look of its IDs: {@code rendering}, {@code prefix}, {@code layout}.
+ * Parses the fields of a rule that set the ID format: {@code rendering}, {@code prefix} and {@code layout}.
  */
 final class FormReading {
 
@@ -27,16 +27,18 @@ final class FormReading {
     this.fields = fields;
   }
 
-  /** The form of a rule; fields of other kinds are faults. */
+  /**
+   * Parses the format for a kind, and rejects the fields of other kinds.
+   */
   static Form form(Kind kind, JsonFields fields) {
     return new FormReading(kind, fields).form();
   }
 
   private Form form() {
-    Form usual = Form.standardOf(kind);
+    Form defaults = Form.standardOf(kind);
     Form form =
-        switch (usual) {
-          case Form.Fixed _ -> usual;
+        switch (defaults) {
+          case Form.Fixed _ -> defaults;
           case Form.Rendered(UuidRendering rendering) ->
               new Form.Rendered(
                   RuleReading.constant(fields, "rendering", UuidRendering.class, rendering));
@@ -52,23 +54,27 @@ final class FormReading {
     return form;
   }
 
-  /** Required, although TypeID allows an empty one: it can never be changed. */
+  /**
+   * Parses the prefix. TypeID allows an empty one, but it must be explicit because it is immutable.
+   */
   private String prefix() {
     if (!fields.has("prefix")) {
-      fields.fault("prefix", "is required, because it can never change; \"\" stands for none");
+      fields.fault("prefix", "is required, because it can never change; \"\" means no prefix");
     }
     return fields.text("prefix").orElse("");
   }
 
-  /** What is left out is as in the preset or, without one, as usual. */
-  private static SnowflakeRule layout(JsonFields given, SnowflakeRule usual) {
+  /**
+   * Parses a layout. Omitted fields come from the preset or, without one, from the kind's default.
+   */
+  private static SnowflakeRule layout(JsonFields given, SnowflakeRule defaults) {
     Optional<SnowflakePreset> preset = preset(given);
-    SnowflakeRule base = preset.map(p -> SnowflakeRule.of(p.layout())).orElse(usual);
+    SnowflakeRule base = preset.map(p -> SnowflakeRule.of(p.layout())).orElse(defaults);
     boolean needsEpoch = preset.filter(SnowflakePreset::needsEpoch).isPresent();
     if (needsEpoch && !given.has("epoch")) {
       given.fault("epoch", "is required with preset " + lifetime(preset.get()));
     }
-    SnowflakeRule asked =
+    SnowflakeRule requested =
         new SnowflakeRule(
             epoch(given, base.epochMillis()),
             number(given, "time_unit_millis", base.timeUnitMillis()),
@@ -76,16 +82,18 @@ final class FormReading {
             number(given, "worker_bits", base.workerBits()),
             number(given, "sequence_bits", base.sequenceBits()),
             RuleReading.constant(given, "order", FieldOrder.class, base.order()));
-    if (preset.isPresent() && !asked.equals(needsEpoch ? base.since(asked.epochMillis()) : base)) {
+    if (preset.isPresent() && !requested.equals(needsEpoch ? base.since(requested.epochMillis()) : base)) {
       given.fault(
           "preset",
-          "%s says otherwise than the fields beside it; leave it or them out"
+          "%s conflicts with the other layout fields; omit either the preset or those fields"
               .formatted(Requests.word(preset.get())));
     }
-    return asked;
+    return requested;
   }
 
-  /** Why the epoch of a preset's makers is of no use. */
+  /**
+   * Explains why a preset's original epoch is unusable.
+   */
   private static String lifetime(SnowflakePreset preset) {
     SnowflakeLayout layout = preset.layout();
     return "%s: its %d bits of time last %d days, and from its own epoch, %s, they ended at %s"
@@ -107,10 +115,10 @@ final class FormReading {
     return preset;
   }
 
-  private static long epoch(JsonFields given, long otherwise) {
+  private static long epoch(JsonFields given, long defaultValue) {
     Optional<Instant> epoch = given.time("epoch");
     if (epoch.isEmpty()) {
-      return otherwise;
+      return defaultValue;
     }
     try {
       long millis = epoch.get().toEpochMilli();
@@ -119,13 +127,13 @@ final class FormReading {
       }
       given.fault("epoch", "must not be finer than a millisecond");
     } catch (ArithmeticException e) {
-      given.fault("epoch", "is further away than 64 bits of milliseconds reach");
+      given.fault("epoch", "is outside the range of a 64-bit millisecond timestamp");
     }
-    return otherwise;
+    return defaultValue;
   }
 
-  private static int number(JsonFields given, String field, int otherwise) {
+  private static int number(JsonFields given, String field, int defaultValue) {
     OptionalLong number = given.integer(field, Integer.MIN_VALUE, Integer.MAX_VALUE);
-    return number.isPresent() ? (int) number.getAsLong() : otherwise;
+    return number.isPresent() ? (int) number.getAsLong() : defaultValue;
   }
 }

@@ -11,7 +11,9 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.OptionalLong;
 
-/** Writes what a rule says of the look of its IDs, and until when it has any. */
+/**
+ * Writes a rule's ID format, and the time when it runs out of IDs, as JSON.
+ */
 final class FormWriting {
 
   private FormWriting() {}

@@ -25,25 +25,29 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** {@code /v1/namespaces/{name}/gaps}: the numbers that no document has, and why. */
+/**
+ * {@code /v1/namespaces/{name}/gaps}: the numbers not assigned to any document, with the reasons.
+ */
 @Controller(value = "/v1/namespaces", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class GapsResource {
 
   private static final int LIMIT_DEFAULT = 1_000;
 
-  /** A file of more rows is none that people read. */
+  /**
+   * Limits a CSV file to a size that people can still review.
+   */
   private static final int CSV_PAGES_MAX = 10;
 
   private static final String CSV = "text/csv";
 
   private final Services services;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  GapsResource(Services services, Exchanges exchanges, Answers answers) {
+  GapsResource(Services services, Exchanges exchanges, Answers responses) {
     this.services = services;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Get("/{name}/gaps")
@@ -52,7 +56,7 @@ final class GapsResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          boolean csv = answers.negotiated(exchange, List.of(Answers.JSON, CSV)).equals(CSV);
+          boolean csv = responses.negotiated(exchange, List.of(Answers.JSON, CSV)).equals(CSV);
           NamespaceName namespace = Requests.namespace(name);
           Optional<String> period = exchange.parameter("period").filter(text -> !text.isEmpty());
           return csv ? csv(exchange, namespace, period) : json(exchange, namespace, period);
@@ -63,7 +67,7 @@ final class GapsResource {
       throws RefusedException {
     int limit = Requests.pageSize(exchange, LIMIT_DEFAULT, LIMIT_DEFAULT);
     Report report = report(exchange, name, period, limit, exchange.parameter("page_token"));
-    return answers.json(
+    return responses.json(
         exchange,
         json -> {
           json.writeStringField("name", name.value());
@@ -93,7 +97,9 @@ final class GapsResource {
     json.writeEndObject();
   }
 
-  /** All of it, or nothing: half a file is soon taken for a whole one. */
+  /**
+   * Returns all gaps or fails, because a partial file is easily mistaken for a complete one.
+   */
   private HttpResponse<byte[]> csv(Exchange exchange, NamespaceName name, Optional<String> period)
       throws RefusedException {
     for (String paging : List.of("limit", "page_token")) {
@@ -110,7 +116,7 @@ final class GapsResource {
       if (++pages > CSV_PAGES_MAX) {
         throw Refusal.of(
                 EdgeProblem.NOT_ACCEPTABLE,
-                "there are more than %d gaps, too many for one file; ask for pages of JSON"
+                "there are more than %d gaps, too many for one file; request JSON pages instead"
                     .formatted(CSV_PAGES_MAX * Gaps.PAGE_MAX))
             .asException();
       }
@@ -128,7 +134,7 @@ final class GapsResource {
       }
       next = report.nextPageToken();
     } while (next.isPresent());
-    return answers.text(exchange, CSV + "; charset=utf-8", csv.toString());
+    return responses.text(exchange, CSV + "; charset=utf-8", csv.toString());
   }
 
   private Report report(
@@ -138,7 +144,7 @@ final class GapsResource {
       int limit,
       Optional<String> pageToken)
       throws RefusedException {
-    return answers.granted(
+    return responses.granted(
         services.open().gaps().report(exchange.context(), name, period, limit, pageToken));
   }
 }

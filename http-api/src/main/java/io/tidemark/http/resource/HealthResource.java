@@ -14,43 +14,45 @@ import io.tidemark.node.service.ClusterObservation.Health;
 import io.tidemark.node.service.NodeServices;
 import java.util.function.Predicate;
 
-/** {@code GET /health}: JSON whatever the prober accepts, and a status that says it all. */
+/**
+ * {@code GET /health}: always returns JSON regardless of {@code Accept}. Probes only need the status.
+ */
 @Controller(value = "/health", consumes = MediaType.ALL, produces = MediaType.ALL)
 @ForAnyone
 final class HealthResource {
 
   private final NodeServices node;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  HealthResource(NodeServices node, Exchanges exchanges, Answers answers) {
+  HealthResource(NodeServices node, Exchanges exchanges, Answers responses) {
     this.node = node;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Get
   HttpResponse<byte[]> health(HttpRequest<?> request) {
-    return told(request, health -> health.live() && health.ready());
+    return respond(request, health -> health.live() && health.ready());
   }
 
   @Get("/liveness")
   HttpResponse<byte[]> liveness(HttpRequest<?> request) {
-    return told(request, Health::live);
+    return respond(request, Health::live);
   }
 
   @Get("/readiness")
   HttpResponse<byte[]> readiness(HttpRequest<?> request) {
-    return told(request, Health::ready);
+    return respond(request, Health::ready);
   }
 
-  private HttpResponse<byte[]> told(HttpRequest<?> request, Predicate<Health> isUp) {
+  private HttpResponse<byte[]> respond(HttpRequest<?> request, Predicate<Health> isUp) {
     return exchanges.now(
         request,
         exchange -> {
           Health health = node.health();
           boolean up = isUp.test(health);
-          return answers.json(
+          return responses.json(
               exchange,
               up ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE,
               json -> {

@@ -28,32 +28,36 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** {@code /v1/ids}: says what an ID tells. */
+/**
+ * {@code /v1/ids}: decodes IDs.
+ */
 @Controller(value = IdsResource.PATH, consumes = MediaType.ALL, produces = MediaType.ALL)
 final class IdsResource {
 
   static final String PATH = "/v1/ids";
 
-  /** No ID of any kind is longer. */
+  /**
+   * An upper bound on the length of IDs of every kind.
+   */
   private static final int ID_LENGTH_MAX = 256;
 
   private static final List<String> OFFERS = List.of(Answers.JSON);
 
   private final Services services;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  IdsResource(Services services, Exchanges exchanges, Answers answers) {
+  IdsResource(Services services, Exchanges exchanges, Answers responses) {
     this.services = services;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   /** Takes the rest of the path, because an ID may have slashes. */
   @Get("/{+id}")
   @Needs(Permission.READ)
   CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request) {
-    // The framework reads a plus in a path as a space, as if it stood in a form.
+    // Read the raw path, because Micronaut decodes a plus as a space, as in form data.
     String id = request.getUri().getPath().substring(PATH.length() + 1);
     return exchanges.blocking(
         request, exchange -> decoded(exchange, id, Requests.namespaceParameter(exchange)));
@@ -78,17 +82,17 @@ final class IdsResource {
 
   private HttpResponse<byte[]> decoded(
       Exchange exchange, String id, Optional<NamespaceName> namespace) throws RefusedException {
-    answers.negotiated(exchange, OFFERS);
+    responses.negotiated(exchange, OFFERS);
     if (id.length() > ID_LENGTH_MAX) {
-      String detail = "the ID has more than %d characters, so it is none".formatted(ID_LENGTH_MAX);
+      String detail = "the ID has more than %d characters, so it is not valid".formatted(ID_LENGTH_MAX);
       throw Refusal.of(Problem.refused(Problem.Code.ID_INVALID, detail)).asException();
     }
     if (namespace.isPresent()) {
       services.require(exchange, Permission.READ, namespace.get());
     }
     List<Reading> readings =
-        answers.granted(services.open().decoding().decode(exchange.context(), id, namespace));
-    return answers.json(
+        responses.granted(services.open().decoding().decode(exchange.context(), id, namespace));
+    return responses.json(
         exchange,
         json -> {
           json.writeStringField("id", id);
@@ -107,7 +111,9 @@ final class IdsResource {
         });
   }
 
-  /** What a kind does not carry, or the registry does not know, is left out. */
+  /**
+   * Writes one interpretation, omitting fields that neither the ID nor the registry provides.
+   */
   private static void write(JsonGenerator json, Reading reading) throws IOException {
     json.writeStringField("kind", Requests.word(reading.kind()));
     writeFindings(json, reading);

@@ -16,11 +16,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a key shall be.
- *
- * @param tenant whose it shall be; empty for the caller's own
- * @param idsPerSecond 0 for as many as there are
- * @param life empty for ever
+ * The request body that creates an API key.
+ * @param tenant the owner; empty for the caller's tenant
+ * @param idsPerSecond 0 for unlimited
+ * @param life empty if the key never expires
  */
 record KeyBody(
     Optional<TenantId> tenant,
@@ -47,7 +46,9 @@ record KeyBody(
     return new KeyBody(tenant, description, grants, networks, idsPerSecond, life);
   }
 
-  /** What somebody shall be allowed; notes a fault if it is nothing. */
+  /**
+   * Parses the grants, and records a field error if there are none.
+   */
   static Grants grants(JsonFields fields) {
     List<JsonFields> given = fields.objects("grants");
     if (given.isEmpty()) {
@@ -75,7 +76,7 @@ record KeyBody(
       } else {
         fields.fault(
             "namespaces",
-            "must be names of namespaces, or beginnings of names with a * behind them");
+            "must be namespace names, or name prefixes followed by *");
       }
     }
     if (patterns.isEmpty()) {
@@ -88,7 +89,7 @@ record KeyBody(
     if (role.isWhole() && !patterns.equals(List.of(NamePattern.ANY))) {
       fields.fault(
           "namespaces",
-          "can't be given with role %s, which is about the whole cluster".formatted(role.word()));
+          "can't be given with role %s, which applies to the whole cluster".formatted(role.word()));
       return Optional.empty();
     }
     return Optional.of(new Grant(role, patterns));

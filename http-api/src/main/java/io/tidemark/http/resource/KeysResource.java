@@ -28,7 +28,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** {@code /v1/keys}: the keys of a tenant. */
+/**
+ * {@code /v1/keys}: a tenant's API keys.
+ */
 @Controller(value = "/v1/keys", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class KeysResource {
 
@@ -38,12 +40,12 @@ final class KeysResource {
 
   private final Services services;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  KeysResource(Services services, Exchanges exchanges, Answers answers) {
+  KeysResource(Services services, Exchanges exchanges, Answers responses) {
     this.services = services;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Get
@@ -52,14 +54,14 @@ final class KeysResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           int limit = Requests.pageSize(exchange, PAGE_DEFAULT, PAGE_MAX);
           Optional<String> token = exchange.parameter("page_token");
           KeyId after = token.isEmpty() ? null : id(token.get());
           List<KeyRecord> keys =
-              answers.granted(services.open().access().keys(exchange.context(), after, limit + 1));
+              responses.granted(services.open().access().keys(exchange.context(), after, limit + 1));
           boolean more = keys.size() > limit;
-          return answers.json(
+          return responses.json(
               exchange,
               json -> {
                 json.writeArrayFieldStart("keys");
@@ -81,19 +83,19 @@ final class KeysResource {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          answers.negotiated(exchange, OFFERS);
-          KeyBody asked = KeyBody.read(body);
+          responses.negotiated(exchange, OFFERS);
+          KeyBody parsed = KeyBody.read(body);
           Issued issued =
-              answers.granted(
+              responses.granted(
                   access()
                       .createKey(
-                          services.into(exchange, asked.tenant()),
-                          asked.description(),
-                          asked.grants(),
-                          asked.networks(),
-                          asked.idsPerSecond(),
-                          asked.life()));
-          return answers.json(
+                          services.into(exchange, parsed.tenant()),
+                          parsed.description(),
+                          parsed.grants(),
+                          parsed.networks(),
+                          parsed.idsPerSecond(),
+                          parsed.life()));
+          return responses.json(
               exchange, HttpStatus.CREATED, json -> AccessWriting.write(json, issued));
         });
   }
@@ -104,9 +106,9 @@ final class KeysResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
-          KeyRecord key = answers.granted(access().key(exchange.context(), id(id)));
-          return answers.json(exchange, json -> AccessWriting.write(json, key));
+          responses.negotiated(exchange, OFFERS);
+          KeyRecord key = responses.granted(access().key(exchange.context(), id(id)));
+          return responses.json(exchange, json -> AccessWriting.write(json, key));
         });
   }
 
@@ -116,9 +118,9 @@ final class KeysResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
-          Changed<KeyId> revoked = answers.granted(access().revokeKey(exchange.context(), id(id)));
-          return answers.json(
+          responses.negotiated(exchange, OFFERS);
+          Changed<KeyId> revoked = responses.granted(access().revokeKey(exchange.context(), id(id)));
+          return responses.json(
               exchange,
               json -> {
                 json.writeStringField("id", revoked.value().value());
@@ -136,12 +138,12 @@ final class KeysResource {
 
   private HttpResponse<byte[]> rotate(Exchange exchange, String id, byte[] body)
       throws RefusedException {
-    answers.negotiated(exchange, OFFERS);
+    responses.negotiated(exchange, OFFERS);
     JsonFields fields = Requests.fields(body);
     Duration overlap = Requests.duration(fields, "overlap").orElse(Duration.ZERO);
     Requests.check(fields);
-    Issued issued = answers.granted(access().rotateKey(exchange.context(), id(id), overlap));
-    return answers.json(exchange, json -> AccessWriting.write(json, issued));
+    Issued issued = responses.granted(access().rotateKey(exchange.context(), id(id), overlap));
+    return responses.json(exchange, json -> AccessWriting.write(json, issued));
   }
 
   private AccessControl access() throws RefusedException {

@@ -31,12 +31,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** {@code /v1/leases} and {@code /v1/worker-pools}: what is somebody's for a while. */
+/**
+ * {@code /v1/leases} and {@code /v1/worker-pools}: leases on names and on worker numbers.
+ */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
 final class LeasesResource {
 
-  private static final Duration LIFE_DEFAULT = Duration.ofSeconds(30);
-  private static final Duration POOL_LIFE_DEFAULT = Duration.ofSeconds(60);
+  private static final Duration TTL_DEFAULT = Duration.ofSeconds(30);
+  private static final Duration POOL_TTL_DEFAULT = Duration.ofSeconds(60);
   private static final int BITS_DEFAULT = 10;
   private static final String POOLS = "/v1/worker-pools/";
   private static final String OF_POOL = "/leases/";
@@ -44,22 +46,24 @@ final class LeasesResource {
 
   private final Services services;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  LeasesResource(Services services, Exchanges exchanges, Answers answers) {
+  LeasesResource(Services services, Exchanges exchanges, Answers responses) {
     this.services = services;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
-  /** With {@code wait}, once it is not the holder's any more whose {@code token} is given. */
+  /**
+   * Returns the holder. With {@code wait}, blocks until the holder of {@code token} loses the lease.
+   */
   @Get("/v1/leases/{name}")
   @Needs(Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request, @PathVariable String name) {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           NamespaceName lease = Requests.namespace(name);
           Optional<Duration> wait = Requests.wait(exchange, Leases.WAIT_MAX);
           Held held =
@@ -75,7 +79,7 @@ final class LeasesResource {
                                       Problem.Code.LEASE_NOT_FOUND,
                                       "nobody holds lease %s".formatted(name)))
                               .asException());
-          return answers.json(exchange, json -> write(json, held));
+          return responses.json(exchange, json -> write(json, held));
         });
   }
 
@@ -85,16 +89,16 @@ final class LeasesResource {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           JsonFields fields = Requests.fields(body);
           String holder = fields.text("holder").orElse("");
           checkHolder(fields, "holder", holder);
-          Duration life = life(fields, LIFE_DEFAULT);
+          Duration ttl = ttl(fields, TTL_DEFAULT);
           Requests.check(fields);
           Held held =
-              answers.granted(
-                  leases().acquire(exchange.context(), Requests.namespace(name), holder, life));
-          return answers.json(exchange, json -> write(json, held));
+              responses.granted(
+                  leases().acquire(exchange.context(), Requests.namespace(name), holder, ttl));
+          return responses.json(exchange, json -> write(json, held));
         });
   }
 
@@ -104,43 +108,43 @@ final class LeasesResource {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           JsonFields fields = Requests.fields(body);
           Optional<String> inQuery = exchange.parameter("token");
           inQuery.ifPresent(text -> fields.addText("token", text));
           if (!fields.has("token")) {
-            fields.fault("token", "is required: the one that the holder got");
+            fields.fault("token", "is required: the holder's fencing token");
           }
           long token = fields.wideInteger("token", 0);
           Requests.check(fields);
           boolean released =
-              answers.granted(
+              responses.granted(
                   leases().release(exchange.context(), Requests.namespace(name), token));
-          return answers.json(exchange, json -> json.writeBooleanField("released", released));
+          return responses.json(exchange, json -> json.writeBooleanField("released", released));
         });
   }
 
   @Put(POOLS + "{name}" + OF_POOL + "{holder}")
   @Needs(Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> claim(HttpRequest<?> request, @PathVariable String name) {
-    // The framework reads a plus in a path as a space, as if it stood in a form.
+    // Read the raw path, because Micronaut decodes a plus as a space, as in form data.
     String path = request.getUri().getPath();
     String holder = path.substring(path.indexOf(OF_POOL, POOLS.length() + 1) + OF_POOL.length());
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           JsonFields fields = Requests.fields(body);
           int bits = (int) fields.integer("bits", 1, PoolRecord.BITS_MAX).orElse(BITS_DEFAULT);
-          Duration life = life(fields, POOL_LIFE_DEFAULT);
+          Duration ttl = ttl(fields, POOL_TTL_DEFAULT);
           checkHolder(fields, "holder", holder);
           Requests.check(fields);
           WorkerNumber number =
-              answers.granted(
+              responses.granted(
                   leases()
                       .claimNumber(
-                          exchange.context(), Requests.namespace(name), holder, bits, life));
-          return answers.json(
+                          exchange.context(), Requests.namespace(name), holder, bits, ttl));
+          return responses.json(
               exchange,
               json -> {
                 json.writeNumberField("worker", number.worker());
@@ -157,12 +161,12 @@ final class LeasesResource {
     json.writeNumberField("ttl_remaining_millis", held.left().toMillis());
   }
 
-  private static Duration life(JsonFields fields, Duration otherwise) {
-    Duration life = Requests.duration(fields, "ttl").orElse(otherwise);
-    if (life.toMillis() > LeaseCommand.TTL_MILLIS_MAX) {
+  private static Duration ttl(JsonFields fields, Duration defaultValue) {
+    Duration ttl = Requests.duration(fields, "ttl").orElse(defaultValue);
+    if (ttl.toMillis() > LeaseCommand.TTL_MILLIS_MAX) {
       fields.fault("ttl", "must not be longer than a day");
     }
-    return life;
+    return ttl;
   }
 
   private static void checkHolder(JsonFields fields, String field, String holder) {
@@ -170,14 +174,15 @@ final class LeasesResource {
       fields.fault(field, "must have 1 to %d characters".formatted(LeaseCommand.HOLDER_LENGTH_MAX));
     }
     if (holder.codePoints().anyMatch(Character::isISOControl)) {
-      fields.fault(field, "must not have control characters, such as tabs and ends of lines");
+      fields.fault(field, "must not have control characters, such as tabs and line breaks");
     }
   }
 
   private static long token(Exchange exchange) throws RefusedException {
     String text = exchange.parameter("token").orElse("");
     if (!text.matches("[0-9]{1,18}")) {
-      throw Refusal.invalid("token", "is required with wait: the one of the holder that you know")
+      throw Refusal.invalid("token", "is required with wait: the fencing token of the holder"
+                                     + " to watch")
           .asException();
     }
     return Long.parseLong(text);

@@ -26,7 +26,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
-/** {@code GET /logs}: what this node was asked lately, for people and programs. */
+/**
+ * {@code GET /logs}: this node's recent requests, as HTML or newline-delimited JSON.
+ */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
 final class LogsResource {
 
@@ -60,11 +62,11 @@ final class LogsResource {
       """;
 
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  LogsResource(Exchanges exchanges, Answers answers) {
+  LogsResource(Exchanges exchanges, Answers responses) {
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Get("/logs")
@@ -73,16 +75,16 @@ final class LogsResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          boolean page = answers.negotiated(exchange, List.of(LINES, PAGE)).equals(PAGE);
+          boolean page = responses.negotiated(exchange, List.of(LINES, PAGE)).equals(PAGE);
           int limit = Requests.pageSize(exchange, LIMIT_DEFAULT, 9_999);
-          List<Request> latest = RecentRequests.PROCESS.latest(wanted(exchange), limit);
+          List<Request> latest = RecentRequests.PROCESS.latest(filter(exchange), limit);
           StringBuilder text = new StringBuilder(page ? HEAD : "");
           latest.forEach(one -> text.append(page ? row(one) : line(one)));
-          return answers.text(exchange, (page ? PAGE : LINES) + "; charset=utf-8", text.toString());
+          return responses.text(exchange, (page ? PAGE : LINES) + "; charset=utf-8", text.toString());
         });
   }
 
-  private static Predicate<Request> wanted(Exchange exchange) throws RefusedException {
+  private static Predicate<Request> filter(Exchange exchange) throws RefusedException {
     String id = exchange.parameter("request_id").orElse("");
     String path = exchange.parameter("path").orElse("");
     String status = exchange.parameter("status").orElse("");
@@ -97,7 +99,9 @@ final class LogsResource {
             && !request.time().isBefore(since);
   }
 
-  /** A time, or how long ago. */
+  /**
+   * Parses a timestamp, or a duration before now.
+   */
   private static Instant since(String text) throws RefusedException {
     OptionalLong ago = DurationText.parse(text);
     if (text.isEmpty() || ago.isPresent()) {
@@ -127,7 +131,7 @@ final class LogsResource {
     try {
       return new JsonMapper().writeValueAsString(line) + "\n";
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("every text is JSON", e);
+      throw new IllegalStateException("could not serialize a request as JSON", e);
     }
   }
 

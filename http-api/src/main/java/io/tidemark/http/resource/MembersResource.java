@@ -26,7 +26,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Who belongs to the cluster. Every change may be made again, and is the same change then. */
+/**
+ * {@code /v1/cluster/members}: membership changes. Every change is idempotent.
+ */
 @Controller(value = "/v1/cluster/members", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class MembersResource {
 
@@ -37,12 +39,12 @@ final class MembersResource {
 
   private final Services services;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  MembersResource(Services services, Exchanges exchanges, Answers answers) {
+  MembersResource(Services services, Exchanges exchanges, Answers responses) {
     this.services = services;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Post
@@ -55,7 +57,7 @@ final class MembersResource {
           Optional<NodeName> name = name(fields, "name");
           Optional<HostPort> address = address(fields);
           if (address.isEmpty()) {
-            fields.fault(ADDRESS, "is missing, or no HOST:PORT");
+            fields.fault(ADDRESS, "is missing or not HOST:PORT");
           }
           Action action = action(fields);
           Requests.check(fields);
@@ -103,16 +105,16 @@ final class MembersResource {
       @Nullable HostPort address,
       @Nullable NodeName by)
       throws RefusedException {
-    answers.negotiated(exchange, OFFERS);
+    responses.negotiated(exchange, OFFERS);
     Changed changed =
-        answers.granted(
+        responses.granted(
             services
                 .open()
                 .membership()
                 .change(
                     exchange.context(),
                     new MemberChange(action, name, address, by, expected(exchange))));
-    return answers.json(
+    return responses.json(
         exchange,
         changed.done() ? HttpStatus.OK : HttpStatus.ACCEPTED,
         json -> {
@@ -126,7 +128,9 @@ final class MembersResource {
         });
   }
 
-  /** The configuration that the caller looked at, by the parameter of the query. */
+  /**
+   * Parses the configuration index that the change is conditional on.
+   */
   private static long expected(Exchange exchange) throws RefusedException {
     Optional<String> text = exchange.parameter(EXPECTED);
     if (text.isEmpty()) {
@@ -138,9 +142,9 @@ final class MembersResource {
         return index;
       }
     } catch (NumberFormatException e) {
-      // Said below.
+      // Reported below.
     }
-    throw Refusal.invalid(EXPECTED, "is not a log index; GET /v1/cluster tells it").asException();
+    throw Refusal.invalid(EXPECTED, "is not a log index; GET /v1/cluster returns the current one").asException();
   }
 
   private static NodeName named(String name) throws RefusedException {
@@ -159,7 +163,9 @@ final class MembersResource {
     return text.map(NodeName::new);
   }
 
-  /** As what a node is added. */
+  /**
+   * Returns the action for the requested role.
+   */
   private static Action action(JsonFields fields) {
     String role = fields.text("role").orElse("voter");
     if (!role.equals("voter") && !role.equals("listener")) {

@@ -21,15 +21,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a body asks a namespace to be.
- *
- * @param neverIssued whether the caller vouches that no cluster ever issued under the name
+ * The request body that defines a namespace.
+ * @param neverIssued whether the caller confirms that no cluster ever issued IDs under the name
  */
 record NamespaceBody(NamespaceRule rule, boolean neverIssued) {
 
   private static final int LENGTH_GUESS = 512;
 
-  /** A whole rule; what it leaves out takes its default. */
+  /**
+   * Parses a complete rule. Omitted fields take their defaults.
+   */
   static NamespaceBody whole(NamespaceName name, JsonFields fields) throws RefusedException {
     boolean neverIssued = fields.flag("never_issued");
     NamespaceRule rule = RuleReading.rule(name, fields);
@@ -41,8 +42,7 @@ record NamespaceBody(NamespaceRule rule, boolean neverIssued) {
   }
 
   /**
-   * A whole rule that names no kind: right for a new name, and for one that has the default kind
-   * already. It never changes the kind of what is there.
+   * Parses a complete rule that has no kind. That is valid only for a new namespace or one of the default kind, so that it never changes an existing namespace's kind.
    */
   static NamespaceBody withoutKind(
       NamespaceName name, Optional<NamespaceRecord> stored, JsonFields fields)
@@ -58,13 +58,15 @@ record NamespaceBody(NamespaceRule rule, boolean neverIssued) {
     return whole(name, fields);
   }
 
-  /** The stored rule, with the fields of a JSON merge patch changed and all others kept. */
+  /**
+   * Applies a JSON merge patch to the stored rule.
+   */
   static NamespaceBody patched(NamespaceRecord stored, byte[] patch) throws RefusedException {
     NamespaceName name = stored.name();
     String kind = Requests.word(stored.rule().kind());
-    JsonFields asked = Requests.fields(patch);
-    JsonFields merged = merged(stored.rule(), asked, patch);
-    if (!merged.has("kind") || asked.text("kind").filter(word -> !word.equals(kind)).isPresent()) {
+    JsonFields requested = Requests.fields(patch);
+    JsonFields merged = merged(stored.rule(), requested, patch);
+    if (!merged.has("kind") || requested.text("kind").filter(word -> !word.equals(kind)).isPresent()) {
       throw invalid(
           name,
           "kind",
@@ -74,31 +76,30 @@ record NamespaceBody(NamespaceRule rule, boolean neverIssued) {
     return whole(name, merged);
   }
 
-  private static JsonFields merged(NamespaceRule rule, JsonFields asked, byte[] patch)
+  private static JsonFields merged(NamespaceRule rule, JsonFields requested, byte[] patch)
       throws RefusedException {
     byte[] before =
         JsonWriting.object(LENGTH_GUESS, json -> NamespaceWriting.writeRule(json, rule));
     try {
-      return MergePatch.merged(before, givingWay(rule, asked), patch);
+      return MergePatch.merged(before, droppedFields(rule, requested), patch);
     } catch (MalformedJsonException e) {
       throw Refusal.of(EdgeProblem.REQUEST_MALFORMED, e.reason()).asException();
     }
   }
 
   /**
-   * What is written of a rule but not merged: what is computed, and a range size that is as usual
-   * and would contradict the other one that is given.
+   * Returns the stored fields to drop before merging: computed ones, and a range size still at its default, which could conflict with the other range size in the patch.
    */
-  private static Set<String> givingWay(NamespaceRule rule, JsonFields asked) {
+  private static Set<String> droppedFields(NamespaceRule rule, JsonFields requested) {
     Set<String> without = new HashSet<>(Set.of("exhausted_at"));
     SequenceRule sequence = rule.sequence();
     if (sequence != null
-        && asked.has("range_size_max")
+        && requested.has("range_size_max")
         && sequence.rangeSizeMin() == SequenceRule.DEFAULT.rangeSizeMin()) {
       without.add("range_size_min");
     }
     if (sequence != null
-        && asked.has("range_size_min")
+        && requested.has("range_size_min")
         && sequence.rangeSizeMax() == SequenceRule.DEFAULT.rangeSizeMax()) {
       without.add("range_size_max");
     }

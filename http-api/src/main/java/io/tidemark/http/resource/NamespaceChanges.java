@@ -16,10 +16,14 @@ import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.Problem;
 import java.util.Optional;
 
-/** Changes namespaces on the caller's conditions, and by what is stored of them. */
+/**
+ * Applies conditional and read-modify-write changes to namespaces.
+ */
 final class NamespaceChanges {
 
-  /** How often a change that was made out of the stored rule is made anew out of a later one. */
+  /**
+   * The maximum number of attempts of a read-modify-write change.
+   */
   private static final int ATTEMPTS_MAX = 5;
 
   private final Namespaces node;
@@ -28,69 +32,67 @@ final class NamespaceChanges {
     this.node = node;
   }
 
-  /** Makes what a namespace shall be out of what it is. */
+  /**
+   * Computes the new definition of a namespace from the stored one.
+   */
   @FunctionalInterface
   interface Revision {
     /**
-     * What to store. Asked again if another change came first.
-     *
+     * Returns the definition to store. Called again after a concurrent change.
      * @param stored the namespace, if it exists
      */
     NamespaceBody of(Optional<NamespaceRecord> stored) throws RefusedException;
   }
 
   /**
-   * Reads a namespace, and changes it only if it is still as it was read: no change that was made
-   * in between is lost.
+   * Updates a namespace with compare-and-set, so that no concurrent change is lost.
    */
   Answer<Change> revise(Exchange exchange, NamespaceName name, Revision revision)
       throws RefusedException {
-    Preconditions asked = asked(exchange);
+    Preconditions conditions = conditions(exchange);
     for (int attempt = 1; ; attempt++) {
       Optional<NamespaceRecord> stored = stored(exchange, name);
-      requireMet(asked, name, stored);
+      requireMet(conditions, name, stored);
       NamespaceBody body = revision.of(stored);
       Precondition unchanged =
           stored.isPresent()
               ? new Precondition.AtGeneration(stored.get().generation())
               : new Precondition.Absent();
-      Answer<Change> answer =
+      Answer<Change> result =
           node.put(exchange.context(), name, body.rule(), unchanged, body.neverIssued());
-      if (!isOvertaken(answer) || attempt == ATTEMPTS_MAX) {
-        return answer;
+      if (!isConflict(result) || attempt == ATTEMPTS_MAX) {
+        return result;
       }
     }
   }
 
   /**
-   * The condition of a change. Of several generations that would do, the one that the namespace is
-   * at is named, so that the change is still decided by a compare-and-set: if the namespace changes
-   * after it was read here, the change is refused.
+   * Returns the precondition of a change. If the request accepts several generations, this picks the current one, so that the change remains a compare-and-set and fails if the namespace changes after this read.
    */
   Precondition precondition(Exchange exchange, NamespaceName name) throws RefusedException {
-    Preconditions asked = asked(exchange);
-    return switch (asked) {
+    Preconditions conditions = conditions(exchange);
+    return switch (conditions) {
       case Preconditions.One(Precondition precondition) -> precondition;
       case Preconditions.OneOf _ -> {
         Optional<NamespaceRecord> stored = stored(exchange, name);
-        requireMet(asked, name, stored);
+        requireMet(conditions, name, stored);
         yield new Precondition.AtGeneration(stored.orElseThrow().generation());
       }
     };
   }
 
-  private static Preconditions asked(Exchange exchange) throws RefusedException {
+  private static Preconditions conditions(Exchange exchange) throws RefusedException {
     HttpHeaders headers = exchange.request().getHeaders();
     return Preconditions.parse(
         headers.getAll(HttpHeaders.IF_MATCH), headers.getAll(HttpHeaders.IF_NONE_MATCH));
   }
 
   private static void requireMet(
-      Preconditions asked, NamespaceName name, Optional<NamespaceRecord> stored)
+      Preconditions conditions, NamespaceName name, Optional<NamespaceRecord> stored)
       throws RefusedException {
     long generation = stored.map(NamespaceRecord::generation).orElse(0L);
     boolean met =
-        switch (asked) {
+        switch (conditions) {
           case Preconditions.One(Precondition.None _) -> true;
           case Preconditions.One(Precondition.Absent _) -> stored.isEmpty();
           case Preconditions.One(Precondition.Present _) -> stored.isPresent();
@@ -107,8 +109,8 @@ final class NamespaceChanges {
 
   private Optional<NamespaceRecord> stored(Exchange exchange, NamespaceName name)
       throws RefusedException {
-    Answer<Listed> answer = node.get(exchange.context(), name, Consistency.LINEARIZABLE);
-    return switch (answer) {
+    Answer<Listed> result = node.get(exchange.context(), name, Consistency.LINEARIZABLE);
+    return switch (result) {
       case Answer.Granted<Listed>(Listed listed) -> Optional.of(listed.namespace());
       case Answer.Denied<Listed>(Problem problem)
           when problem.code() == Problem.Code.NAMESPACE_NOT_FOUND ->
@@ -117,8 +119,8 @@ final class NamespaceChanges {
     };
   }
 
-  private static boolean isOvertaken(Answer<Change> answer) {
-    return answer instanceof Answer.Denied<Change>(Problem problem)
+  private static boolean isConflict(Answer<Change> result) {
+    return result instanceof Answer.Denied<Change>(Problem problem)
         && problem.code() == Problem.Code.PRECONDITION_FAILED
         && problem.effect() == Problem.Effect.REFUSED;
   }

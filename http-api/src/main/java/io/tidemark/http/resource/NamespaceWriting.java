@@ -15,12 +15,16 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
 
-/** Writes namespaces. Values of a number line are strings, as everywhere. */
+/**
+ * Writes namespaces as JSON. Sequence values are strings, as everywhere in the API.
+ */
 final class NamespaceWriting {
 
   private NamespaceWriting() {}
 
-  /** The fields of a namespace and where its line stands. */
+  /**
+   * Writes a namespace and the status of its number line.
+   */
   static void write(JsonGenerator json, Listed listed) throws IOException {
     write(json, listed.namespace());
     if (listed.highWaterMark().isPresent()) {
@@ -36,7 +40,9 @@ final class NamespaceWriting {
     }
   }
 
-  /** The fields of a namespace. */
+  /**
+   * Writes a namespace.
+   */
   static void write(JsonGenerator json, NamespaceRecord namespace) throws IOException {
     json.writeStringField("name", namespace.name().value());
     json.writeNumberField("generation", namespace.generation());
@@ -50,7 +56,9 @@ final class NamespaceWriting {
     }
   }
 
-  /** All of a rule: a change of some of its fields is made out of what is written here. */
+  /**
+   * Writes every field of a rule. {@code PATCH} merges into this output, so it must be complete.
+   */
   static void writeRule(JsonGenerator json, NamespaceRule rule) throws IOException {
     json.writeStringField("kind", Requests.word(rule.kind()));
     SequenceRule sequence = rule.sequence();
@@ -88,7 +96,9 @@ final class NamespaceWriting {
     }
   }
 
-  /** How far a change is in force. */
+  /**
+   * Writes which nodes have applied a change and which may still use the previous rule.
+   */
   static void writeForce(JsonGenerator json, Change change) throws IOException {
     json.writeArrayFieldStart("in_force_on");
     for (NodeName node : change.inForceOn()) {
@@ -106,7 +116,9 @@ final class NamespaceWriting {
     json.writeEndArray();
   }
 
-  /** A value of a number line. */
+  /**
+   * Writes a sequence value as a string.
+   */
   static void writeValue(JsonGenerator json, String field, long value) throws IOException {
     json.writeStringField(field, Long.toString(value));
   }

@@ -48,12 +48,12 @@ final class NamespacesResource {
 
   private final Services services;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  NamespacesResource(Services services, Exchanges exchanges, Answers answers) {
+  NamespacesResource(Services services, Exchanges exchanges, Answers responses) {
     this.services = services;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Get
@@ -62,18 +62,18 @@ final class NamespacesResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           Consistency consistency = Requests.consistency(exchange);
           int limit = Requests.pageSize(exchange, LIMIT_DEFAULT, Namespaces.PAGE_MAX);
           Page page =
-              answers.granted(
+              responses.granted(
                   namespaces()
                       .list(
                           exchange.context(),
                           limit,
                           exchange.parameter("page_token"),
                           consistency));
-          return answers.json(
+          return responses.json(
               exchange,
               json -> {
                 json.writeArrayFieldStart("namespaces");
@@ -94,14 +94,14 @@ final class NamespacesResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           Consistency consistency = Requests.consistency(exchange);
           Listed listed =
-              answers.granted(
+              responses.granted(
                   namespaces().get(exchange.context(), Requests.namespace(name), consistency));
           return tagged(
               listed.namespace(),
-              answers.json(exchange, json -> NamespaceWriting.write(json, listed)));
+              responses.json(exchange, json -> NamespaceWriting.write(json, listed)));
         });
   }
 
@@ -113,7 +113,7 @@ final class NamespacesResource {
 
   private HttpResponse<byte[]> put(Exchange exchange, String path, byte[] body)
       throws RefusedException {
-    answers.negotiated(exchange, OFFERS);
+    responses.negotiated(exchange, OFFERS);
     NamespaceName name = Requests.namespace(path);
     JsonFields fields = Requests.fields(body);
     if (!fields.has("kind")) {
@@ -125,15 +125,17 @@ final class NamespacesResource {
                   name,
                   stored -> NamespaceBody.withoutKind(name, stored, Requests.fields(body))));
     }
-    NamespaceBody asked = NamespaceBody.whole(name, fields);
+    NamespaceBody parsed = NamespaceBody.whole(name, fields);
     Precondition precondition = changes().precondition(exchange, name);
     return changed(
         exchange,
         namespaces()
-            .put(exchange.context(), name, asked.rule(), precondition, asked.neverIssued()));
+            .put(exchange.context(), name, parsed.rule(), precondition, parsed.neverIssued()));
   }
 
-  /** A JSON merge patch (RFC 7396) of the rule. */
+  /**
+   * Applies a JSON merge patch (RFC 7396) to the rule.
+   */
   @Patch("/{name}")
   @Needs(Permission.MANAGE)
   CompletionStage<HttpResponse<byte[]>> patch(HttpRequest<?> request, String name) {
@@ -142,7 +144,7 @@ final class NamespacesResource {
 
   private HttpResponse<byte[]> patch(Exchange exchange, String path, byte[] body)
       throws RefusedException {
-    answers.negotiated(exchange, OFFERS);
+    responses.negotiated(exchange, OFFERS);
     NamespaceName name = Requests.namespace(path);
     return changed(
         exchange,
@@ -162,12 +164,12 @@ final class NamespacesResource {
                 }));
   }
 
-  private HttpResponse<byte[]> changed(Exchange exchange, Answer<Change> answer)
+  private HttpResponse<byte[]> changed(Exchange exchange, Answer<Change> result)
       throws RefusedException {
-    Change change = answers.granted(answer);
+    Change change = responses.granted(result);
     return tagged(
         change.namespace(),
-        answers.json(
+        responses.json(
             exchange,
             change.created() ? HttpStatus.CREATED : HttpStatus.OK,
             json -> {
@@ -182,12 +184,12 @@ final class NamespacesResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           NamespaceName namespace = Requests.namespace(name);
           Precondition precondition = changes().precondition(exchange, namespace);
           Change change =
-              answers.granted(namespaces().delete(exchange.context(), namespace, precondition));
-          return answers.json(
+              responses.granted(namespaces().delete(exchange.context(), namespace, precondition));
+          return responses.json(
               exchange,
               json -> {
                 json.writeStringField("name", namespace.value());
@@ -205,11 +207,11 @@ final class NamespacesResource {
 
   private HttpResponse<byte[]> raise(Exchange exchange, String path, byte[] body)
       throws RefusedException {
-    answers.negotiated(exchange, OFFERS);
+    responses.negotiated(exchange, OFFERS);
     NamespaceName name = Requests.namespace(path);
     JsonFields fields = Requests.fields(body);
     if (!fields.has("to")) {
-      fields.fault("to", "is required: the value that the mark shall rise to");
+      fields.fault("to", "is required: the new high-water mark");
     }
     long to = fields.wideInteger("to", 0);
     if (to < 0) {
@@ -220,11 +222,11 @@ final class NamespacesResource {
     Repetition.ByKey key =
         IdempotencyKey.of(exchange.request().getHeaders().getAll(IdempotencyKey.NAME));
     Raised raised =
-        answers.granted(
+        responses.granted(
             namespaces()
                 .raise(exchange.context(), name, period, to, key == null ? null : key.key()));
     MutableHttpResponse<byte[]> response =
-        answers.json(
+        responses.json(
             exchange,
             json -> {
               json.writeStringField("name", name.value());
@@ -237,7 +239,9 @@ final class NamespacesResource {
     return raised.again() ? response.header(IdempotencyKey.REPLAYED.toString(), "true") : response;
   }
 
-  /** A body with any field is a rule to go by; an empty one asks for the namespace's own. */
+  /**
+   * Previews the rule in the body, or the namespace's own rule if the body has no fields.
+   */
   @Post("/{name}/preview")
   @Needs(Permission.READ)
   CompletionStage<HttpResponse<byte[]>> preview(HttpRequest<?> request, String name) {
@@ -246,21 +250,21 @@ final class NamespacesResource {
 
   private HttpResponse<byte[]> preview(Exchange exchange, String path, byte[] body)
       throws RefusedException {
-    answers.negotiated(exchange, OFFERS);
+    responses.negotiated(exchange, OFFERS);
     NamespaceName name = Requests.namespace(path);
     JsonFields fields = Requests.fields(body);
-    Optional<NamespaceBody> asked =
+    Optional<NamespaceBody> parsed =
         fields.isEmpty() ? Optional.empty() : Optional.of(NamespaceBody.whole(name, fields));
     Requests.check(fields);
     Preview preview =
-        answers.granted(
+        responses.granted(
             namespaces()
                 .preview(
                     exchange.context(),
                     name,
-                    asked.map(NamespaceBody::rule),
-                    asked.map(NamespaceBody::neverIssued).orElse(false)));
-    return answers.json(
+                    parsed.map(NamespaceBody::rule),
+                    parsed.map(NamespaceBody::neverIssued).orElse(false)));
+    return responses.json(
         exchange,
         json -> {
           json.writeStringField("name", name.value());

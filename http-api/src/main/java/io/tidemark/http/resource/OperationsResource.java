@@ -23,7 +23,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** What operators do with the cluster. */
+/**
+ * {@code /v1/cluster}: no-op commits and leadership transfer.
+ */
 @Controller(value = "/v1/cluster", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class OperationsResource {
 
@@ -31,12 +33,12 @@ final class OperationsResource {
 
   private final Services services;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  OperationsResource(Services services, Exchanges exchanges, Answers answers) {
+  OperationsResource(Services services, Exchanges exchanges, Answers responses) {
     this.services = services;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Post("/commit")
@@ -46,10 +48,10 @@ final class OperationsResource {
   }
 
   private HttpResponse<byte[]> commit(Exchange exchange, byte[] body) throws RefusedException {
-    answers.negotiated(exchange, OFFERS);
+    responses.negotiated(exchange, OFFERS);
     Requests.check(Requests.fields(body));
-    Commit commit = answers.granted(services.open().operations().commit(exchange.context()));
-    return answers.json(
+    Commit commit = responses.granted(services.open().operations().commit(exchange.context()));
+    return responses.json(
         exchange,
         json -> {
           json.writeNumberField("term", commit.position().term());
@@ -68,7 +70,7 @@ final class OperationsResource {
 
   private HttpResponse<byte[]> transferLeader(Exchange exchange, byte[] body)
       throws RefusedException {
-    answers.negotiated(exchange, OFFERS);
+    responses.negotiated(exchange, OFFERS);
     JsonFields fields = Requests.fields(body);
     Optional<String> to = fields.text("to");
     if (to.isPresent() && !NodeName.isValid(to.get())) {
@@ -76,12 +78,12 @@ final class OperationsResource {
     }
     Requests.check(fields);
     Transfer transfer =
-        answers.granted(
+        responses.granted(
             services
                 .open()
                 .operations()
                 .transferLeadership(exchange.context(), to.map(NodeName::new)));
-    return answers.json(
+    return responses.json(
         exchange,
         json -> {
           json.writeStringField("from", valueOf(transfer.from()));

@@ -13,7 +13,9 @@ import io.tidemark.http.edge.Needs;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** {@code GET /metrics} and {@code GET /version}: this process, whatever its cluster does. */
+/**
+ * {@code GET /metrics} and {@code GET /version}, which work regardless of the cluster's state.
+ */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
 final class ProcessResource {
 
@@ -23,22 +25,24 @@ final class ProcessResource {
   private final PrometheusMeterRegistry registry;
   private final Release release;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
   ProcessResource(
-      PrometheusMeterRegistry registry, Release release, Exchanges exchanges, Answers answers) {
+      PrometheusMeterRegistry registry, Release release, Exchanges exchanges, Answers responses) {
     this.registry = registry;
     this.release = release;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
-  /** Gauges may take their time to look, so not on the event loop. */
+  /**
+   * Gauges can be slow to read, so this runs off the event loop.
+   */
   @Get("/metrics")
   @Needs(Permission.MONITOR)
   CompletionStage<HttpResponse<byte[]>> metrics(HttpRequest<?> request) {
     return exchanges.blocking(
-        request, exchange -> answers.text(exchange, EXPOSITION, registry.scrape(EXPOSITION)));
+        request, exchange -> responses.text(exchange, EXPOSITION, registry.scrape(EXPOSITION)));
   }
 
   @Get("/version")
@@ -47,8 +51,8 @@ final class ProcessResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, List.of(Answers.JSON));
-          return answers.json(
+          responses.negotiated(exchange, List.of(Answers.JSON));
+          return responses.json(
               exchange,
               json -> {
                 json.writeStringField("version", release.version());

@@ -24,12 +24,12 @@ final class RefsResource {
 
   private final Services services;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  RefsResource(Services services, Exchanges exchanges, Answers answers) {
+  RefsResource(Services services, Exchanges exchanges, Answers responses) {
     this.services = services;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   /** A reference may have slashes. */
@@ -40,14 +40,14 @@ final class RefsResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, List.of(Answers.JSON));
+          responses.negotiated(exchange, List.of(Answers.JSON));
           Document document =
-              answers.granted(
+              responses.granted(
                   services
                       .open()
                       .documents()
                       .find(exchange.context(), Requests.namespace(name), ref));
-          return answers.json(
+          return responses.json(
               exchange,
               json -> {
                 json.writeStringField("ref", document.ref());
@@ -66,19 +66,21 @@ final class RefsResource {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          answers.negotiated(exchange, List.of(Answers.JSON));
+          responses.negotiated(exchange, List.of(Answers.JSON));
           Requests.check(Requests.fields(body));
           boolean erased =
-              answers.granted(
+              responses.granted(
                   services
                       .open()
                       .documents()
                       .erase(exchange.context(), Requests.namespace(name), ref));
-          return answers.json(exchange, json -> json.writeBooleanField("erased", erased));
+          return responses.json(exchange, json -> json.writeBooleanField("erased", erased));
         });
   }
 
-  /** The framework reads a plus in a path as a space, as if it stood in a form. */
+  /**
+   * Reads the raw path, because Micronaut decodes a plus as a space, as in form data.
+   */
   private static String refOf(HttpRequest<?> request) {
     String path = request.getUri().getPath();
     return path.substring(path.indexOf(REFS) + REFS.length());

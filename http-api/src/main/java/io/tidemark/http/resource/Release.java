@@ -1,9 +1,8 @@
 package io.tidemark.http.resource;
 
 /**
- * What runs.
- *
+ * Identifies the running software.
  * @param version such as {@code 0.1.0}
- * @param build names the sources that it was built from
+ * @param build the source revision
  */
 public record Release(String version, String build) {}

@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Reads a namespace's rule. */
+/**
+ * Parses a namespace's rule.
+ */
 final class RuleReading {
 
   private static final List<String> SEQUENCE_FIELDS =
@@ -38,7 +40,9 @@ final class RuleReading {
 
   private static final List<String> FORM_FIELDS = List.of("rendering", "prefix", "layout");
 
-  /** Fields of an answer that a caller can't set. */
+  /**
+   * Response fields that a request can't set.
+   */
   private static final List<String> READ_ONLY_FIELDS =
       List.of(
           "generation",
@@ -52,9 +56,8 @@ final class RuleReading {
   private RuleReading() {}
 
   /**
-   * The rule of a body's fields, its defaults filled in.
-   *
-   * @throws RefusedException if the rule is not one that can be stored
+   * Parses a rule and fills in its defaults.
+   * @throws RefusedException if the rule is invalid
    */
   static NamespaceRule rule(NamespaceName name, JsonFields fields) throws RefusedException {
     fields
@@ -64,8 +67,8 @@ final class RuleReading {
     READ_ONLY_FIELDS.forEach(field -> fields.nothing(field, "can't be set; leave it out"));
     fields.nothing(
         "cycle",
-        "is never done: a value that comes again is a duplicate; let reset start values again under"
-            + " a printed date, or raise max");
+        "is not supported, because a repeated value is a duplicate; use reset with a date"
+        + " in the template, or raise max");
     Kind kind = constant(fields, "kind", Kind.class, Kind.UUID7);
     SequenceRule sequence = kind == Kind.SEQUENCE ? sequence(fields) : null;
     if (kind != Kind.SEQUENCE) {
@@ -81,7 +84,9 @@ final class RuleReading {
     return rule;
   }
 
-  /** If the kind is invalid, nothing can be said about the fields that depend on it. */
+  /**
+   * Drops the errors of kind-specific fields if the kind itself is invalid.
+   */
   private static List<FieldFault> withoutGuesses(List<FieldFault> faults) {
     if (faults.stream().noneMatch(fault -> fault.field().equals("kind"))) {
       return faults;
@@ -112,7 +117,7 @@ final class RuleReading {
         fields.wideInteger("start", defaults.start()),
         fields.wideInteger("step", defaults.step()),
         fields.wideInteger("max", defaults.max()),
-        // A default gives way to the bound that was given.
+        // A default is adjusted to fit the other bound, if that was given.
         sizeMinGiven ? sizeMin : Math.min(sizeMin, sizeMax),
         sizeMaxGiven ? sizeMax : Math.max(sizeMin, sizeMax),
         fields.text("template").orElse(null),
@@ -129,7 +134,7 @@ final class RuleReading {
     }
     OptionalLong millis = DurationText.parse(given.get());
     if (millis.isEmpty()) {
-      fields.fault("late", DurationText.FAULT + "; null keeps nothing open");
+      fields.fault("late", DurationText.FAULT + "; null closes each period when it ends");
     }
     return millis.orElse(0);
   }
@@ -146,18 +151,20 @@ final class RuleReading {
     return read.orElse(YearStart.JANUARY_1);
   }
 
-  /** The constant that a field names; notes a fault if it names none. */
+  /**
+   * Parses an enum field, and records a field error if the value is unknown.
+   */
   static <E extends Enum<E>> E constant(
-      JsonFields fields, String field, Class<E> type, E otherwise) {
+      JsonFields fields, String field, Class<E> type, E defaultValue) {
     Optional<String> word = fields.text(field);
     if (word.isEmpty()) {
-      return otherwise;
+      return defaultValue;
     }
     return Requests.constant(type, word.get())
         .orElseGet(
             () -> {
               fields.fault(field, "must be one of " + Requests.words(type));
-              return otherwise;
+              return defaultValue;
             });
   }
 }

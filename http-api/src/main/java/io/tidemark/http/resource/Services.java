@@ -14,29 +14,35 @@ import io.tidemark.node.service.ServingNode;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 
-/** What the node does for the calls of resources. */
+/**
+ * Gives the resources access to the node's services.
+ */
 @Singleton
 final class Services {
 
   private final NodeServices node;
-  private final Answers answers;
+  private final Answers responses;
 
-  Services(NodeServices node, Answers answers) {
+  Services(NodeServices node, Answers responses) {
     this.node = node;
-    this.answers = answers;
+    this.responses = responses;
   }
 
-  /** On whose behalf the exchange is made, if it is about what another tenant has. */
+  /**
+   * Returns the request's context, switched to {@code tenant} if one is given.
+   */
   RequestContext into(Exchange exchange, Optional<TenantId> tenant) throws RefusedException {
     RequestContext context = exchange.context();
     return tenant.isEmpty()
         ? context
         : new RequestContext(
-            answers.granted(node.admission().into(context.caller(), tenant.get())),
+            responses.granted(node.admission().into(context.caller(), tenant.get())),
             context.requestId());
   }
 
-  /** Refuses the exchange if it is about a namespace that the caller may not do this with. */
+  /**
+   * Rejects the request unless the caller has the permission on the namespace.
+   */
   void require(Exchange exchange, Permission permission, NamespaceName namespace)
       throws RefusedException {
     Problem refusal = node.admission().refusal(exchange.context().caller(), permission, namespace);
@@ -45,8 +51,10 @@ final class Services {
     }
   }
 
-  /** The node's services; refuses the call while the node starts or stops. */
+  /**
+   * Returns the node's services, or rejects the request while the node is starting or stopping.
+   */
   ServingNode open() throws RefusedException {
-    return answers.granted(node.serving());
+    return responses.granted(node.serving());
   }
 }

@@ -21,20 +21,19 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
- * {@code GET /v1/cluster/snapshot}: a copy of the whole state, as a file. {@code POST
- * /v1/cluster/members/{name}/snapshot}: has a member write one of its own.
+ * {@code GET /v1/cluster/snapshot} downloads a snapshot of the whole state. {@code POST /v1/cluster/members/{name}/snapshot} makes a member take a local one.
  */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
 final class SnapshotResource {
 
   private final Services services;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  SnapshotResource(Services services, Exchanges exchanges, Answers answers) {
+  SnapshotResource(Services services, Exchanges exchanges, Answers responses) {
     this.services = services;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Get(uri = "/v1/cluster/snapshot", headRoute = false)
@@ -43,9 +42,9 @@ final class SnapshotResource {
     return exchanges.streamed(
         request,
         exchange -> {
-          answers.negotiated(exchange, List.of(MediaType.APPLICATION_OCTET_STREAM));
-          Backup backup = answers.granted(services.open().backups().backup(exchange.context()));
-          return answers.file(
+          responses.negotiated(exchange, List.of(MediaType.APPLICATION_OCTET_STREAM));
+          Backup backup = responses.granted(services.open().backups().backup(exchange.context()));
+          return responses.file(
               exchange, backup.name(), backup.summary().sizeBytes(), backup.content());
         });
   }
@@ -58,12 +57,12 @@ final class SnapshotResource {
 
   private HttpResponse<byte[]> take(Exchange exchange, String name, byte[] body)
       throws RefusedException {
-    answers.negotiated(exchange, List.of(Answers.JSON));
+    responses.negotiated(exchange, List.of(Answers.JSON));
     NodeName member = Requests.member(name);
     Requests.check(Requests.fields(body));
     Snapshot snapshot =
-        answers.granted(services.open().operations().takeSnapshot(exchange.context(), member));
-    return answers.json(
+        responses.granted(services.open().operations().takeSnapshot(exchange.context(), member));
+    return responses.json(
         exchange,
         json -> {
           json.writeStringField("node", snapshot.member().value());

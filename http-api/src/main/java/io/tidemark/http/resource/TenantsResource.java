@@ -26,7 +26,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** {@code /v1/tenants}: who owns namespaces and keys, and what they may use. */
+/**
+ * {@code /v1/tenants}: the owners of namespaces and keys, and their quotas.
+ */
 @Controller(value = "/v1/tenants", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class TenantsResource {
 
@@ -34,12 +36,12 @@ final class TenantsResource {
 
   private final Services services;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  TenantsResource(Services services, Exchanges exchanges, Answers answers) {
+  TenantsResource(Services services, Exchanges exchanges, Answers responses) {
     this.services = services;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Get
@@ -48,10 +50,10 @@ final class TenantsResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           List<TenantRecord> tenants =
-              answers.granted(services.open().access().tenants(exchange.context()));
-          return answers.json(
+              responses.granted(services.open().access().tenants(exchange.context()));
+          return responses.json(
               exchange,
               json -> {
                 json.writeArrayFieldStart("tenants");
@@ -71,14 +73,14 @@ final class TenantsResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           TenantRecord record =
-              answers.granted(
+              responses.granted(
                   services
                       .open()
                       .access()
                       .tenant(exchange.context(), Requests.tenant("tenant", tenant)));
-          return answers.json(exchange, json -> AccessWriting.write(json, record));
+          return responses.json(exchange, json -> AccessWriting.write(json, record));
         });
   }
 
@@ -90,15 +92,15 @@ final class TenantsResource {
 
   private HttpResponse<byte[]> put(Exchange exchange, String path, byte[] body)
       throws RefusedException {
-    answers.negotiated(exchange, OFFERS);
+    responses.negotiated(exchange, OFFERS);
     TenantId name = Requests.tenant("tenant", path);
     JsonFields fields = Requests.fields(body);
     Optional<JsonFields> given = fields.object("limits");
     TenantLimits limits = given.map(TenantsResource::limits).orElse(TenantLimits.NONE);
     Requests.check(fields);
     TenantChange change =
-        answers.granted(services.open().access().putTenant(exchange.context(), name, limits));
-    return answers.json(
+        responses.granted(services.open().access().putTenant(exchange.context(), name, limits));
+    return responses.json(
         exchange,
         change.created() ? HttpStatus.CREATED : HttpStatus.OK,
         json -> {
@@ -114,14 +116,14 @@ final class TenantsResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           Changed<TenantId> deleted =
-              answers.granted(
+              responses.granted(
                   services
                       .open()
                       .access()
                       .deleteTenant(exchange.context(), Requests.tenant("tenant", tenant)));
-          return answers.json(
+          return responses.json(
               exchange,
               json -> {
                 json.writeStringField("name", deleted.value().value());

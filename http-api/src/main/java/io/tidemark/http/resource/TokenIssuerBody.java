@@ -15,20 +15,23 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Whose tokens shall count.
- *
- * @param tenant whose things they shall reach; empty for the caller's own
- * @param keys a JWK set; empty if the keys are to be fetched
+ * The request body that registers a trusted token issuer.
+ * @param tenant the tenant that its tokens give access to; empty for the caller's
+ * @param keys a JWK set; empty if the keys are fetched
  */
 record TokenIssuerBody(Optional<TenantId> tenant, TokenIssuer trusted, String keys) {
 
   private static final int KEYS_LENGTH_GUESS = 1_024;
 
-  /** What a public key is made of, and what is said of it. */
+  /**
+   * The JWK members that are stored.
+   */
   private static final List<String> KEY_TEXTS =
       List.of("kty", "kid", "alg", "use", "n", "e", "crv", "x", "y");
 
-  /** What issuers add, and nobody here needs. */
+  /**
+   * JWK members that issuers commonly include, which are accepted and ignored.
+   */
   private static final List<String> UNUSED_TEXTS = List.of("x5t", "x5t#S256", "x5u");
 
   private static final List<String> UNUSED_LISTS = List.of("x5c", "key_ops");
@@ -43,7 +46,7 @@ record TokenIssuerBody(Optional<TenantId> tenant, TokenIssuer trusted, String ke
     if (algorithms.isEmpty() || !TokenIssuer.ALGORITHMS.containsAll(algorithms)) {
       fields.fault(
           "algorithms",
-          "is required, some of "
+          "is required: one or more of "
               + String.join(", ", TokenIssuer.ALGORITHMS.stream().sorted().toList()));
     }
     List<String> subjects = fields.strings("subjects");
@@ -51,7 +54,7 @@ record TokenIssuerBody(Optional<TenantId> tenant, TokenIssuer trusted, String ke
         || subjects.stream().anyMatch(subject -> subject.length() > TokenIssuer.LENGTH_MAX)) {
       fields.fault(
           "subjects",
-          "has up to %d items of up to %d characters"
+          "must have at most %d items of up to %d characters"
               .formatted(TokenIssuer.SUBJECTS_MAX, TokenIssuer.LENGTH_MAX));
     }
     Optional<String> from = fields.text("jwks_uri");

@@ -27,7 +27,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** {@code /v1/token-issuers}: whose tokens count beside the cluster's own. */
+/**
+ * {@code /v1/token-issuers}: the external issuers whose tokens the cluster accepts.
+ */
 @Controller(value = "/v1/token-issuers", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class TokenIssuersResource {
 
@@ -35,12 +37,12 @@ final class TokenIssuersResource {
 
   private final Services services;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  TokenIssuersResource(Services services, Exchanges exchanges, Answers answers) {
+  TokenIssuersResource(Services services, Exchanges exchanges, Answers responses) {
     this.services = services;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Get
@@ -49,9 +51,9 @@ final class TokenIssuersResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
-          List<Entry> all = answers.granted(issuers().all(exchange.context()));
-          return answers.json(
+          responses.negotiated(exchange, OFFERS);
+          List<Entry> all = responses.granted(issuers().all(exchange.context()));
+          return responses.json(
               exchange,
               json -> {
                 json.writeArrayFieldStart("token_issuers");
@@ -71,17 +73,17 @@ final class TokenIssuersResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           IssuerName name = name(issuer);
-          List<Entry> all = answers.granted(issuers().all(exchange.context()));
+          List<Entry> all = responses.granted(issuers().all(exchange.context()));
           Entry found =
-              answers.granted(
+              responses.granted(
                   all.stream()
                       .filter(known -> known.issuer().name().equals(name))
                       .findFirst()
                       .map(Answer::of)
                       .orElseGet(() -> Answer.denied(unknown(name))));
-          return answers.json(exchange, json -> write(json, found));
+          return responses.json(exchange, json -> write(json, found));
         });
   }
 
@@ -93,13 +95,13 @@ final class TokenIssuersResource {
 
   private HttpResponse<byte[]> put(Exchange exchange, IssuerName name, byte[] body)
       throws RefusedException {
-    answers.negotiated(exchange, OFFERS);
-    TokenIssuerBody asked = TokenIssuerBody.read(body);
+    responses.negotiated(exchange, OFFERS);
+    TokenIssuerBody parsed = TokenIssuerBody.read(body);
     Changed<Entry> changed =
-        answers.granted(
+        responses.granted(
             issuers()
-                .put(services.into(exchange, asked.tenant()), name, asked.trusted(), asked.keys()));
-    return answers.json(
+                .put(services.into(exchange, parsed.tenant()), name, parsed.trusted(), parsed.keys()));
+    return responses.json(
         exchange,
         json -> {
           write(json, changed.value());
@@ -114,10 +116,10 @@ final class TokenIssuersResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           Changed<IssuerName> deleted =
-              answers.granted(issuers().delete(exchange.context(), name(issuer)));
-          return answers.json(
+              responses.granted(issuers().delete(exchange.context(), name(issuer)));
+          return responses.json(
               exchange,
               json -> {
                 json.writeStringField("name", deleted.value().value());
@@ -162,7 +164,9 @@ final class TokenIssuersResource {
     return services.open().tokenIssuers();
   }
 
-  /** The name has the grammar of a tenant's. */
+  /**
+   * Parses an issuer name, which has the same syntax as a tenant name.
+   */
   private static IssuerName name(String text) throws RefusedException {
     return new IssuerName(Requests.tenant("issuer", text).value());
   }

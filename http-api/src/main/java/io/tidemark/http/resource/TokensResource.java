@@ -21,7 +21,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** {@code /v1/tokens}, and the keys by which anybody can verify what it makes. */
+/**
+ * {@code /v1/tokens} exchanges an API key for a short-lived JWT. {@code /.well-known/jwks.json} publishes the keys that verify it.
+ */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
 final class TokensResource {
 
@@ -31,15 +33,17 @@ final class TokensResource {
 
   private final Services services;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  TokensResource(Services services, Exchanges exchanges, Answers answers) {
+  TokensResource(Services services, Exchanges exchanges, Answers responses) {
     this.services = services;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
-  /** For anyone who shows a key, whatever it allows: a token allows nothing more. */
+  /**
+   * Creates a token. Any valid key may do so, because the token grants no more than the key.
+   */
   @Post("/v1/tokens")
   @ForAnyone
   CompletionStage<HttpResponse<byte[]>> create(HttpRequest<?> request) {
@@ -47,7 +51,7 @@ final class TokensResource {
   }
 
   private HttpResponse<byte[]> create(Exchange exchange, byte[] body) throws RefusedException {
-    answers.negotiated(exchange, OFFERS);
+    responses.negotiated(exchange, OFFERS);
     JsonFields fields = Requests.fields(body);
     Duration life = Requests.duration(fields, "expires_in").orElse(LIFE_DEFAULT);
     if (life.compareTo(LIFE_MIN) < 0 || life.compareTo(Tokens.LIFE_MAX) > 0) {
@@ -55,7 +59,7 @@ final class TokensResource {
     }
     Requests.check(fields);
     Token token =
-        answers.granted(services.open().tokens().create(Credentials.of(exchange.request()), life));
+        responses.granted(services.open().tokens().create(Credentials.of(exchange.request()), life));
     if (exchange
         .parameter("tenant")
         .filter(name -> !name.equals(token.tenant().value()))
@@ -66,7 +70,7 @@ final class TokensResource {
               .formatted(token.tenant()));
       Requests.check(fields);
     }
-    return answers.json(
+    return responses.json(
         exchange,
         HttpStatus.CREATED,
         json -> {
@@ -81,9 +85,9 @@ final class TokensResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           List<String> keys = services.open().tokens().publicKeys();
-          return answers.json(
+          return responses.json(
               exchange,
               json -> {
                 json.writeArrayFieldStart("keys");

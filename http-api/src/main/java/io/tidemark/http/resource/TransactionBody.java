@@ -17,11 +17,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What a transaction shall be.
- *
- * @param ref what the caller calls the document; may be empty
+ * The request body that opens a transaction.
+ * @param ref the caller's name for the document; may be empty
  * @param life how long it may stay open
- * @param compensations to be called if it comes to nothing
+ * @param compensations the webhooks to call if it is aborted
  */
 record TransactionBody(
     List<Item> items, String ref, Duration life, List<Compensation> compensations) {
@@ -30,7 +29,9 @@ record TransactionBody(
   private static final Duration LIFE_DEFAULT = Duration.ofMinutes(15);
   private static final Duration LIFE_MAX = Duration.ofMillis(TransactionRecord.OPEN_MILLIS_MAX);
 
-  /** When numbers are given. */
+  /**
+   * When the numbers are assigned.
+   */
   enum Moment {
     COMMIT,
     RESERVE
@@ -71,7 +72,9 @@ record TransactionBody(
     return namespace.map(name -> new Item(name, count, moment == Moment.RESERVE));
   }
 
-  /** The field {@code attempt}, which a body may lack. */
+  /**
+   * Parses the optional field {@code attempt}.
+   */
   static long attempt(JsonFields fields) {
     Optional<String> text = fields.text("attempt");
     if (text.isEmpty()) {
@@ -84,7 +87,9 @@ record TransactionBody(
     return Long.parseLong(text.get());
   }
 
-  /** A body that has at most the field {@code reason}. */
+  /**
+   * Parses a body whose only field is the optional {@code reason}.
+   */
   static String reason(byte[] body) throws RefusedException {
     JsonFields fields = Requests.fields(body);
     String reason = reason(fields);
@@ -92,7 +97,9 @@ record TransactionBody(
     return reason;
   }
 
-  /** The field {@code reason}, which a body may lack. */
+  /**
+   * Parses the optional field {@code reason}.
+   */
   static String reason(JsonFields fields) {
     String reason = fields.text("reason").orElse("");
     if (reason.length() > TransactionRecord.REASON_LENGTH_MAX) {

@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Writes transactions. */
+/**
+ * Writes transactions as JSON.
+ */
 final class TransactionWriting {
 
   private TransactionWriting() {}

@@ -36,7 +36,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** {@code /v1/transactions}: numbers that are a document's all together, or nobody's. */
+/**
+ * {@code /v1/transactions}: assigns several numbers to a document atomically.
+ */
 @Controller(value = "/v1/transactions", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class TransactionsResource {
 
@@ -45,12 +47,12 @@ final class TransactionsResource {
 
   private final Services services;
   private final Exchanges exchanges;
-  private final Answers answers;
+  private final Answers responses;
 
-  TransactionsResource(Services services, Exchanges exchanges, Answers answers) {
+  TransactionsResource(Services services, Exchanges exchanges, Answers responses) {
     this.services = services;
     this.exchanges = exchanges;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   @Get
@@ -59,11 +61,11 @@ final class TransactionsResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           int limit = Requests.pageSize(exchange, LIMIT_DEFAULT, Transactions.PAGE_MAX);
           Optional<NamespaceName> namespace = Requests.namespaceParameter(exchange);
           Page page =
-              answers.granted(
+              responses.granted(
                   transactions()
                       .list(
                           exchange.context(),
@@ -71,7 +73,7 @@ final class TransactionsResource {
                           namespace.orElse(null),
                           limit,
                           exchange.parameter("page_token")));
-          return answers.json(
+          return responses.json(
               exchange,
               json -> {
                 json.writeArrayFieldStart("transactions");
@@ -97,7 +99,9 @@ final class TransactionsResource {
     return state;
   }
 
-  /** Under an id of the node's making, or one that follows from the {@code Idempotency-Key}. */
+  /**
+   * Opens a transaction with a generated id, or one derived from the {@code Idempotency-Key}.
+   */
   @Post
   @Needs(Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> open(HttpRequest<?> request) {
@@ -119,16 +123,16 @@ final class TransactionsResource {
 
   private HttpResponse<byte[]> open(Exchange exchange, Name name, byte[] body)
       throws RefusedException {
-    answers.negotiated(exchange, OFFERS);
-    TransactionBody asked = TransactionBody.read(body);
-    return told(
+    responses.negotiated(exchange, OFFERS);
+    TransactionBody parsed = TransactionBody.read(body);
+    return respond(
         exchange,
         HttpStatus.CREATED,
         transactions()
             .reserve(
                 exchange.context(),
                 new Opening(
-                    name, asked.items(), asked.ref(), asked.life(), asked.compensations())));
+                    name, parsed.items(), parsed.ref(), parsed.life(), parsed.compensations())));
   }
 
   @Get("/{id}")
@@ -137,9 +141,9 @@ final class TransactionsResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          answers.negotiated(exchange, OFFERS);
-          Standing transaction = answers.granted(transactions().get(exchange.context(), id(id)));
-          return answers.json(exchange, json -> TransactionWriting.write(json, transaction));
+          responses.negotiated(exchange, OFFERS);
+          Standing transaction = responses.granted(transactions().get(exchange.context(), id(id)));
+          return responses.json(exchange, json -> TransactionWriting.write(json, transaction));
         });
   }
 
@@ -153,7 +157,7 @@ final class TransactionsResource {
           boolean afterRestore = fields.flag("after_restore");
           long attempt = TransactionBody.attempt(fields);
           Requests.check(fields);
-          return told(
+          return respond(
               exchange,
               HttpStatus.OK,
               transactions().commit(exchange.context(), id(id), afterRestore, attempt));
@@ -170,7 +174,7 @@ final class TransactionsResource {
           String reason = TransactionBody.reason(fields);
           long attempt = TransactionBody.attempt(fields);
           Requests.check(fields);
-          return told(
+          return respond(
               exchange,
               HttpStatus.OK,
               transactions().annul(exchange.context(), id(id), reason, attempt));
@@ -184,12 +188,14 @@ final class TransactionsResource {
         request,
         (exchange, body) -> {
           String reason = TransactionBody.reason(body);
-          return told(
+          return respond(
               exchange, HttpStatus.OK, transactions().cancel(exchange.context(), id(id), reason));
         });
   }
 
-  /** Adds a call that undoes a step, before the step is taken. */
+  /**
+   * Registers the webhook that undoes a step, before the step is performed.
+   */
   @Post("/{id}/compensations")
   @Needs(Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> compensate(
@@ -197,18 +203,18 @@ final class TransactionsResource {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          answers.negotiated(exchange, OFFERS);
+          responses.negotiated(exchange, OFFERS);
           JsonFields fields = Requests.fields(body);
           Compensation call = CompensationBody.read(fields);
           long attempt = TransactionBody.attempt(fields);
           Requests.check(fields);
           Compensations.Standing added =
-              answers.granted(
+              responses.granted(
                   services
                       .open()
                       .compensations()
                       .register(exchange.context(), id(id), call, attempt));
-          return answers.json(
+          return responses.json(
               exchange,
               added.again() ? HttpStatus.OK : HttpStatus.CREATED,
               json -> CompensationWriting.write(json, added));
@@ -216,16 +222,15 @@ final class TransactionsResource {
   }
 
   /**
-   * Tells how a transaction stands after a call.
-   *
-   * @param status if it did not stand so before
+   * Returns the transaction's state after a change.
+   * @param status the HTTP status; a replayed request gets 200 instead
    */
-  private HttpResponse<byte[]> told(Exchange exchange, HttpStatus status, Answer<Standing> answer)
+  private HttpResponse<byte[]> respond(Exchange exchange, HttpStatus status, Answer<Standing> result)
       throws RefusedException {
-    answers.negotiated(exchange, OFFERS);
-    Standing transaction = answers.granted(answer);
+    responses.negotiated(exchange, OFFERS);
+    Standing transaction = responses.granted(result);
     MutableHttpResponse<byte[]> response =
-        answers.json(
+        responses.json(
             exchange,
             transaction.again() ? HttpStatus.OK : status,
             json -> TransactionWriting.write(json, transaction));
@@ -242,7 +247,8 @@ final class TransactionsResource {
     if (!TransactionKey.isId(text)) {
       throw Refusal.invalid(
               "id",
-              "is no id of a transaction: it has 1 to %d letters, digits, dots, dashes or underscores"
+              ("is not a valid transaction id: use 1 to %d letters, digits, dots, dashes or"
+              + " underscores")
                   .formatted(TransactionKey.ID_LENGTH_MAX))
           .asException();
     }

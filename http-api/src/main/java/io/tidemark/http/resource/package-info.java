@@ -1,4 +1,6 @@
-/** The calls of the HTTP interface, one class a resource. */
+/**
+ * The HTTP controllers, one class per resource.
+ */
 @NullMarked
 package io.tidemark.http.resource;
 
