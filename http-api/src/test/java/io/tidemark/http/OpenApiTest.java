@@ -65,6 +65,15 @@ final class OpenApiTest {
     }
   }
 
+  /** The schema allows these to be missing, but linters such as Redocly's report them. */
+  @Test
+  void theDocumentHasAServerAndDescribesItsTags() {
+    assertEquals("/", Contract.DOCUMENT.at("/servers/0/url").asText());
+    for (JsonNode tag : Contract.DOCUMENT.path("tags")) {
+      assertFalse(tag.path("description").asText().isEmpty(), tag::toString);
+    }
+  }
+
   /** A route that is missing here needs a {@code Call} in {@code io.tidemark.http.openapi}. */
   @Test
   void everyRouteIsDescribed() {

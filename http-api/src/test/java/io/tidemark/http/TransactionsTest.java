@@ -129,7 +129,7 @@ final class TransactionsTest {
   void aTimeThatCanNotBeReadIsAnsweredWithOneThatCan(String time) throws Exception {
     Reply refused = put("t1", "{\"reserve\":[{\"namespace\":\"a\"}],\"ttl\":%s}".formatted(time));
     assertEquals(
-        "must be a whole number from 1 on and its unit (s, m, h or d), such as \"15m\"",
+        "must be a positive whole number and a unit (s, m, h or d), such as \"15m\"",
         refused.json().path("errors").path(0).path("detail").asText());
   }
 

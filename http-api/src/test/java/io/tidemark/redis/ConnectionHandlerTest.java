@@ -138,7 +138,7 @@ final class ConnectionHandlerTest {
     assertAnswers(":3\r\n", "INCR order:id");
     node.delete("order.id");
     assertRefused(
-        "ERR precondition_failed: namespace order.id exists now, but goes on at 4",
+        "ERR precondition_failed: namespace order.id exists now, but continues at 4",
         "SET order:id 100 NX");
   }
 
@@ -226,7 +226,7 @@ final class ConnectionHandlerTest {
     node.put("n", FROM_MEMORY);
     node.put("zero", PlainRule.startingAt(0));
 
-    assertRefused("WRONGTYPE wrong_kind: nobody knows the last number of n", "GET n");
+    assertRefused("WRONGTYPE wrong_kind: the last number of n is unknown", "GET n");
     assertAnswers("$-1\r\n:0\r\n$1\r\n0\r\n", "GET zero", "INCR zero", "GET zero");
     assertAnswers(":1\r\n", "INCR n");
     assertRefused("ERR namespace n exists", "SET n 1"); // Another node may have lower ones.
@@ -256,7 +256,7 @@ final class ConnectionHandlerTest {
     assertRefused("NOAUTH Authentication required", "HELLO 3");
     assertRefused("WRONGPASS credentials_invalid: nobody has this key", "AUTH default wrong");
     assertRefused(
-        "WRONGPASS credentials_invalid: the credential is longer",
+        "WRONGPASS credentials_invalid: the credential is too long",
         "AUTH " + "x".repeat(ServerBounds.HEADERS_BYTES_MAX + 1));
     assertFalse(
         RecentRequests.PROCESS

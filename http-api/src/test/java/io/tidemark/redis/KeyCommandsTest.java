@@ -72,7 +72,7 @@ final class KeyCommandsTest {
     node.delete("a");
     redis.expect("SET a 1 EX 86400 NX => nil\nINCR a => :3");
     node.delete("a");
-    redis.expect("SETEX a 86400 1 => -ERR .*goes on at 4.*\nINCR a => :4");
+    redis.expect("SETEX a 86400 1 => -ERR .*continues at 4.*\nINCR a => :4");
   }
 
   @Test

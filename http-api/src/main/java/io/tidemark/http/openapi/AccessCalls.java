@@ -153,7 +153,8 @@ final class AccessCalls {
                   "GET /v1/access/proof",
                   "getProof",
                   "Get the path of the file that proves ownership of the node")
-              .gives(Model.answer("Proof", Field.text("file", "A path on the node's disk"))),
+              .gives(Model.answer("Proof", Field.text("file", "A path on the node's disk")))
+              .requiresAcceptableType(),
           Call.of(
                   "POST /v1/access/root-key",
                   "resetRootKey",
@@ -222,7 +223,8 @@ final class AccessCalls {
                   "GET /.well-known/jwks.json",
                   "getPublicKeys",
                   "Get the public keys that verify tokens")
-              .gives(KEY_SET),
+              .gives(KEY_SET)
+              .requiresAcceptableType(),
           Call.of("GET /v1/token-issuers", "listTokenIssuers", "List trusted token issuers")
               .gives(
                   Model.answer(

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.micronaut.http.HttpStatus;
 import io.tidemark.http.edge.Answers;
+import io.tidemark.http.edge.EdgeProblem;
 import io.tidemark.http.edge.ProblemType;
 import io.tidemark.http.edge.Refusal;
 import io.tidemark.node.service.Problem;
@@ -125,16 +126,25 @@ final class Call {
   /** Declares the errors specific to this operation. The default response covers all others. */
   Call refuses(Problem.Code... codes) {
     for (Problem.Code code : codes) {
-      ProblemType type = Refusal.of(Problem.refused(code, "")).type();
-      HttpStatus status = HttpStatus.valueOf(type.status());
-      String before = json.at("/responses/%d/description".formatted(type.status())).asText();
-      String entry = before.isEmpty() ? "`%s`" : before + ", `%s`";
-      response(status).put(DESCRIPTION, entry.formatted(type.code()));
-      if (givesJson()) {
-        content(status, Refusal.MEDIA_TYPE).set("schema", Usual.PROBLEM.reference());
-      }
+      addError(Refusal.of(Problem.refused(code, "")).type());
     }
     return this;
+  }
+
+  /** Declares the 406 response, for public routes that have no other likely error. */
+  Call requiresAcceptableType() {
+    addError(EdgeProblem.NOT_ACCEPTABLE.type());
+    return this;
+  }
+
+  private void addError(ProblemType type) {
+    HttpStatus status = HttpStatus.valueOf(type.status());
+    String before = json.at("/responses/%d/description".formatted(type.status())).asText();
+    String entry = before.isEmpty() ? "`%s`" : before + ", `%s`";
+    response(status).put(DESCRIPTION, entry.formatted(type.code()));
+    if (givesJson()) {
+      content(status, Refusal.MEDIA_TYPE).set("schema", Usual.PROBLEM.reference());
+    }
   }
 
   /**

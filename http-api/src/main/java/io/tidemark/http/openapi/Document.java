@@ -26,18 +26,28 @@ final class Document {
   /** The security schemes, which are the two ways to present a credential. */
   private static final List<String> SCHEMES = List.of("bearer", "api_key");
 
-  private record Subject(String name, List<Call> calls) {}
+  private record Subject(String name, String description, List<Call> calls) {}
 
   private static final List<Subject> SUBJECTS =
       List.of(
-          new Subject("IDs", IdCalls.ALL),
-          new Subject("Namespaces", NamespaceCalls.ALL),
-          new Subject("Transactions", TransactionCalls.ALL),
-          new Subject("Leases", LeaseCalls.ALL),
-          new Subject("Events", EventCalls.ALL),
-          new Subject("Access", AccessCalls.ALL),
-          new Subject("Cluster", ClusterCalls.ALL),
-          new Subject("Node", NodeCalls.ALL));
+          new Subject(
+              "IDs", "Issue and decode IDs, and look up the numbers of documents.", IdCalls.ALL),
+          new Subject(
+              "Namespaces", "Manage the rules by which IDs are generated.", NamespaceCalls.ALL),
+          new Subject(
+              "Transactions",
+              "Assign several numbers atomically, and undo steps in other systems.",
+              TransactionCalls.ALL),
+          new Subject(
+              "Leases", "Lease names and worker numbers, with fencing tokens.", LeaseCalls.ALL),
+          new Subject("Events", "Read and verify the audit log.", EventCalls.ALL),
+          new Subject(
+              "Access", "Manage API keys, tokens, tenants and the access mode.", AccessCalls.ALL),
+          new Subject(
+              "Cluster",
+              "Inspect the cluster, change its members and take snapshots.",
+              ClusterCalls.ALL),
+          new Subject("Node", "Check the health of one node and troubleshoot it.", NodeCalls.ALL));
 
   private final ObjectNode json = JsonNodeFactory.instance.objectNode();
 
@@ -52,7 +62,12 @@ final class Document {
     Document document = new Document();
     document.begin();
     for (Subject subject : SUBJECTS) {
-      document.json.withArrayProperty("tags").addObject().put("name", subject.name());
+      document
+          .json
+          .withArrayProperty("tags")
+          .addObject()
+          .put("name", subject.name())
+          .put("description", subject.description());
       for (Call call : subject.calls()) {
         Optional<Permission> required = routes.get(call.route());
         if (required != null) {
@@ -67,6 +82,10 @@ final class Document {
     json.put("openapi", "3.1.0");
     // The API version. The release is only disclosed by GET /version, to authorized callers.
     json.putObject("info").put("title", "Tidemark").put("version", "1").put("description", ABOUT);
+    json.withObjectProperty("info")
+        .putObject("license")
+        .put("name", "Apache-2.0")
+        .put("identifier", "Apache-2.0");
     json.putArray("servers").addObject().put("url", "/"); // The node that serves the document.
     ObjectNode components = json.putObject("components");
     ObjectNode schemes = components.putObject("securitySchemes");
@@ -108,6 +127,7 @@ final class Document {
     }
     ArrayNode security = operation.putArray("security");
     if (required.isPresent() || call.isForAnyKey()) {
+      operation.withObjectProperty("responses").putIfAbsent("401", error.deepCopy());
       for (String scheme : SCHEMES) {
         // OpenAPI 3.1 calls the permissions in this list roles.
         ArrayNode roles = security.addObject().putArray(scheme);

@@ -66,8 +66,11 @@ final class NodeCalls {
           Call.of("GET /v1/cluster/debug/log", "getLog", "Get the last lines of the node's log")
               .givesText(Answers.PLAIN),
           Call.of("GET /openapi.json", "getOpenApi", "Get this OpenAPI document")
-              .gives(Model.free("OpenApi")),
-          Call.of("GET /docs", "getDocs", "Get the API reference as an HTML page").givesText(PAGE));
+              .gives(Model.free("OpenApi"))
+              .requiresAcceptableType(),
+          Call.of("GET /docs", "getDocs", "Get the API reference as an HTML page")
+              .givesText(PAGE)
+              .requiresAcceptableType());
 
   private NodeCalls() {}
 

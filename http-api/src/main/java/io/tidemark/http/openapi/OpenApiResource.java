@@ -54,7 +54,7 @@ final class OpenApiResource {
         request,
         exchange -> {
           responses.negotiated(exchange, List.of(MediaType.TEXT_HTML));
-          return answers
+          return responses
               .text(exchange, "text/html; charset=utf-8", rendered().page())
               .header("Content-Security-Policy", ReferencePage.POLICY);
         });

@@ -29,9 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/**
- * {@code /v1/access}: the access mode, permission checks and root key recovery.
- */
+/** {@code /v1/access}: the access mode, permission checks and root key recovery. */
 @Controller(value = "/v1/access", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class AccessResource {
 
@@ -95,9 +93,7 @@ final class AccessResource {
         });
   }
 
-  /**
-   * Starts root key recovery, in which the caller proves that it can read the node's disk.
-   */
+  /** Starts root key recovery, in which the caller proves that it can read the node's disk. */
   @Get("/proof")
   @ForAnyone
   CompletionStage<HttpResponse<byte[]>> proof(HttpRequest<?> request) {

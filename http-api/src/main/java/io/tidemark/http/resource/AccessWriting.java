@@ -18,25 +18,19 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes API keys, tenants and related objects as JSON.
- */
+/** Writes API keys, tenants and related objects as JSON. */
 final class AccessWriting {
 
   private AccessWriting() {}
 
-  /**
-   * Writes a newly created or rotated key. This is the only response that contains the secret.
-   */
+  /** Writes a newly created or rotated key. This is the only response that contains the secret. */
   static void write(JsonGenerator json, Issued issued) throws IOException {
     json.writeStringField("key", issued.key().reveal());
     write(json, issued.record());
     writeForce(json, issued.inForce());
   }
 
-  /**
-   * Writes a key's metadata.
-   */
+  /** Writes a key's metadata. */
   static void write(JsonGenerator json, KeyRecord key) throws IOException {
     json.writeStringField("id", key.id().value());
     json.writeStringField("tenant", key.tenant().value());
@@ -60,9 +54,7 @@ final class AccessWriting {
     writeWarnings(json, ClusterRoles.warnings(key.tenant(), key.grants()));
   }
 
-  /**
-   * Writes the warnings, omitting the field if there are none.
-   */
+  /** Writes the warnings, omitting the field if there are none. */
   static void writeWarnings(JsonGenerator json, List<String> warnings) throws IOException {
     if (!warnings.isEmpty()) {
       json.writeArrayFieldStart("warnings");
@@ -117,9 +109,7 @@ final class AccessWriting {
     json.writeStringField("detail", verdict.detail());
   }
 
-  /**
-   * Writes which nodes have applied a change and which may still use the previous state.
-   */
+  /** Writes which nodes have applied a change and which may still use the previous state. */
   static void writeForce(JsonGenerator json, InForce force) throws IOException {
     json.writeArrayFieldStart("in_force_on");
     for (NodeName node : force.on()) {

@@ -28,9 +28,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code GET /v1/cluster}: the status of the cluster and its members.
- */
+/** {@code GET /v1/cluster}: the status of the cluster and its members. */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
 final class ClusterResource {
 
@@ -87,9 +85,7 @@ final class ClusterResource {
     writePending(json, overview.pending());
   }
 
-  /**
-   * Writes the node that becomes a member once it has caught up.
-   */
+  /** Writes the node that becomes a member once it has caught up. */
   private static void writePending(JsonGenerator json, Optional<PendingMember> pending)
       throws IOException {
     if (pending.isEmpty()) {
@@ -109,6 +105,7 @@ final class ClusterResource {
 
   /**
    * Writes a member's status.
+   *
    * @param commit the highest commit index of any member; -1 if unknown
    */
   private static void write(JsonGenerator json, MemberStatus member, long commit)
@@ -132,9 +129,7 @@ final class ClusterResource {
     writeTime(json, "clock", member.clockMillis());
   }
 
-  /**
-   * Writes how far a member's clock is ahead of the median clock.
-   */
+  /** Writes how far a member's clock is ahead of the median clock. */
   private static void writeOffset(JsonGenerator json, long clockMillis, OptionalLong median)
       throws IOException {
     if (clockMillis <= 0 || median.isEmpty()) {

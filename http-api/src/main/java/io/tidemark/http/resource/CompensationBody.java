@@ -7,21 +7,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 
-/**
- * Parses compensations from request bodies.
- */
+/** Parses compensations from request bodies. */
 final class CompensationBody {
 
-  /**
-   * The default webhook body.
-   */
+  /** The default webhook body. */
   private static final String EMPTY = "{}";
 
   private CompensationBody() {}
 
-  /**
-   * Parses the compensations that a transaction is opened with.
-   */
+  /** Parses the compensations that a transaction is opened with. */
   static List<Compensation> list(JsonFields fields) {
     List<Compensation> calls =
         fields.objects("compensations").stream().map(CompensationBody::read).toList();
@@ -51,8 +45,8 @@ final class CompensationBody {
       fields.fault(
           "url",
           ("must be http:// or https:// with a host and a path, such as"
-          + " https://shop.example.com/undo, up to %d characters, without user info or a"
-          + " fragment, and without %%25 or .. segments in the path")
+                  + " https://shop.example.com/undo, up to %d characters, without user info or a"
+                  + " fragment, and without %%25 or .. segments in the path")
               .formatted(CallAddress.LENGTH_MAX));
     }
   }

@@ -6,9 +6,7 @@ import io.tidemark.node.service.Compensations.Standing;
 import java.io.IOException;
 import java.time.Instant;
 
-/**
- * Writes compensations as JSON.
- */
+/** Writes compensations as JSON. */
 final class CompensationWriting {
 
   private CompensationWriting() {}

@@ -23,9 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/**
- * {@code /v1/compensations}: the webhooks that undo a transaction's steps in other systems.
- */
+/** {@code /v1/compensations}: the webhooks that undo a transaction's steps in other systems. */
 @Controller(value = "/v1/compensations", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class CompensationsResource {
 

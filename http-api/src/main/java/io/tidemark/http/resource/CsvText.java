@@ -1,13 +1,12 @@
 package io.tidemark.http.resource;
 
 /**
- * Builds an RFC 4180 CSV file. Cells are escaped so that spreadsheets never evaluate them as formulas.
+ * Builds an RFC 4180 CSV file. Cells are escaped so that spreadsheets never evaluate them as
+ * formulas.
  */
 final class CsvText {
 
-  /**
-   * The characters that can start a formula.
-   */
+  /** The characters that can start a formula. */
   private static final String FORMULAS = "=+-@\t\r";
 
   private final StringBuilder text = new StringBuilder();

@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/**
- * {@code GET /v1/cluster/debug/...}: troubleshooting information about this process.
- */
+/** {@code GET /v1/cluster/debug/...}: troubleshooting information about this process. */
 @Controller(value = "/v1/cluster/debug", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class DebugResource {
 
@@ -48,9 +46,7 @@ final class DebugResource {
         });
   }
 
-  /**
-   * A thread dump pauses all threads briefly, so it runs off the event loop.
-   */
+  /** A thread dump pauses all threads briefly, so it runs off the event loop. */
   @Get("/threads")
   @Needs(Permission.OPERATE)
   CompletionStage<HttpResponse<byte[]>> threads(HttpRequest<?> request) {

@@ -30,9 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/**
- * {@code /v1/destinations}: the URLs that compensations may call.
- */
+/** {@code /v1/destinations}: the URLs that compensations may call. */
 @Controller(value = "/v1/destinations", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class DestinationsResource {
 
@@ -85,8 +83,8 @@ final class DestinationsResource {
           String url = fields.text("url").orElse("");
           CompensationBody.checkUrl(fields, url);
           if (url.indexOf('?') >= 0) {
-            fields.fault("url", "must not have a query; a destination allows every URL"
-                                + " below its path");
+            fields.fault(
+                "url", "must not have a query; a destination allows every URL" + " below its path");
           }
           Optional<String> secret = fields.text("secret");
           if (secret.filter(text -> !WebhookSecret.isSecret(text)).isPresent()) {

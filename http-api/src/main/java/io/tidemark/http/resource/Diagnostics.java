@@ -2,9 +2,7 @@ package io.tidemark.http.resource;
 
 import java.util.Map;
 
-/**
- * Provides troubleshooting information about the process. None of it contains secrets.
- */
+/** Provides troubleshooting information about the process. None of it contains secrets. */
 public interface Diagnostics {
 
   /**
@@ -12,13 +10,9 @@ public interface Diagnostics {
    */
   Map<String, String> configuration();
 
-  /**
-   * Returns a size-limited dump of all platform threads.
-   */
+  /** Returns a size-limited dump of all platform threads. */
   String threads();
 
-  /**
-   * Returns a size-limited tail of the log, oldest line first.
-   */
+  /** Returns a size-limited tail of the log, oldest line first. */
   String log();
 }

@@ -25,9 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/**
- * {@code /v1/events}: the audit log.
- */
+/** {@code /v1/events}: the audit log. */
 @Controller(value = "/v1/events", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class EventsResource {
 
@@ -35,17 +33,13 @@ final class EventsResource {
   private static final String LINES = "application/x-ndjson";
   private static final String STREAM = "text/event-stream";
 
-  /**
-   * The position to resume from. A browser sends it back when it reconnects.
-   */
+  /** The position to resume from. A browser sends it back when it reconnects. */
   private static final String LAST_EVENT = "Last-Event-ID";
 
   /** A header, because existing readers take every line of the body for an event or a gap. */
   private static final String SCOPE = "Tidemark-Scope";
 
-  /**
-   * A stream is a series of long polls. The client reconnects each time and misses no events.
-   */
+  /** A stream is a series of long polls. The client reconnects each time and misses no events. */
   private static final Duration STREAM_WAIT = Duration.ofSeconds(30);
 
   private static final String RETRY_FIELD = "retry: 100\n\n";
@@ -78,7 +72,7 @@ final class EventsResource {
     int limit = Requests.pageSize(exchange, LIMIT_DEFAULT, Events.PAGE_MAX);
     Page page =
         responses.granted(services.open().events().after(exchange.context(), cursor, limit, wait));
-    return answers
+    return responses
         .text(
             exchange,
             (stream ? STREAM : LINES) + "; charset=utf-8",
@@ -111,9 +105,7 @@ final class EventsResource {
     return text.append("id: ").append(page.last()).append("\n\n").toString();
   }
 
-  /**
-   * Formats a notice of missing events. Event ids need no JSON escaping.
-   */
+  /** Formats a notice of missing events. Event ids need no JSON escaping. */
   private static String notice(Missing missing) {
     return missing
         .common()

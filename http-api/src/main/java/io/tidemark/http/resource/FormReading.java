@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Parses the fields of a rule that set the ID format: {@code rendering}, {@code prefix} and {@code layout}.
+ * Parses the fields of a rule that set the ID format: {@code rendering}, {@code prefix} and {@code
+ * layout}.
  */
 final class FormReading {
 
@@ -27,9 +28,7 @@ final class FormReading {
     this.fields = fields;
   }
 
-  /**
-   * Parses the format for a kind, and rejects the fields of other kinds.
-   */
+  /** Parses the format for a kind, and rejects the fields of other kinds. */
   static Form form(Kind kind, JsonFields fields) {
     return new FormReading(kind, fields).form();
   }
@@ -82,7 +81,8 @@ final class FormReading {
             number(given, "worker_bits", base.workerBits()),
             number(given, "sequence_bits", base.sequenceBits()),
             RuleReading.constant(given, "order", FieldOrder.class, base.order()));
-    if (preset.isPresent() && !requested.equals(needsEpoch ? base.since(requested.epochMillis()) : base)) {
+    if (preset.isPresent()
+        && !requested.equals(needsEpoch ? base.since(requested.epochMillis()) : base)) {
       given.fault(
           "preset",
           "%s conflicts with the other layout fields; omit either the preset or those fields"
@@ -91,9 +91,7 @@ final class FormReading {
     return requested;
   }
 
-  /**
-   * Explains why a preset's original epoch is unusable.
-   */
+  /** Explains why a preset's original epoch is unusable. */
   private static String lifetime(SnowflakePreset preset) {
     SnowflakeLayout layout = preset.layout();
     return "%s: its %d bits of time last %d days, and from its own epoch, %s, they ended at %s"

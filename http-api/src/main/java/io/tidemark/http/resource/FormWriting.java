@@ -11,9 +11,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.OptionalLong;
 
-/**
- * Writes a rule's ID format, and the time when it runs out of IDs, as JSON.
- */
+/** Writes a rule's ID format, and the time when it runs out of IDs, as JSON. */
 final class FormWriting {
 
   private FormWriting() {}

@@ -33,9 +33,7 @@ final class GapsResource {
 
   private static final int LIMIT_DEFAULT = 1_000;
 
-  /**
-   * Limits a CSV file to a size that people can still review.
-   */
+  /** Limits a CSV file to a size that people can still review. */
   private static final int CSV_PAGES_MAX = 10;
 
   private static final String CSV = "text/csv";
@@ -97,9 +95,7 @@ final class GapsResource {
     json.writeEndObject();
   }
 
-  /**
-   * Returns all gaps or fails, because a partial file is easily mistaken for a complete one.
-   */
+  /** Returns all gaps or fails, because a partial file is easily mistaken for a complete one. */
   private HttpResponse<byte[]> csv(Exchange exchange, NamespaceName name, Optional<String> period)
       throws RefusedException {
     for (String paging : List.of("limit", "page_token")) {

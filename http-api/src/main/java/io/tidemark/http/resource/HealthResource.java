@@ -15,7 +15,8 @@ import io.tidemark.node.service.NodeServices;
 import java.util.function.Predicate;
 
 /**
- * {@code GET /health}: always returns JSON regardless of {@code Accept}. Probes only need the status.
+ * {@code GET /health}: always returns JSON regardless of {@code Accept}. Probes only need the
+ * status.
  */
 @Controller(value = "/health", consumes = MediaType.ALL, produces = MediaType.ALL)
 @ForAnyone

@@ -28,17 +28,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/**
- * {@code /v1/ids}: decodes IDs.
- */
+/** {@code /v1/ids}: decodes IDs. */
 @Controller(value = IdsResource.PATH, consumes = MediaType.ALL, produces = MediaType.ALL)
 final class IdsResource {
 
   static final String PATH = "/v1/ids";
 
-  /**
-   * An upper bound on the length of IDs of every kind.
-   */
+  /** An upper bound on the length of IDs of every kind. */
   private static final int ID_LENGTH_MAX = 256;
 
   private static final List<String> OFFERS = List.of(Answers.JSON);
@@ -84,7 +80,8 @@ final class IdsResource {
       Exchange exchange, String id, Optional<NamespaceName> namespace) throws RefusedException {
     responses.negotiated(exchange, OFFERS);
     if (id.length() > ID_LENGTH_MAX) {
-      String detail = "the ID has more than %d characters, so it is not valid".formatted(ID_LENGTH_MAX);
+      String detail =
+          "the ID has more than %d characters, so it is not valid".formatted(ID_LENGTH_MAX);
       throw Refusal.of(Problem.refused(Problem.Code.ID_INVALID, detail)).asException();
     }
     if (namespace.isPresent()) {
@@ -111,9 +108,7 @@ final class IdsResource {
         });
   }
 
-  /**
-   * Writes one interpretation, omitting fields that neither the ID nor the registry provides.
-   */
+  /** Writes one interpretation, omitting fields that neither the ID nor the registry provides. */
   private static void write(JsonGenerator json, Reading reading) throws IOException {
     json.writeStringField("kind", Requests.word(reading.kind()));
     writeFindings(json, reading);

@@ -17,6 +17,7 @@ import java.util.Optional;
 
 /**
  * The request body that creates an API key.
+ *
  * @param tenant the owner; empty for the caller's tenant
  * @param idsPerSecond 0 for unlimited
  * @param life empty if the key never expires
@@ -46,9 +47,7 @@ record KeyBody(
     return new KeyBody(tenant, description, grants, networks, idsPerSecond, life);
   }
 
-  /**
-   * Parses the grants, and records a field error if there are none.
-   */
+  /** Parses the grants, and records a field error if there are none. */
   static Grants grants(JsonFields fields) {
     List<JsonFields> given = fields.objects("grants");
     if (given.isEmpty()) {
@@ -74,9 +73,7 @@ record KeyBody(
       if (NamePattern.isValid(name)) {
         patterns.add(new NamePattern(name));
       } else {
-        fields.fault(
-            "namespaces",
-            "must be namespace names, or name prefixes followed by *");
+        fields.fault("namespaces", "must be namespace names, or name prefixes followed by *");
       }
     }
     if (patterns.isEmpty()) {

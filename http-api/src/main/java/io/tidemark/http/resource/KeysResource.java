@@ -28,9 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/**
- * {@code /v1/keys}: a tenant's API keys.
- */
+/** {@code /v1/keys}: a tenant's API keys. */
 @Controller(value = "/v1/keys", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class KeysResource {
 
@@ -59,7 +57,8 @@ final class KeysResource {
           Optional<String> token = exchange.parameter("page_token");
           KeyId after = token.isEmpty() ? null : id(token.get());
           List<KeyRecord> keys =
-              responses.granted(services.open().access().keys(exchange.context(), after, limit + 1));
+              responses.granted(
+                  services.open().access().keys(exchange.context(), after, limit + 1));
           boolean more = keys.size() > limit;
           return responses.json(
               exchange,
@@ -119,7 +118,8 @@ final class KeysResource {
         request,
         exchange -> {
           responses.negotiated(exchange, OFFERS);
-          Changed<KeyId> revoked = responses.granted(access().revokeKey(exchange.context(), id(id)));
+          Changed<KeyId> revoked =
+              responses.granted(access().revokeKey(exchange.context(), id(id)));
           return responses.json(
               exchange,
               json -> {

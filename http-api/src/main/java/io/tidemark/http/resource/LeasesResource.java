@@ -31,9 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/**
- * {@code /v1/leases} and {@code /v1/worker-pools}: leases on names and on worker numbers.
- */
+/** {@code /v1/leases} and {@code /v1/worker-pools}: leases on names and on worker numbers. */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
 final class LeasesResource {
 
@@ -55,7 +53,8 @@ final class LeasesResource {
   }
 
   /**
-   * Returns the holder. With {@code wait}, blocks until the holder of {@code token} loses the lease.
+   * Returns the holder. With {@code wait}, blocks until the holder of {@code token} loses the
+   * lease.
    */
   @Get("/v1/leases/{name}")
   @Needs(Permission.ISSUE)
@@ -67,7 +66,7 @@ final class LeasesResource {
           NamespaceName lease = Requests.namespace(name);
           Optional<Duration> wait = Requests.wait(exchange, Leases.WAIT_MAX);
           Held held =
-              answers
+              responses
                   .granted(
                       wait.isPresent()
                           ? leases().watch(exchange.context(), lease, token(exchange), wait.get())
@@ -181,8 +180,8 @@ final class LeasesResource {
   private static long token(Exchange exchange) throws RefusedException {
     String text = exchange.parameter("token").orElse("");
     if (!text.matches("[0-9]{1,18}")) {
-      throw Refusal.invalid("token", "is required with wait: the fencing token of the holder"
-                                     + " to watch")
+      throw Refusal.invalid(
+              "token", "is required with wait: the fencing token of the holder" + " to watch")
           .asException();
     }
     return Long.parseLong(text);

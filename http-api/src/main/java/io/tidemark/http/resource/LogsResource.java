@@ -26,9 +26,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
-/**
- * {@code GET /logs}: this node's recent requests, as HTML or newline-delimited JSON.
- */
+/** {@code GET /logs}: this node's recent requests, as HTML or newline-delimited JSON. */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
 final class LogsResource {
 
@@ -80,7 +78,8 @@ final class LogsResource {
           List<Request> latest = RecentRequests.PROCESS.latest(filter(exchange), limit);
           StringBuilder text = new StringBuilder(page ? HEAD : "");
           latest.forEach(one -> text.append(page ? row(one) : line(one)));
-          return responses.text(exchange, (page ? PAGE : LINES) + "; charset=utf-8", text.toString());
+          return responses.text(
+              exchange, (page ? PAGE : LINES) + "; charset=utf-8", text.toString());
         });
   }
 
@@ -99,9 +98,7 @@ final class LogsResource {
             && !request.time().isBefore(since);
   }
 
-  /**
-   * Parses a timestamp, or a duration before now.
-   */
+  /** Parses a timestamp, or a duration before now. */
   private static Instant since(String text) throws RefusedException {
     OptionalLong ago = DurationText.parse(text);
     if (text.isEmpty() || ago.isPresent()) {

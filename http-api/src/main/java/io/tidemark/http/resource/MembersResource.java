@@ -26,9 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code /v1/cluster/members}: membership changes. Every change is idempotent.
- */
+/** {@code /v1/cluster/members}: membership changes. Every change is idempotent. */
 @Controller(value = "/v1/cluster/members", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class MembersResource {
 
@@ -128,9 +126,7 @@ final class MembersResource {
         });
   }
 
-  /**
-   * Parses the configuration index that the change is conditional on.
-   */
+  /** Parses the configuration index that the change is conditional on. */
   private static long expected(Exchange exchange) throws RefusedException {
     Optional<String> text = exchange.parameter(EXPECTED);
     if (text.isEmpty()) {
@@ -144,7 +140,8 @@ final class MembersResource {
     } catch (NumberFormatException e) {
       // Reported below.
     }
-    throw Refusal.invalid(EXPECTED, "is not a log index; GET /v1/cluster returns the current one").asException();
+    throw Refusal.invalid(EXPECTED, "is not a log index; GET /v1/cluster returns the current one")
+        .asException();
   }
 
   private static NodeName named(String name) throws RefusedException {
@@ -163,9 +160,7 @@ final class MembersResource {
     return text.map(NodeName::new);
   }
 
-  /**
-   * Returns the action for the requested role.
-   */
+  /** Returns the action for the requested role. */
   private static Action action(JsonFields fields) {
     String role = fields.text("role").orElse("voter");
     if (!role.equals("voter") && !role.equals("listener")) {

@@ -22,15 +22,14 @@ import java.util.Set;
 
 /**
  * The request body that defines a namespace.
+ *
  * @param neverIssued whether the caller confirms that no cluster ever issued IDs under the name
  */
 record NamespaceBody(NamespaceRule rule, boolean neverIssued) {
 
   private static final int LENGTH_GUESS = 512;
 
-  /**
-   * Parses a complete rule. Omitted fields take their defaults.
-   */
+  /** Parses a complete rule. Omitted fields take their defaults. */
   static NamespaceBody whole(NamespaceName name, JsonFields fields) throws RefusedException {
     boolean neverIssued = fields.flag("never_issued");
     NamespaceRule rule = RuleReading.rule(name, fields);
@@ -42,7 +41,8 @@ record NamespaceBody(NamespaceRule rule, boolean neverIssued) {
   }
 
   /**
-   * Parses a complete rule that has no kind. That is valid only for a new namespace or one of the default kind, so that it never changes an existing namespace's kind.
+   * Parses a complete rule that has no kind. That is valid only for a new namespace or one of the
+   * default kind, so that it never changes an existing namespace's kind.
    */
   static NamespaceBody withoutKind(
       NamespaceName name, Optional<NamespaceRecord> stored, JsonFields fields)
@@ -58,15 +58,14 @@ record NamespaceBody(NamespaceRule rule, boolean neverIssued) {
     return whole(name, fields);
   }
 
-  /**
-   * Applies a JSON merge patch to the stored rule.
-   */
+  /** Applies a JSON merge patch to the stored rule. */
   static NamespaceBody patched(NamespaceRecord stored, byte[] patch) throws RefusedException {
     NamespaceName name = stored.name();
     String kind = Requests.word(stored.rule().kind());
     JsonFields requested = Requests.fields(patch);
     JsonFields merged = merged(stored.rule(), requested, patch);
-    if (!merged.has("kind") || requested.text("kind").filter(word -> !word.equals(kind)).isPresent()) {
+    if (!merged.has("kind")
+        || requested.text("kind").filter(word -> !word.equals(kind)).isPresent()) {
       throw invalid(
           name,
           "kind",
@@ -88,7 +87,8 @@ record NamespaceBody(NamespaceRule rule, boolean neverIssued) {
   }
 
   /**
-   * Returns the stored fields to drop before merging: computed ones, and a range size still at its default, which could conflict with the other range size in the patch.
+   * Returns the stored fields to drop before merging: computed ones, and a range size still at its
+   * default, which could conflict with the other range size in the patch.
    */
   private static Set<String> droppedFields(NamespaceRule rule, JsonFields requested) {
     Set<String> without = new HashSet<>(Set.of("exhausted_at"));

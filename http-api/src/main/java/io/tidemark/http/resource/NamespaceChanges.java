@@ -16,14 +16,10 @@ import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.Problem;
 import java.util.Optional;
 
-/**
- * Applies conditional and read-modify-write changes to namespaces.
- */
+/** Applies conditional and read-modify-write changes to namespaces. */
 final class NamespaceChanges {
 
-  /**
-   * The maximum number of attempts of a read-modify-write change.
-   */
+  /** The maximum number of attempts of a read-modify-write change. */
   private static final int ATTEMPTS_MAX = 5;
 
   private final Namespaces node;
@@ -32,21 +28,18 @@ final class NamespaceChanges {
     this.node = node;
   }
 
-  /**
-   * Computes the new definition of a namespace from the stored one.
-   */
+  /** Computes the new definition of a namespace from the stored one. */
   @FunctionalInterface
   interface Revision {
     /**
      * Returns the definition to store. Called again after a concurrent change.
+     *
      * @param stored the namespace, if it exists
      */
     NamespaceBody of(Optional<NamespaceRecord> stored) throws RefusedException;
   }
 
-  /**
-   * Updates a namespace with compare-and-set, so that no concurrent change is lost.
-   */
+  /** Updates a namespace with compare-and-set, so that no concurrent change is lost. */
   Answer<Change> revise(Exchange exchange, NamespaceName name, Revision revision)
       throws RefusedException {
     Preconditions conditions = conditions(exchange);
@@ -67,7 +60,9 @@ final class NamespaceChanges {
   }
 
   /**
-   * Returns the precondition of a change. If the request accepts several generations, this picks the current one, so that the change remains a compare-and-set and fails if the namespace changes after this read.
+   * Returns the precondition of a change. If the request accepts several generations, this picks
+   * the current one, so that the change remains a compare-and-set and fails if the namespace
+   * changes after this read.
    */
   Precondition precondition(Exchange exchange, NamespaceName name) throws RefusedException {
     Preconditions conditions = conditions(exchange);

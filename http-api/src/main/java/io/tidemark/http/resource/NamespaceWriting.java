@@ -15,16 +15,12 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
 
-/**
- * Writes namespaces as JSON. Sequence values are strings, as everywhere in the API.
- */
+/** Writes namespaces as JSON. Sequence values are strings, as everywhere in the API. */
 final class NamespaceWriting {
 
   private NamespaceWriting() {}
 
-  /**
-   * Writes a namespace and the status of its number line.
-   */
+  /** Writes a namespace and the status of its number line. */
   static void write(JsonGenerator json, Listed listed) throws IOException {
     write(json, listed.namespace());
     if (listed.highWaterMark().isPresent()) {
@@ -40,9 +36,7 @@ final class NamespaceWriting {
     }
   }
 
-  /**
-   * Writes a namespace.
-   */
+  /** Writes a namespace. */
   static void write(JsonGenerator json, NamespaceRecord namespace) throws IOException {
     json.writeStringField("name", namespace.name().value());
     json.writeNumberField("generation", namespace.generation());
@@ -96,9 +90,7 @@ final class NamespaceWriting {
     }
   }
 
-  /**
-   * Writes which nodes have applied a change and which may still use the previous rule.
-   */
+  /** Writes which nodes have applied a change and which may still use the previous rule. */
   static void writeForce(JsonGenerator json, Change change) throws IOException {
     json.writeArrayFieldStart("in_force_on");
     for (NodeName node : change.inForceOn()) {
@@ -116,9 +108,7 @@ final class NamespaceWriting {
     json.writeEndArray();
   }
 
-  /**
-   * Writes a sequence value as a string.
-   */
+  /** Writes a sequence value as a string. */
   static void writeValue(JsonGenerator json, String field, long value) throws IOException {
     json.writeStringField(field, Long.toString(value));
   }

@@ -133,9 +133,7 @@ final class NamespacesResource {
             .put(exchange.context(), name, parsed.rule(), precondition, parsed.neverIssued()));
   }
 
-  /**
-   * Applies a JSON merge patch (RFC 7396) to the rule.
-   */
+  /** Applies a JSON merge patch (RFC 7396) to the rule. */
   @Patch("/{name}")
   @Needs(Permission.MANAGE)
   CompletionStage<HttpResponse<byte[]>> patch(HttpRequest<?> request, String name) {
@@ -239,9 +237,7 @@ final class NamespacesResource {
     return raised.again() ? response.header(IdempotencyKey.REPLAYED.toString(), "true") : response;
   }
 
-  /**
-   * Previews the rule in the body, or the namespace's own rule if the body has no fields.
-   */
+  /** Previews the rule in the body, or the namespace's own rule if the body has no fields. */
   @Post("/{name}/preview")
   @Needs(Permission.READ)
   CompletionStage<HttpResponse<byte[]>> preview(HttpRequest<?> request, String name) {

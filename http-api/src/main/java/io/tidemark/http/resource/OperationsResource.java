@@ -23,9 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code /v1/cluster}: no-op commits and leadership transfer.
- */
+/** {@code /v1/cluster}: no-op commits and leadership transfer. */
 @Controller(value = "/v1/cluster", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class OperationsResource {
 

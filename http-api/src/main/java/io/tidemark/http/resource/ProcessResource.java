@@ -13,9 +13,7 @@ import io.tidemark.http.edge.Needs;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/**
- * {@code GET /metrics} and {@code GET /version}, which work regardless of the cluster's state.
- */
+/** {@code GET /metrics} and {@code GET /version}, which work regardless of the cluster's state. */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
 final class ProcessResource {
 
@@ -35,9 +33,7 @@ final class ProcessResource {
     this.responses = responses;
   }
 
-  /**
-   * Gauges can be slow to read, so this runs off the event loop.
-   */
+  /** Gauges can be slow to read, so this runs off the event loop. */
   @Get("/metrics")
   @Needs(Permission.MONITOR)
   CompletionStage<HttpResponse<byte[]>> metrics(HttpRequest<?> request) {

@@ -78,9 +78,7 @@ final class RefsResource {
         });
   }
 
-  /**
-   * Reads the raw path, because Micronaut decodes a plus as a space, as in form data.
-   */
+  /** Reads the raw path, because Micronaut decodes a plus as a space, as in form data. */
   private static String refOf(HttpRequest<?> request) {
     String path = request.getUri().getPath();
     return path.substring(path.indexOf(REFS) + REFS.length());

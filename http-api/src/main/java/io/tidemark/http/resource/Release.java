@@ -2,6 +2,7 @@ package io.tidemark.http.resource;
 
 /**
  * Identifies the running software.
+ *
  * @param version such as {@code 0.1.0}
  * @param build the source revision
  */

@@ -19,9 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/**
- * Parses a namespace's rule.
- */
+/** Parses a namespace's rule. */
 final class RuleReading {
 
   private static final List<String> SEQUENCE_FIELDS =
@@ -40,9 +38,7 @@ final class RuleReading {
 
   private static final List<String> FORM_FIELDS = List.of("rendering", "prefix", "layout");
 
-  /**
-   * Response fields that a request can't set.
-   */
+  /** Response fields that a request can't set. */
   private static final List<String> READ_ONLY_FIELDS =
       List.of(
           "generation",
@@ -57,6 +53,7 @@ final class RuleReading {
 
   /**
    * Parses a rule and fills in its defaults.
+   *
    * @throws RefusedException if the rule is invalid
    */
   static NamespaceRule rule(NamespaceName name, JsonFields fields) throws RefusedException {
@@ -68,7 +65,7 @@ final class RuleReading {
     fields.nothing(
         "cycle",
         "is not supported, because a repeated value is a duplicate; use reset with a date"
-        + " in the template, or raise max");
+            + " in the template, or raise max");
     Kind kind = constant(fields, "kind", Kind.class, Kind.UUID7);
     SequenceRule sequence = kind == Kind.SEQUENCE ? sequence(fields) : null;
     if (kind != Kind.SEQUENCE) {
@@ -84,9 +81,7 @@ final class RuleReading {
     return rule;
   }
 
-  /**
-   * Drops the errors of kind-specific fields if the kind itself is invalid.
-   */
+  /** Drops the errors of kind-specific fields if the kind itself is invalid. */
   private static List<FieldFault> withoutGuesses(List<FieldFault> faults) {
     if (faults.stream().noneMatch(fault -> fault.field().equals("kind"))) {
       return faults;
@@ -151,9 +146,7 @@ final class RuleReading {
     return read.orElse(YearStart.JANUARY_1);
   }
 
-  /**
-   * Parses an enum field, and records a field error if the value is unknown.
-   */
+  /** Parses an enum field, and records a field error if the value is unknown. */
   static <E extends Enum<E>> E constant(
       JsonFields fields, String field, Class<E> type, E defaultValue) {
     Optional<String> word = fields.text(field);

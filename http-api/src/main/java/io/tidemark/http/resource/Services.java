@@ -14,9 +14,7 @@ import io.tidemark.node.service.ServingNode;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 
-/**
- * Gives the resources access to the node's services.
- */
+/** Gives the resources access to the node's services. */
 @Singleton
 final class Services {
 
@@ -28,9 +26,7 @@ final class Services {
     this.responses = responses;
   }
 
-  /**
-   * Returns the request's context, switched to {@code tenant} if one is given.
-   */
+  /** Returns the request's context, switched to {@code tenant} if one is given. */
   RequestContext into(Exchange exchange, Optional<TenantId> tenant) throws RefusedException {
     RequestContext context = exchange.context();
     return tenant.isEmpty()
@@ -40,9 +36,7 @@ final class Services {
             context.requestId());
   }
 
-  /**
-   * Rejects the request unless the caller has the permission on the namespace.
-   */
+  /** Rejects the request unless the caller has the permission on the namespace. */
   void require(Exchange exchange, Permission permission, NamespaceName namespace)
       throws RefusedException {
     Problem refusal = node.admission().refusal(exchange.context().caller(), permission, namespace);
@@ -51,9 +45,7 @@ final class Services {
     }
   }
 
-  /**
-   * Returns the node's services, or rejects the request while the node is starting or stopping.
-   */
+  /** Returns the node's services, or rejects the request while the node is starting or stopping. */
   ServingNode open() throws RefusedException {
     return responses.granted(node.serving());
   }

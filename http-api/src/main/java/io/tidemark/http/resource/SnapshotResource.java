@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
- * {@code GET /v1/cluster/snapshot} downloads a snapshot of the whole state. {@code POST /v1/cluster/members/{name}/snapshot} makes a member take a local one.
+ * {@code GET /v1/cluster/snapshot} downloads a snapshot of the whole state. {@code POST
+ * /v1/cluster/members/{name}/snapshot} makes a member take a local one.
  */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
 final class SnapshotResource {

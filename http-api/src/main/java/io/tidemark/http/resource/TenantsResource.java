@@ -26,9 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/**
- * {@code /v1/tenants}: the owners of namespaces and keys, and their quotas.
- */
+/** {@code /v1/tenants}: the owners of namespaces and keys, and their quotas. */
 @Controller(value = "/v1/tenants", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class TenantsResource {
 

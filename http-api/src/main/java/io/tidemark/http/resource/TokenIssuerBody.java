@@ -16,6 +16,7 @@ import java.util.TreeMap;
 
 /**
  * The request body that registers a trusted token issuer.
+ *
  * @param tenant the tenant that its tokens give access to; empty for the caller's
  * @param keys a JWK set; empty if the keys are fetched
  */
@@ -23,15 +24,11 @@ record TokenIssuerBody(Optional<TenantId> tenant, TokenIssuer trusted, String ke
 
   private static final int KEYS_LENGTH_GUESS = 1_024;
 
-  /**
-   * The JWK members that are stored.
-   */
+  /** The JWK members that are stored. */
   private static final List<String> KEY_TEXTS =
       List.of("kty", "kid", "alg", "use", "n", "e", "crv", "x", "y");
 
-  /**
-   * JWK members that issuers commonly include, which are accepted and ignored.
-   */
+  /** JWK members that issuers commonly include, which are accepted and ignored. */
   private static final List<String> UNUSED_TEXTS = List.of("x5t", "x5t#S256", "x5u");
 
   private static final List<String> UNUSED_LISTS = List.of("x5c", "key_ops");

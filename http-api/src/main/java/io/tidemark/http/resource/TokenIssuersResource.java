@@ -27,9 +27,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/**
- * {@code /v1/token-issuers}: the external issuers whose tokens the cluster accepts.
- */
+/** {@code /v1/token-issuers}: the external issuers whose tokens the cluster accepts. */
 @Controller(value = "/v1/token-issuers", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class TokenIssuersResource {
 
@@ -100,7 +98,11 @@ final class TokenIssuersResource {
     Changed<Entry> changed =
         responses.granted(
             issuers()
-                .put(services.into(exchange, parsed.tenant()), name, parsed.trusted(), parsed.keys()));
+                .put(
+                    services.into(exchange, parsed.tenant()),
+                    name,
+                    parsed.trusted(),
+                    parsed.keys()));
     return responses.json(
         exchange,
         json -> {
@@ -164,9 +166,7 @@ final class TokenIssuersResource {
     return services.open().tokenIssuers();
   }
 
-  /**
-   * Parses an issuer name, which has the same syntax as a tenant name.
-   */
+  /** Parses an issuer name, which has the same syntax as a tenant name. */
   private static IssuerName name(String text) throws RefusedException {
     return new IssuerName(Requests.tenant("issuer", text).value());
   }

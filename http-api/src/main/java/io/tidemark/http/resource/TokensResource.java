@@ -22,7 +22,8 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
- * {@code /v1/tokens} exchanges an API key for a short-lived JWT. {@code /.well-known/jwks.json} publishes the keys that verify it.
+ * {@code /v1/tokens} exchanges an API key for a short-lived JWT. {@code /.well-known/jwks.json}
+ * publishes the keys that verify it.
  */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
 final class TokensResource {
@@ -41,9 +42,7 @@ final class TokensResource {
     this.responses = responses;
   }
 
-  /**
-   * Creates a token. Any valid key may do so, because the token grants no more than the key.
-   */
+  /** Creates a token. Any valid key may do so, because the token grants no more than the key. */
   @Post("/v1/tokens")
   @ForAnyone
   CompletionStage<HttpResponse<byte[]>> create(HttpRequest<?> request) {
@@ -59,7 +58,8 @@ final class TokensResource {
     }
     Requests.check(fields);
     Token token =
-        responses.granted(services.open().tokens().create(Credentials.of(exchange.request()), life));
+        responses.granted(
+            services.open().tokens().create(Credentials.of(exchange.request()), life));
     if (exchange
         .parameter("tenant")
         .filter(name -> !name.equals(token.tenant().value()))

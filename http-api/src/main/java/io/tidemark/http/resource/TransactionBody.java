@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 
 /**
  * The request body that opens a transaction.
+ *
  * @param ref the caller's name for the document; may be empty
  * @param life how long it may stay open
  * @param compensations the webhooks to call if it is aborted
@@ -29,9 +30,7 @@ record TransactionBody(
   private static final Duration LIFE_DEFAULT = Duration.ofMinutes(15);
   private static final Duration LIFE_MAX = Duration.ofMillis(TransactionRecord.OPEN_MILLIS_MAX);
 
-  /**
-   * When the numbers are assigned.
-   */
+  /** When the numbers are assigned. */
   enum Moment {
     COMMIT,
     RESERVE
@@ -72,9 +71,7 @@ record TransactionBody(
     return namespace.map(name -> new Item(name, count, moment == Moment.RESERVE));
   }
 
-  /**
-   * Parses the optional field {@code attempt}.
-   */
+  /** Parses the optional field {@code attempt}. */
   static long attempt(JsonFields fields) {
     Optional<String> text = fields.text("attempt");
     if (text.isEmpty()) {
@@ -87,9 +84,7 @@ record TransactionBody(
     return Long.parseLong(text.get());
   }
 
-  /**
-   * Parses a body whose only field is the optional {@code reason}.
-   */
+  /** Parses a body whose only field is the optional {@code reason}. */
   static String reason(byte[] body) throws RefusedException {
     JsonFields fields = Requests.fields(body);
     String reason = reason(fields);
@@ -97,9 +92,7 @@ record TransactionBody(
     return reason;
   }
 
-  /**
-   * Parses the optional field {@code reason}.
-   */
+  /** Parses the optional field {@code reason}. */
   static String reason(JsonFields fields) {
     String reason = fields.text("reason").orElse("");
     if (reason.length() > TransactionRecord.REASON_LENGTH_MAX) {

@@ -10,9 +10,7 @@ import java.io.IOException;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes transactions as JSON.
- */
+/** Writes transactions as JSON. */
 final class TransactionWriting {
 
   private TransactionWriting() {}

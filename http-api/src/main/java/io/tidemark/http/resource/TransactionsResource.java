@@ -36,9 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/**
- * {@code /v1/transactions}: assigns several numbers to a document atomically.
- */
+/** {@code /v1/transactions}: assigns several numbers to a document atomically. */
 @Controller(value = "/v1/transactions", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class TransactionsResource {
 
@@ -99,9 +97,7 @@ final class TransactionsResource {
     return state;
   }
 
-  /**
-   * Opens a transaction with a generated id, or one derived from the {@code Idempotency-Key}.
-   */
+  /** Opens a transaction with a generated id, or one derived from the {@code Idempotency-Key}. */
   @Post
   @Needs(Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> open(HttpRequest<?> request) {
@@ -193,9 +189,7 @@ final class TransactionsResource {
         });
   }
 
-  /**
-   * Registers the webhook that undoes a step, before the step is performed.
-   */
+  /** Registers the webhook that undoes a step, before the step is performed. */
   @Post("/{id}/compensations")
   @Needs(Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> compensate(
@@ -223,10 +217,11 @@ final class TransactionsResource {
 
   /**
    * Returns the transaction's state after a change.
+   *
    * @param status the HTTP status; a replayed request gets 200 instead
    */
-  private HttpResponse<byte[]> respond(Exchange exchange, HttpStatus status, Answer<Standing> result)
-      throws RefusedException {
+  private HttpResponse<byte[]> respond(
+      Exchange exchange, HttpStatus status, Answer<Standing> result) throws RefusedException {
     responses.negotiated(exchange, OFFERS);
     Standing transaction = responses.granted(result);
     MutableHttpResponse<byte[]> response =
@@ -248,7 +243,7 @@ final class TransactionsResource {
       throw Refusal.invalid(
               "id",
               ("is not a valid transaction id: use 1 to %d letters, digits, dots, dashes or"
-              + " underscores")
+                      + " underscores")
                   .formatted(TransactionKey.ID_LENGTH_MAX))
           .asException();
     }

@@ -1,6 +1,4 @@
-/**
- * The HTTP controllers, one class per resource.
- */
+/** The HTTP controllers, one class per resource. */
 @NullMarked
 package io.tidemark.http.resource;
 
