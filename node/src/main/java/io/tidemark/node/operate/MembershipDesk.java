@@ -3,7 +3,6 @@ package io.tidemark.node.operate;
 import io.tidemark.node.log.LeaderSight;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.peer.MemberChange;
-import io.tidemark.node.peer.MemberChange.Result;
 import io.tidemark.node.peer.Roster;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.ClusterMembership;
@@ -43,7 +42,7 @@ public final class MembershipDesk implements ClusterMembership {
   @Override
   public Answer<Changed> change(RequestContext context, MemberChange change) {
     long deadline = nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(CHANGE_MILLIS_MAX);
-    Result result = roster.change(change, millisUntil(deadline)).join();
+    MemberChange.Result result = roster.change(change, millisUntil(deadline)).join();
     // // A leader that is being removed transfers leadership first, so retry with the new one.
     while (result.verdict() == MemberChange.Verdict.NO_LEADER
         && !leaderTracker.isLost()
@@ -59,7 +58,7 @@ public final class MembershipDesk implements ClusterMembership {
     return toResult(result);
   }
 
-  private Answer<Changed> toResult(Result result) {
+  private Answer<Changed> toResult(MemberChange.Result result) {
     String detail = result.detail();
     return switch (result.verdict()) {
       case DONE -> {
