@@ -77,7 +77,7 @@ public final class NodeOptions {
       paramLabel = "TERM:INDEX",
       description =
           "Skip a log entry that fails on every node. Set it on all nodes. See"
-              + " docs/operations/operations.md first.")
+              + " docs/operations/disk-failures.md first.")
   private @Nullable String skipEntry;
 
   @Option(
