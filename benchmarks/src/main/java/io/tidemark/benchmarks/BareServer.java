@@ -25,8 +25,8 @@ import io.netty.util.ReferenceCountUtil;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The limit: a server that answers every request with one and the same JSON, as many bytes as a
- * node's answer has, and does nothing else. Ends with its process.
+ * The upper bound: a server that only returns a constant JSON response of the same size as a
+ * node's. Runs until its process exits.
  */
 public final class BareServer {
 
@@ -53,8 +53,8 @@ public final class BareServer {
   /**
    * Serves until the process is ended.
    *
-   * @param arguments the port of the loopback interface, and 'flush-each' if every answer is to be
-   *     handed to the socket at once, as servers do that don't care for pipelining
+   * @param arguments the port of the loopback interface, and 'flush-each' if every response should
+   *     be flushed immediately, as in servers that do not optimize for pipelining
    */
   public static void main(String[] arguments) throws InterruptedException {
     boolean flushesEach = arguments.length > 1 && arguments[1].equals("flush-each");

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the framework takes by itself: the same constant answer out of one of its controllers. Ends
- * with its process.
+ * Measures the framework's overhead by returning the constant response from a controller. Runs
+ * until its process exits.
  */
 public final class PlainServer {
 

@@ -1,4 +1,4 @@
-/** What Tidemark is measured against. */
+/** The baseline servers that Tidemark is compared with. */
 @NullMarked
 package io.tidemark.benchmarks;
 

@@ -19,8 +19,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * What it costs a program to take an ID that the Java client fetched ahead, beside a library that
- * makes them in the same process.
+ * Measures the cost of taking a prefetched ID from the Java client, compared with an in-process
+ * library.
  */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -32,7 +32,7 @@ public class PrefetchingBenchmark {
 
   private static final long WAIT_MILLIS_MAX = 10_000;
 
-  /** The same text each time, because to write new text costs more than what is measured. */
+  /** A constant, because formatting new strings would cost more than the code under test. */
   private static final String[] ANSWER =
       IntStream.range(1_000_000, 1_010_000).mapToObj(Integer::toString).toArray(String[]::new);
 
@@ -45,7 +45,7 @@ public class PrefetchingBenchmark {
           new Transport("", null));
   private final SegmentChainId chain = new SegmentChainId(new IdSegmentDistributor.Atomic());
 
-  /** As a node does, but at once, since nobody takes so many from a real one. */
+  /** Responds like a node, but immediately, since a real node could not sustain this rate. */
   private static CompletableFuture<List<String>> answer(int count) {
     return CompletableFuture.completedFuture(Arrays.asList(Arrays.copyOf(ANSWER, count)));
   }
@@ -55,7 +55,7 @@ public class PrefetchingBenchmark {
     ids.close();
   }
 
-  /** An ID out of memory, which is text. */
+  /** Takes a prefetched ID, which is a string. */
   @Benchmark
   public String prefetchedTidemarkText() {
     return ids.next();

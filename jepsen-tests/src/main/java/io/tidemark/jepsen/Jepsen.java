@@ -10,11 +10,11 @@ import io.tidemark.jepsen.run.TestCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** Breaks real clusters and judges what they did. */
+/** Injects faults into real clusters and checks the recorded histories. */
 @Command(
     name = "tidemark-jepsen",
     mixinStandardHelpOptions = true,
-    description = "Break a real cluster, and prove that no ID repeats.",
+    description = "Inject faults into a real cluster and check that no ID is issued twice.",
     subcommands = {
       TestCommand.class,
       RegressionsCommand.class,
@@ -36,7 +36,7 @@ public final class Jepsen {
             .execute(arguments));
   }
 
-  /** An argument that does not fit is told in a line; a stack trace is for what nobody expected. */
+  /** Reports an invalid argument in one line. Only unexpected errors print a stack trace. */
   private static int failed(
       Exception thrown, CommandLine command, CommandLine.ParseResult arguments) throws Exception {
     if (thrown instanceof IllegalArgumentException) {

@@ -1,4 +1,4 @@
-/** Breaks a real cluster in every way, and proves that no ID repeats. */
+/** Fault-injection tests that check on real clusters that no ID is issued twice. */
 @NullMarked
 package io.tidemark.jepsen;
 

@@ -32,8 +32,8 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Blackhole;
 
 /**
- * What it costs to issue from memory, beside what others do in a process. The names say what: the
- * value alone, or with {@code Text} the ID as it is sent.
+ * Measures issuing from memory, compared with in-process libraries. Benchmarks with {@code Text} in
+ * their name include formatting the ID; the others produce only the value.
  */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -57,7 +57,7 @@ public class IssuingBenchmark {
   private final StampCounter workerStamps = new StampCounter(12, System.currentTimeMillis());
   private final SnowflakeLayout layout = SnowflakePreset.TWITTER.layout();
 
-  /** A buffer of each thread. */
+  /** A per-thread buffer. */
   @State(Scope.Thread)
   public static class Buffer {
     private final IdText text = new IdText();
@@ -79,7 +79,7 @@ public class IssuingBenchmark {
     return made;
   }
 
-  /** What no shared counter can be faster than. */
+  /** The baseline for any shared counter. */
   @Benchmark
   public long sequenceAtomicLong() {
     return atomic.getAndIncrement();
@@ -104,13 +104,13 @@ public class IssuingBenchmark {
     return blocks == null ? null : blocks.getFirst();
   }
 
-  /** The same if the rule is confirmed, for which the clock is looked at. */
+  /** The same with the check that the rule is confirmed, which reads the clock. */
   @Benchmark
   public RangePool.@Nullable Block sequenceTidemarkPoolAndClock() {
     return confirmation.isLive(elapsed.getAsLong()) ? sequenceTidemarkPool() : null;
   }
 
-  /** The yardstick of random UUIDs. */
+  /** The baseline for random UUIDs. */
   @Benchmark
   public UUID uuid4Jdk() {
     return UUID.randomUUID();
@@ -175,7 +175,9 @@ public class IssuingBenchmark {
     return text.length();
   }
 
-  /** Not held up by its 4,096 IDs a millisecond: it runs ahead of the clock, as in a window. */
+  /**
+   * Not limited to 4,096 IDs per millisecond, because it runs ahead of the clock as in a window.
+   */
   @Benchmark
   public long snowflakeTidemark() {
     long stamp = workerStamps.next(System.currentTimeMillis(), 0, FAR_MILLIS, 1, 0);

@@ -10,13 +10,13 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Every value of a line is accounted for. By what copies of the registry say, taken again and again
- * because it forgets old ranges:
+ * Checks that every value of a line is accounted for. It uses periodic copies of the registry,
+ * because the registry deletes old ranges. The invariants are:
  *
  * <ol>
- *   <li>ranges don't overlap, and no range is ever told differently, but for where it was sealed;
- *   <li>an incarnation's number is of one process;
- *   <li>marks never fall, from one copy to a later one;
+ *   <li>ranges don't overlap, and no range ever changes, except for where it was sealed;
+ *   <li>an incarnation's number belongs to one process;
+ *   <li>marks never decrease from one copy to a later one;
  *   <li>the ranges cover the line from its start to its mark without a gap, and hold as many values
  *       as the registry has counted: issued + (held or burned) = mark, exactly;
  *   <li>each value that was received lies in a range that was reserved for the node that issued it,
@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * </ol>
  */
 public final class Accounting implements Checker {
-  /** What the names of the lines begin with. */
+  /** The name prefix of the lines to check. */
   public static final String PREFIX = "range-";
 
   private final Map<String, Line> lines = new TreeMap<>();
@@ -90,7 +90,7 @@ public final class Accounting implements Checker {
     if (applied < appliedOf.getOrDefault(from, 0L)) {
       // Copies are linearizable, whatever happened to the node's disk.
       findings.violation(
-          "a copy from %s is of index %d, an earlier one of %d"
+          "a copy from %s has index %d, but an earlier one had %d"
               .formatted(from, applied, appliedOf.getOrDefault(from, 0L)));
     }
     appliedOf.merge(from, applied, Math::max);

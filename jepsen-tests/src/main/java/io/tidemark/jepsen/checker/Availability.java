@@ -10,16 +10,17 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who asks a node that no fault touches, for IDs that are issued from memory, is never refused.
- * What needs a majority for each call may fail while a fault lasts, and so may what asks a node for
- * more of a sequence than it could prepare for: than the rate before the fault covers, or for any
- * before it has issued some of it since it was hurt last. Such calls are counted apart. After each
- * fault the cluster recovers.
+ * Checks that a node unaffected by a fault never fails a request for IDs issued from memory.
+ *
+ * <p>Two kinds of request may fail during a fault, and are counted separately: those that need a
+ * quorum, and those that exceed what the node could have reserved in advance. The latter exceed the
+ * rate before the fault, or use a sequence that the node has not issued from since it was last
+ * affected. The cluster must recover after each fault.
  */
 public final class Availability implements Checker {
   private static final long HIGHEST_NANOS = 60_000_000_000L;
 
-  /** How long after a fault's end what needs a majority may still fail. */
+  /** How long after a fault ends requests that need a quorum may still fail. */
   private static final long ELECTION_NANOS = 5_000_000_000L;
 
   private final Set<String> hurt = new HashSet<>();
@@ -37,7 +38,7 @@ public final class Availability implements Checker {
   private long failedBeyondDemand;
   private final SequenceDemand demand = new SequenceDemand();
 
-  /** A call that is going on, and whether something hurt its node at any time since. */
+  /** A request in flight, and whether a fault has affected its node since it was sent. */
   private record Asked(Operation operation, boolean excused) {}
 
   @Override
@@ -80,7 +81,7 @@ public final class Availability implements Checker {
     }
   }
 
-  /** From now on these nodes are hurt, and whoever asked one of them before is excused as well. */
+  /** Marks these nodes as affected, which also excuses their requests in flight. */
   private void hurt(JsonNode value) {
     hurt.clear();
     value.path("nodes").forEach(node -> hurt.add(node.asText()));
@@ -99,7 +100,7 @@ public final class Availability implements Checker {
     return lineOf(call).startsWith("m-");
   }
 
-  /** Only in a fault: in calm, a node that has too little reserves more. */
+  /** Applies only during a fault. Otherwise a node that runs low reserves more. */
   private boolean isBeyond(Operation call) {
     return fault != null
         && isSequence(call)

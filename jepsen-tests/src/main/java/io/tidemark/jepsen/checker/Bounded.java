@@ -2,7 +2,7 @@ package io.tidemark.jepsen.checker;
 
 import io.tidemark.jepsen.history.Operation;
 
-/** What nodes keep on disk stays bounded, however long the run. */
+/** Checks that each node's disk usage stays bounded, however long the run. */
 public final class Bounded implements Checker {
   private static final long BYTES_MAX = 64L << 20;
 

@@ -3,17 +3,17 @@ package io.tidemark.jepsen.checker;
 import io.tidemark.jepsen.history.Operation;
 
 /**
- * Judges a history. Sees its operations once, in order, and then says what it makes of them. Used
- * by one thread.
+ * Checks a history. It observes each operation once, in order, and then returns a verdict. Not
+ * thread-safe.
  */
 public interface Checker {
 
-  /** What it judges, such as {@code unique}. */
+  /** Returns the checker's name, such as {@code unique}. */
   String name();
 
-  /** Takes note of the next operation. */
+  /** Processes the next operation. */
   void observe(Operation operation);
 
-  /** The judgement of all that was observed. */
+  /** Returns the verdict on all observed operations. */
   Verdict verdict();
 }

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Counts the hits on files, by type of file, and how many of them a node noticed: it ended, or
- * refused to start. The rest did no harm, as far as the other checkers say so.
+ * Counts injected corruptions by file type, and how many a node detected by exiting or refusing to
+ * start. The rest were harmless if the other checkers pass.
  */
 public final class Corruption implements Checker {
   private final Map<String, Long> hits = new TreeMap<>();

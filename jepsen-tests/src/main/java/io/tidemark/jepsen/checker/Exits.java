@@ -5,23 +5,23 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A node that ends by itself does so for a reason that the fault gave it, never because its state
- * contradicts itself or for what should not be possible.
+ * Checks that a node exits on its own only for a reason that the fault explains, and never because
+ * of inconsistent state or an internal error.
  */
 public final class Exits implements Checker {
-  /** What files that are not a node's own last ones can lead to: all but a contradiction. */
+  /** Exit codes allowed when a node's files were replaced: all except inconsistent state. */
   private static final Set<Integer> OF_OTHER_FILES = Set.of(70, 72, 73, 74, 75, 76);
 
   /** The log or the live store can't be written. */
   private static final Set<Integer> OF_A_FULL_DISK = Set.of(70, 73);
 
-  /** Raft closes itself in a process that stood still. */
+  /** Raft shuts itself down in a process that was paused. */
   private static final Set<Integer> OF_A_PAUSE = Set.of(75);
 
-  /** Refused to start: its files were damaged, or are of another time. */
+  /** The node refused to start because its files were corrupt or stale. */
   private static final Set<Integer> REFUSED = Set.of(1, 6);
 
-  /** A signal, from a live store whose structure was changed. */
+  /** A signal caused by structural corruption of the live store. */
   private static final Set<Integer> OF_DAMAGE = Set.of(134, 135, 139);
 
   private final Verdict.Findings findings = new Verdict.Findings("exits");
@@ -57,7 +57,7 @@ public final class Exits implements Checker {
     }
   }
 
-  /** What a fault may do to a node whose files it leaves alone. */
+  /** Returns the exit codes allowed under a fault that does not touch the node's files. */
   private static Set<Integer> reasons(String fault) {
     if (fault.startsWith("disk-full")) {
       return OF_A_FULL_DISK;

@@ -9,9 +9,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tokens of a lease only rise, no two holders have one token, and so a resource that compares them
- * takes nothing from a holder after a later one has written. A lease lasts as long as its holder
- * was told, unless a clock was wrong or the cluster went back to a backup.
+ * Checks that fencing tokens only increase and that no two holders share one, so that a resource
+ * that compares tokens rejects a holder after a later one has written. Also checks that a lease
+ * lasts as long as promised, unless a clock was wrong or the cluster was restored from a backup.
  */
 public final class Fenced implements Checker {
   private static final double NANOS_PER_MILLI = 1e6;
@@ -26,10 +26,10 @@ public final class Fenced implements Checker {
   private long taken;
   private long refused;
 
-  /** A request for a lease, and the largest token that anybody had of it at that time. */
+  /** A lease request, and the largest token granted for that lease when it was sent. */
   private record Asked(long nanos, long token) {}
 
-  /** Who was told to hold a lease until when at least. */
+  /** A holder, and the time until which its lease is guaranteed. */
   private record Promise(String holder, long token, double untilMillis) {}
 
   private static final class Lease {
@@ -123,9 +123,7 @@ public final class Fenced implements Checker {
     }
   }
 
-  /**
-   * It may be another's as soon as it was asked for, even if nobody learns that it was released.
-   */
+  /** Ends the guarantee as soon as a release is requested, since its response may be lost. */
   private void release(Operation operation) {
     Lease lease = leaseOf(operation);
     long token = operation.value().path("token").asLong();

@@ -2,7 +2,7 @@ package io.tidemark.jepsen.checker;
 
 import io.tidemark.jepsen.history.Operation;
 
-/** The harness itself did all that it was to do: else a run could be valid because it did less. */
+/** Checks that the harness completed its plan. Otherwise a run could pass by doing less. */
 public final class Harness implements Checker {
   private final Verdict.Findings findings = new Verdict.Findings("harness");
   private boolean begun;

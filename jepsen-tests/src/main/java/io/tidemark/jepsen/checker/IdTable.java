@@ -3,9 +3,9 @@ package io.tidemark.jepsen.checker;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Hundreds of millions of texts by 128 bits of each: open addressing, linear probing, three
- * quarters full at most. Two different texts are taken for one with a probability of 2^-128 a pair,
- * and then reported, never missed.
+ * A set of hundreds of millions of strings, stored as 128-bit hashes: open addressing, linear
+ * probing, load factor at most 3/4. A pair of different strings collides with probability 2^-128,
+ * which causes a false report but never a missed duplicate.
  */
 final class IdTable {
   private static final int NONE = -1;

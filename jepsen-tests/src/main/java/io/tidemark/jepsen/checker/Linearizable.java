@@ -11,9 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Rules of namespaces are linearizable registers: whatever node is asked, a change that was
- * answered is seen by all later reads. Each namespace is judged by itself, as linearizability is
- * local.
+ * Checks that namespace rules are linearizable registers: every later read, on any node, sees an
+ * acknowledged change. Each namespace is checked separately, because linearizability is local.
  */
 public final class Linearizable implements Checker {
   private static final Set<String> CALLS = Set.of("read", "write", "cas");

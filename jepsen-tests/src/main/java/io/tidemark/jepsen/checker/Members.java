@@ -7,19 +7,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who was taken in is in every list of members that is asked for afterwards, of any node, until
- * somebody asks to take it out; and the other way round. Of one node that comes and goes, by one
- * operator at a time.
+ * Checks that an added node appears in every later member list, on any node, until its removal is
+ * requested, and vice versa. Assumes that one operator adds and removes a single node.
  */
 public final class Members implements Checker {
   private final Map<Integer, Long> asked = new HashMap<>();
   private final Verdict.Findings findings = new Verdict.Findings("members");
   private String name = "";
 
-  /** Whether it is in; null while that may change or is not known. */
+  /** Whether the node is a member; null while that may change or is unknown. */
   private @Nullable Boolean in;
 
-  /** Grows with each change of that. */
+  /** Incremented whenever {@link #in} changes. */
   private long state;
 
   private long changes;
@@ -42,7 +41,7 @@ public final class Members implements Checker {
 
   private void change(Operation operation, boolean becomes) {
     name = operation.value().path("name").asText();
-    // A refusal took no effect, but what was so before is not remembered.
+    // A rejected request had no effect, but the previous state is not tracked.
     in = operation.type() == Operation.Type.OK ? becomes : null;
     state++;
     if (operation.type() == Operation.Type.OK) {

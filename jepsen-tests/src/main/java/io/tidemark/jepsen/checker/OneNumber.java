@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A document has one number, however often and of whomever it is asked for; no two have the same; a
- * transaction that was voided has none; and a commit that names its attempt returns the numbers of
- * that attempt. What the cluster itself says that it has issued lies between what was received by
- * then and what can have been asked for.
+ * Checks that a document has one number, however often and on whichever node it is requested; that
+ * no two documents share a number; that a voided transaction has none; and that a commit naming its
+ * attempt returns that attempt's numbers. The issued count that the cluster reports must lie
+ * between the count received so far and the count that can have been requested.
  */
 public final class OneNumber implements Checker {
   private final Map<String, String> numbers = new HashMap<>();

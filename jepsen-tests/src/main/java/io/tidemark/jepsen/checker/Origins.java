@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.history.Operation;
 
 /**
- * What a node says of an ID's origin is true: its range contains it, and it names the node that
- * issued it, which the call tells.
+ * Checks the origin that a node reports for an ID: the range must contain the ID and name the node
+ * that issued it.
  */
 public final class Origins implements Checker {
   private final Verdict.Findings findings = new Verdict.Findings("origins");

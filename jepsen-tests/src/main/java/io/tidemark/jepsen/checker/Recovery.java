@@ -11,10 +11,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * How long what follows a fault takes, by fault: until a reservation succeeds that was asked for
- * after the blow, of a node that it did not hurt (and how often none did until the end); from the
- * end of its cause until all nodes serve; and what became of those who asked the nodes that were
- * hurt.
+ * Measures recovery for each type of fault: the time until an unaffected node completes a
+ * reservation requested after the injection (and how often none did before the fault ended), the
+ * time from healing until all nodes serve, and the outcomes of requests to affected nodes.
  */
 public final class Recovery implements Checker {
   private final Map<String, List<Double>> reservations = new TreeMap<>();
@@ -48,7 +47,7 @@ public final class Recovery implements Checker {
     switch (operation.f()) {
       case "wounded" -> {
         fault = operation.value().path("name").asText();
-        // Who kills a node in the middle of something may come too late.
+        // A fault that kills a node during some activity may miss that moment.
         boolean struck = !operation.value().path("struck").asText().equals("false");
         (struck ? counts : missed).merge(fault, 1L, Long::sum);
         woundedMillis = operation.millis();
@@ -75,7 +74,7 @@ public final class Recovery implements Checker {
       return;
     }
     if (asked.remove(operation.process()) == null) {
-      return; // It was asked for before the blow.
+      return; // The request was sent before the fault was injected.
     }
     boolean ok = operation.type() == Operation.Type.OK;
     if (hurt.contains(operation.node())) {

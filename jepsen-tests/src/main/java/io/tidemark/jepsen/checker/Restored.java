@@ -8,11 +8,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A restore makes the same state for every node, in the next epoch, and the mark of every line in
- * it is above all that the old cluster has issued until then, by what the backup's age allows.
+ * Checks that a restore produces the same state for every node, in the next epoch. Each line's
+ * high-water mark, raised according to the backup's age, must exceed everything that the old
+ * cluster has issued so far.
  */
 public final class Restored implements Checker {
-  /** What the names of the lines begin with. */
+  /** The name prefix of the lines to check. */
   public static final String PREFIX = "b-";
 
   private final Map<String, Long> largest = new HashMap<>();

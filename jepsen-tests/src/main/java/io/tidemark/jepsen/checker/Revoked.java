@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Nobody is served by a key that was revoked or rotated away: not at all by the nodes of which the
- * answer said so, and by the others no later than they can go by what was before.
+ * Checks that a revoked or rotated key is rejected: immediately by the nodes that the response
+ * confirmed, and by the others once they may no longer use their earlier state.
  */
 public final class Revoked implements Checker {
   private static final long HOLD_NANOS = 60_000_000_000L;

@@ -7,11 +7,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What was asked for after something was received is larger, on any node. For lines of mode {@code
- * monotonic}, and, with equality allowed, for reads of high-water marks.
+ * Checks that a request sent after a value was received returns a larger value, on any node.
+ * Applies to lines of mode {@code monotonic} and, with equality allowed, to reads of high-water
+ * marks.
  *
- * <p>As operations come in the order of time, it is enough to keep, for each that is going on, the
- * largest value that was received before it began.
+ * <p>Operations arrive in time order, so it is enough to keep, for each one in flight, the largest
+ * value received before it began.
  */
 public final class Rising implements Checker {
   private final String f;
@@ -32,12 +33,12 @@ public final class Rising implements Checker {
 
   private final String name;
 
-  /** Of the values that monotonic lines, known by their names' beginning, issue. */
+  /** Returns a checker for the values of monotonic lines, selected by name prefix. */
   public static Rising monotonic(String linesPrefix) {
     return new Rising("monotonic", "generate", linesPrefix, true);
   }
 
-  /** Of the marks that linearizable reads show. */
+  /** Returns a checker for the high-water marks in linearizable reads. */
   public static Rising marks() {
     return new Rising("marks-rise", "mark", "", false);
   }

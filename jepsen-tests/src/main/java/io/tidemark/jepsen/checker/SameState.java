@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Nodes that have applied the log to the same index have the same state, to the bit. In the end all
- * nodes must have been seen at one and the same index.
+ * Checks that nodes at the same applied index have identical state. By the end of the run, all
+ * nodes must have been observed at one common index.
  */
 public final class SameState implements Checker {
   private final Map<String, Map<String, String>> hashes = new TreeMap<>();

@@ -5,21 +5,21 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How many values of which sequence each node issued, and so how many it can be expected to hold
- * when a fault begins: what covers the demand that it has seen lately, and nothing of a sequence
- * that it was asked for seldom, or not since it was hurt last.
+ * Tracks how many values each node issued per sequence, to predict how many it holds when a fault
+ * begins. A node holds enough for its recent demand, and nothing for a sequence that was requested
+ * rarely or not since the node was last affected by a fault.
  */
 final class SequenceDemand {
 
-  /** What a node holds covers so long; the default of {@code limits.demand_millis}. */
+  /** The period of demand that a node reserves for; the default of {@code limits.demand_millis}. */
   private static final long COVERED_NANOS = 10_000_000_000L;
 
-  /** For a sequence that gets fewer requests in that time a node reserves nothing ahead. */
+  /** A node does not prefetch for a sequence with fewer requests than this in that period. */
   private static final int BUSY_REQUESTS = 5;
 
   private final Map<String, Map<String, Line>> nodes = new HashMap<>();
 
-  /** So many values that were issued. */
+  /** A count of issued values. */
   private record Issued(long nanos, long count) {}
 
   private static final class Line {
@@ -47,21 +47,21 @@ final class SequenceDemand {
   }
 
   /**
-   * Whether a call asks for more than can be expected: for more, with what was issued in the last
-   * 10 s of the fault, than was issued in the 10 s before it.
+   * Returns whether a request, plus the values issued in the last 10 s of the fault, exceeds what
+   * was issued in the 10 s before the fault.
    */
   boolean isBeyond(String node, String sequence, long nanos, long count) {
     Line line = line(node, sequence);
     return line.issuedLately(nanos) + count > line.covered;
   }
 
-  /** A call was answered. */
+  /** Records a successful request. */
   void issued(String node, String sequence, long nanos, long count) {
     Line line = line(node, sequence);
     line.lately.add(new Issued(nanos, count));
   }
 
-  /** A fault begins: what was issued lately is what nodes have prepared for. */
+  /** Records the start of a fault. Recent demand is what the nodes have reserved for. */
   void fault(long nanos) {
     for (Map<String, Line> lines : nodes.values()) {
       for (Line line : lines.values()) {
@@ -70,7 +70,7 @@ final class SequenceDemand {
     }
   }
 
-  /** It may have lost what it held. */
+  /** Records that a node may have lost its reserved values. */
   void hurt(String node) {
     nodes.remove(node);
   }

@@ -5,14 +5,14 @@ import io.tidemark.jepsen.history.Operation;
 import java.util.Locale;
 
 /**
- * No ID says a time that is further ahead of the true time than windows are granted: whatever a
- * node's clock says, a majority's clocks bound what it stamps.
+ * Checks that no ID's timestamp is further ahead of real time than a window allows. The clocks of a
+ * majority bound a node's timestamps, whatever its own clock reads.
  */
 public final class Stamps implements Checker {
-  /** A window ends at most so far ahead of replicated time. */
+  /** How far ahead of replicated time a window can end. */
   private static final long AHEAD_MILLIS_MAX = 60_000;
 
-  /** What clocks of one machine and the rounding of stamps differ by. */
+  /** Tolerance for differences between clocks on one machine and for timestamp rounding. */
   private static final long SLACK_MILLIS = 2_000;
 
   private static final String CROCKFORD = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
@@ -41,7 +41,7 @@ public final class Stamps implements Checker {
     for (JsonNode id : operation.value().path("ids")) {
       long stamped = millisOf(line, id.asText());
       if (stamped < 0) {
-        return; // The line's IDs say no time.
+        return; // This line's IDs have no timestamp.
       }
       compared++;
       furthestMillis = Math.max(furthestMillis, stamped - now);

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Whatever an order did is undone if it comes to nothing, the last step first, and nothing of an
- * order that was committed.
+ * Checks that every step of an aborted order is compensated, in reverse order, and that no step of
+ * a committed order is.
  */
 public final class Undone implements Checker {
-  /** An order expires, a leader dies with a call, receivers refuse a few times. */
+  /** Allows for an order expiring, a leader dying during a call, and a few rejected deliveries. */
   private static final long PATIENCE_NANOS = 300_000_000_000L;
 
-  /** What is known of an order. */
+  /** The known state of an order. */
   private static final class Order {
     final int steps;
     final long nanos;
@@ -65,7 +65,7 @@ public final class Undone implements Checker {
     }
   }
 
-  /** Nobody can say whether it was opened, or committed. */
+  /** Records that the outcome of opening or committing the order is unknown. */
   private void unsure(String id, boolean now) {
     Order order = orders.get(id);
     if (order != null && now) {

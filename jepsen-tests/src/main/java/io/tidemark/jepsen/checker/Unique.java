@@ -8,12 +8,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * No ID is received twice in the whole run, whatever node issued it, before or after restarts and
- * restores, and each answer has as many as were asked for. IDs of one line or kind are compared
- * with each other.
+ * Checks that no ID is received twice in a run, across nodes, restarts and restores, and that each
+ * response has the requested count. IDs are compared within one line or kind.
  */
 public final class Unique implements Checker {
-  /** IDs of nodes, and of generators outside the cluster that have their worker numbers of it. */
+  /**
+   * Operations that produce IDs: on nodes, and on external generators with leased worker numbers.
+   */
   private static final Set<String> OF = Set.of("generate", "stamp");
 
   private final Map<String, IdTable> tables = new TreeMap<>();

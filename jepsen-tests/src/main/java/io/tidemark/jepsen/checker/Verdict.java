@@ -6,23 +6,23 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a checker says of a history.
+ * A checker's result for a history.
  *
- * @param checker its name
+ * @param checker the checker's name
  * @param validity only {@link Validity#VALID} is a pass
  * @param figures what it counted and measured
- * @param violations what is wrong, the first of them; or why nothing can be said
+ * @param violations the first violations found, or why the result is unknown
  */
 public record Verdict(
     String checker, Validity validity, Map<String, Number> figures, List<String> violations) {
 
   private static final int VIOLATIONS_MAX = 20;
 
-  /** Whether the history is as it should be. */
+  /** Whether the history is correct. */
   public enum Validity {
     VALID,
     INVALID,
-    /** The history doesn't have what it takes to judge it. Never a pass. */
+    /** The history has too little information to decide. Never a pass. */
     UNKNOWN
   }
 
@@ -31,12 +31,11 @@ public record Verdict(
     violations = List.copyOf(violations);
   }
 
-  /** Whether it is a pass. */
   public boolean isValid() {
     return validity == Validity.VALID;
   }
 
-  /** Gathers what a checker finds. */
+  /** Collects a checker's findings. */
   static final class Findings {
     private final String checker;
     private final Map<String, Number> figures = new TreeMap<>();
@@ -59,7 +58,7 @@ public record Verdict(
       }
     }
 
-    /** Something that must be known to judge is not. */
+    /** Records that information needed for a verdict is missing. */
     void unknown(String why) {
       if (unknowns.size() < VIOLATIONS_MAX) {
         unknowns.add(why);

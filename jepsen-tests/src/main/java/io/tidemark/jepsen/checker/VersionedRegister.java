@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a namespace's rule is to its users: a text with a generation that every change raises by
- * one, and compare-and-set by that generation. Writing what stands there changes nothing, so that a
- * write may be made again after a lost answer. Generation 0: it does not exist.
+ * The model of a namespace rule: a string with a generation that each change increments, and
+ * compare-and-set on that generation. Writing the current value changes nothing, so a write can be
+ * retried after a lost response. Generation 0 means that the rule does not exist.
  */
 record VersionedRegister(long generation, String text) {
 
@@ -15,9 +15,9 @@ record VersionedRegister(long generation, String text) {
   /**
    * One call.
    *
-   * @param expected of a compare-and-set; 0 otherwise
-   * @param written the text of a change
-   * @param answer what was learnt; null if nothing was
+   * @param expected the expected generation of a compare-and-set; 0 otherwise
+   * @param written the value to write
+   * @param answer the response; null if the outcome is unknown
    */
   record Call(String f, long expected, String written, @Nullable JsonNode answer) {
 
@@ -26,7 +26,7 @@ record VersionedRegister(long generation, String text) {
     }
   }
 
-  /** The register after the call, or null if it can't have answered so. */
+  /** Returns the register after the call, or null if the call's response is impossible. */
   @Nullable VersionedRegister after(Call call) {
     JsonNode answer = call.answer();
     return switch (call.f()) {

@@ -10,30 +10,32 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether calls on one register have an order that explains every answer and agrees with real time:
- * the search of Wing and Gong (1993) with Lowe's memory of configurations ("Testing for
- * linearizability", 2017, section 3).
+ * Checks whether the calls on one register are linearizable, using the search of Wing and Gong
+ * (1993) with Lowe's memoization of configurations ("Testing for linearizability", 2017, section
+ * 3).
  */
 final class WingGong {
 
-  /** A call from when it was asked to when it was answered. */
+  /** A call, from its invocation to its response. */
   record Interval(VersionedRegister.Call call, long invoked, long returned) {
 
-    /** The return of a call whose outcome nobody learnt: it may take effect at any later time. */
+    /**
+     * The return time of a call with an unknown outcome, which may take effect at any later time.
+     */
     static final long NEVER = Long.MAX_VALUE;
   }
 
   enum Result {
     LINEARIZABLE,
     NOT_LINEARIZABLE,
-    /** The search was given up. */
+    /** The search reached its step limit. */
     UNKNOWN
   }
 
-  /** What has been ordered so far, and what the register is then. */
+  /** The calls linearized so far, and the resulting register. */
   private record Configuration(BitSet ordered, VersionedRegister register) {}
 
-  /** Where the search stood before it ordered a call. */
+  /** A backtracking point: the state of the search before it linearized a call. */
   private record Choice(int call, VersionedRegister before) {}
 
   private final List<Interval> calls;
@@ -45,10 +47,10 @@ final class WingGong {
   }
 
   /**
-   * Searches.
+   * Searches for a linearization.
    *
-   * @param calls in the order in which they were asked
-   * @param stepsMax after so many steps it gives up
+   * @param calls the calls in invocation order
+   * @param stepsMax the number of steps after which the search gives up
    */
   static Result check(List<Interval> calls, long stepsMax) {
     return new WingGong(new ArrayList<>(calls), stepsMax).search();
@@ -84,14 +86,16 @@ final class WingGong {
 
   private record Candidate(int call, VersionedRegister after) {}
 
-  /** The next call that may come first of those left, and leads to where the search was not yet. */
+  /**
+   * Returns the next remaining call that can come first and leads to an unvisited configuration.
+   */
   private @Nullable Candidate candidate(
       BitSet ordered, VersionedRegister register, int from, Set<Configuration> seen) {
     long earliestReturn = earliestReturn(ordered);
     for (int i = ordered.nextClearBit(from); i < calls.size(); i = ordered.nextClearBit(i + 1)) {
       Interval interval = calls.get(i);
       if (interval.invoked() > earliestReturn) {
-        return null; // As are all after it.
+        return null; // So are all later calls.
       }
       VersionedRegister after = register.after(interval.call());
       if (after != null) {
@@ -116,7 +120,7 @@ final class WingGong {
     return earliest;
   }
 
-  /** What was never answered needs no place. */
+  /** Returns whether all completed calls are linearized. Calls without a response need not be. */
   private boolean allAnsweredAreIn(BitSet ordered) {
     return earliestReturn(ordered) == Interval.NEVER;
   }

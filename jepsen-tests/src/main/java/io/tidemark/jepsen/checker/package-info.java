@@ -1,6 +1,4 @@
-/**
- * Judges of a history. Each is a fold over its operations, and knows nothing of a running cluster.
- */
+/** History checkers. Each is a fold over the operations and has no access to a running cluster. */
 @NullMarked
 package io.tidemark.jepsen.checker;
 

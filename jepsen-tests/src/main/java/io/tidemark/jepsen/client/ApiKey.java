@@ -1,15 +1,15 @@
 package io.tidemark.jepsen.client;
 
-/** The key that the clients of a run show, once their cluster wants one. */
+/** The API key that a run's clients present once the cluster requires one. */
 public final class ApiKey {
   private volatile String text = "";
 
-  /** The key; empty while none is needed. */
+  /** Returns the key; empty while none is needed. */
   public String text() {
     return text;
   }
 
-  /** From now on it is shown with every call. */
+  /** Presents this key with all later requests. */
   public void show(String key) {
     text = key;
   }

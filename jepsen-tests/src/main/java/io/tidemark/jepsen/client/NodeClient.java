@@ -21,8 +21,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls one node and never retries. An error is definite only if nothing can have been sent, or the
- * node says that it refused; all others leave open what happened.
+ * Sends requests to one node and never retries. A failure is definite only if nothing can have been
+ * sent or the node reports a rejection. After any other error the outcome is unknown.
  */
 public final class NodeClient {
   private static final Duration CONNECT_MAX = Duration.ofSeconds(1);
@@ -35,10 +35,10 @@ public final class NodeClient {
   private final String base;
 
   /**
-   * Calls the node at an address.
+   * Creates a client for the node at an address.
    *
    * @param http shared by all clients of a run
-   * @param key which it shows
+   * @param key the API key to present
    * @param address host and port
    */
   public NodeClient(HttpClient http, ApiKey key, String address) {
@@ -51,14 +51,14 @@ public final class NodeClient {
     this.base = base;
   }
 
-  /** Calls the same node with another key. */
+  /** Returns a client for the same node with another key. */
   public NodeClient showing(String other) {
     ApiKey shown = new ApiKey();
     shown.show(other);
     return new NodeClient(http, base, shown);
   }
 
-  /** Connections for the clients of a run. */
+  /** Creates the HTTP client that a run's clients share. */
   public static HttpClient connections() {
     return HttpClient.newBuilder()
         .version(HttpClient.Version.HTTP_1_1)
@@ -71,12 +71,12 @@ public final class NodeClient {
     return send(request(path, CALL_MAX).GET().build());
   }
 
-  /** {@code POST} of a body of JSON. */
+  /** Sends a {@code POST} with a JSON body. */
   public CallResult post(String path, String body) {
     return send(request(path, CALL_MAX).POST(HttpRequest.BodyPublishers.ofString(body)).build());
   }
 
-  /** {@code POST} of a request that is known by its key if it is made again. */
+  /** Sends a {@code POST} with an idempotency key. */
   public CallResult postOnce(String path, String body, String idempotencyKey) {
     return send(
         request(path, CALL_MAX)
@@ -91,7 +91,7 @@ public final class NodeClient {
   }
 
   /**
-   * {@code PUT} of a body of JSON.
+   * Sends a {@code PUT} with a JSON body.
    *
    * @param ifMatch the generation that must hold; null for any
    */
@@ -104,12 +104,12 @@ public final class NodeClient {
     return send(request.build());
   }
 
-  /** Whether the node says that it can issue. */
+  /** Returns whether the node reports that it is ready. */
   public boolean isReady() {
     return get("/health/readiness").status() == 200;
   }
 
-  /** Saves the body of a {@code GET} as a file; or says why that failed. */
+  /** Saves the body of a {@code GET} to a file. Returns the error if that fails. */
   public Optional<String> download(String path, Path file) {
     try {
       HttpResponse<InputStream> response =

@@ -1,4 +1,4 @@
-/** Asks a node over HTTP, and says what an error lets one conclude. */
+/** An HTTP client for nodes that classifies failures as definite or indeterminate. */
 @NullMarked
 package io.tidemark.jepsen.client;
 

@@ -29,20 +29,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The cluster under test: each node is a process of the packaged distribution on a host of its own.
- * Ends with this JVM, whatever happens.
+ * The cluster under test. Each node is a process of the packaged distribution on its own host. The
+ * nodes always stop when this JVM exits.
  */
 public final class Db implements AutoCloseable {
-  /** The bound on what should take seconds. */
+  /** The timeout for steps that should take seconds. */
   public static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  /** Where the nodes' files are, in the directory of a run. */
+  /** The subdirectory of a run that holds the nodes' files. */
   public static final String DATA = "data";
 
   /** A host on the same network where no node of the cluster runs. */
   public static final String OUTSIDE_HOST = "out";
 
-  /** What tells what nodes have forced to disk, beside their directories. */
+  /** The library that records what nodes have fsynced. It is stored next to their directories. */
   static final String FORCED_LIBRARY = "forced.so";
 
   private static final int POLL_MILLIS = 50;
@@ -65,7 +65,7 @@ public final class Db implements AutoCloseable {
    * Sets up hosts; starts nothing.
    *
    * @param plan how many nodes, and what they run
-   * @param directory of the run: data and logs
+   * @param directory the run's directory, for data and logs
    */
   public static Db setUp(DbPlan plan, Path directory) throws IOException {
     Network network = Network.create();
@@ -103,7 +103,7 @@ public final class Db implements AutoCloseable {
     return db;
   }
 
-  /** Where nodes find what runs beside the clients. */
+  /** Returns the address at which nodes reach services on the clients' host. */
   public String clientHost() {
     return network.addressOfClients();
   }
@@ -124,7 +124,7 @@ public final class Db implements AutoCloseable {
     return List.copyOf(spares);
   }
 
-  /** All hosts' nodes. */
+  /** Returns all nodes, including spares. */
   public List<Node> everyone() {
     return Stream.concat(voters.stream(), spares.stream()).toList();
   }
@@ -134,17 +134,16 @@ public final class Db implements AutoCloseable {
     return voters.stream().filter(other -> other != node).toList();
   }
 
-  /** The words that begin every command line of the distribution. */
+  /** Returns the command prefix that launches the distribution. */
   public List<String> command() {
     return command;
   }
 
-  /** The network between them. */
   public Network network() {
     return network;
   }
 
-  /** As {@code --peers} takes them. */
+  /** Returns the value of {@code --peers}. */
   public String peers() {
     return peers(voters);
   }
@@ -164,16 +163,15 @@ public final class Db implements AutoCloseable {
     node.start(list, List.of("--join", "existing"));
   }
 
-  /** Starts those of the cluster that don't run. */
+  /** Starts every cluster node that is not running. */
   public void startAll() {
     voters.stream().filter(node -> !node.isAlive()).forEach(this::start);
   }
 
   /**
-   * Has the nodes answer only those who show a key from now on. All clients and commands of the run
-   * show a root key.
+   * Enforces authentication. All clients and commands of the run then present a root key.
    *
-   * @throws IllegalStateException if a node refuses
+   * @throws IllegalStateException if a node rejects the change
    */
   public void enforceAccess() {
     NodeClient client = voters.getFirst().client();
@@ -193,22 +191,22 @@ public final class Db implements AutoCloseable {
     }
   }
 
-  /** The key that commands show; empty while none is needed. */
+  /** Returns the API key for commands; empty while none is needed. */
   String apiKey() {
     return key.text();
   }
 
-  /** Waits until all nodes of the cluster can issue; false if they can't within the bound. */
+  /** Waits until all cluster nodes are ready. Returns false on timeout. */
   public boolean awaitAllReady(Duration atMost) {
     return await(atMost, () -> voters.stream().allMatch(Node::isReady));
   }
 
-  /** Waits until all nodes of the cluster do all that they are there for; false if they don't. */
+  /** Waits until all cluster nodes fully serve requests. Returns false on timeout. */
   public boolean awaitAllServing(Duration atMost) {
     return await(atMost, this::allServe);
   }
 
-  /** Asks all at once: one after the other, their first answers would add up. */
+  /** Probes all nodes in parallel, so that the latencies of their first responses do not add up. */
   private boolean allServe() {
     List<Callable<Boolean>> questions = new ArrayList<>();
     voters.forEach(node -> questions.add(node::serves));
@@ -219,7 +217,7 @@ public final class Db implements AutoCloseable {
     }
   }
 
-  /** Waits for a condition; false if it doesn't come true within the bound. */
+  /** Waits for a condition. Returns false on timeout. */
   public static boolean await(Duration atMost, BooleanSupplier condition) {
     long deadline = System.nanoTime() + atMost.toNanos();
     while (!condition.getAsBoolean()) {
@@ -231,7 +229,7 @@ public final class Db implements AutoCloseable {
     return true;
   }
 
-  /** Lets time pass: in a run, how long a fault lasts is part of the plan. */
+  /** Sleeps. The duration of a fault is part of the test plan. */
   public static void pause(Duration duration) {
     try {
       Thread.sleep(duration);
@@ -245,7 +243,7 @@ public final class Db implements AutoCloseable {
     return new IllegalStateException("the run was interrupted", e);
   }
 
-  /** The node that most living nodes call the leader, if it lives. */
+  /** Returns the node that most live nodes report as leader, if it is alive. */
   public Optional<Node> leader() {
     Map<String, Long> named =
         voters.stream()
@@ -261,7 +259,7 @@ public final class Db implements AutoCloseable {
         .filter(Node::isAlive);
   }
 
-  /** One that does not end must not keep the others. */
+  /** Stops a node. A failure must not prevent stopping the others. */
   private void end() {
     for (Node node : everyone()) {
       try {

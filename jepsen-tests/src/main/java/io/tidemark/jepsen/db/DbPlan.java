@@ -5,18 +5,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a cluster under test is made of.
+ * The configuration of a cluster under test.
  *
  * @param distribution directory of the packaged distribution
  * @param voters nodes that form the cluster
  * @param spares nodes that may join it
- * @param flags of every {@code tidemark server}
+ * @param flags the flags of every {@code tidemark server}
  * @param peerTls whether nodes require TLS of one another
  * @param hostNames whether peers are addressed by names that can be changed, not by IP address
- * @param fakeClocks whether nodes live by clocks that can be changed
+ * @param fakeClocks whether nodes use clocks that can be changed
  * @param dataMebibytes size of the file system that each data directory is; 0 for none of its own
- * @param powerCuts whether it is known what nodes have forced to disk
- * @param mutant directory of classes that take the place of the distribution's; null for none
+ * @param powerCuts whether fsyncs are recorded, to simulate power cuts
+ * @param mutant directory of classes that override the distribution's; null for none
  */
 public record DbPlan(
     Path distribution,

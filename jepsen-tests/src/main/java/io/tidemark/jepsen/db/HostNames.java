@@ -34,7 +34,7 @@ public final class HostNames {
     }
   }
 
-  /** The environment that makes a JVM use this file. */
+  /** Returns the environment variables that make a JVM use this file. */
   Map<String, String> variables() {
     return Map.of(
         "JDK_JAVA_OPTIONS",

@@ -4,7 +4,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How {@code tidemark} is started: as people do, or with a mutant's classes in front. */
+/**
+ * Builds the command that starts {@code tidemark}: the normal launcher, or one with a mutant's
+ * classes first on the class path.
+ */
 final class Launch {
 
   private Launch() {}

@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 
 /** One node under test: its host, its files, and its process while it has one. */
 public final class Node {
-  /** Where every node serves HTTP, on an address of its own. */
+  /** The HTTP port of every node. Each node has its own address. */
   public static final int HTTP_PORT = 8080;
 
-  /** Where every node serves Raft. */
+  /** The Raft port of every node. */
   public static final int RAFT_PORT = 7400;
 
-  /** A namespace of mode {@code monotonic} that {@link #serves} asks for. */
+  /** The {@code monotonic} namespace that {@link #serves} probes. */
   public static final String PROBE = "probe";
 
   private static final long END_SECONDS_MAX = 60;
@@ -51,10 +51,10 @@ public final class Node {
   private CompletableFuture<Long> endedNanos = new CompletableFuture<>();
 
   /**
-   * A node that was never started.
+   * Creates a node without starting it.
    *
    * @param home a new directory, which may become a file system of its own
-   * @param flags of its own, beside those of the plan
+   * @param flags flags for this node, in addition to those of the plan
    */
   Node(
       String name,
@@ -85,7 +85,7 @@ public final class Node {
             : null;
   }
 
-  /** As members are called. */
+  /** Returns the member name. */
   public String name() {
     return name;
   }
@@ -105,7 +105,7 @@ public final class Node {
     return network.addressOf(name);
   }
 
-  /** As {@code --peers} takes it. */
+  /** Returns this node's entry in {@code --peers}. */
   String peer() {
     return name + "=" + raftAddress();
   }
@@ -116,55 +116,55 @@ public final class Node {
         Shell.run("du", "-s", "--block-size=1", dataDir.toString()).split("\\s+", 2)[0]);
   }
 
-  /** Everything that it remembers. */
+  /** Returns the data directory. */
   public Path dataDir() {
     return dataDir;
   }
 
-  /** A place for what is kept beside its files, on another file system perhaps. */
+  /** Returns a path outside the data directory, possibly on another file system. */
   public Path beside(String suffix) {
     return home.resolveSibling(name + suffix);
   }
 
-  /** What it said. */
+  /** Returns the log file. */
   public Path log() {
     return log;
   }
 
-  /** Calls it from where clients stand. */
+  /** Returns a client that connects directly from the clients' host. */
   public NodeClient client() {
     return client;
   }
 
-  /** Calls it as clients do, through what stands between. */
+  /** Returns the client that workloads use, which goes through the proxy if one is set. */
   public NodeClient service() {
     return service;
   }
 
-  /** From now on clients call it through this address. */
+  /** Routes client requests through this address. */
   public void serveThrough(String address) {
     service = new NodeClient(http, key, address);
   }
 
-  /** From now on nothing stands between clients and it. */
+  /** Routes client requests directly to the node again. */
   public void serveDirectly() {
     service = client;
   }
 
   /**
-   * A power cut on its machine: it dies, and what was not forced to disk is lost.
+   * Simulates a power cut: kills the node and discards everything that was not fsynced.
    *
    * @throws IllegalStateException if the plan has no power cuts
    */
   public void cutPower() {
     if (forced == null) {
-      throw new IllegalStateException("it is not known what the nodes of this run have forced");
+      throw new IllegalStateException("this run does not record what its nodes fsync");
     }
     kill();
     forced.cutPower(dataDir);
   }
 
-  /** What is in its directory was put there by others, and is on disk. */
+  /** Treats the current contents of the data directory, which the harness wrote, as durable. */
   public void assumeForced() {
     if (forced != null) {
       forced.assumeForced(dataDir);
@@ -172,7 +172,7 @@ public final class Node {
   }
 
   /**
-   * How it resolves the names of its peers.
+   * Returns the hosts file with which the node resolves its peers.
    *
    * @throws IllegalStateException if the plan has no host names
    */
@@ -184,13 +184,13 @@ public final class Node {
   }
 
   /**
-   * Its wall clock.
+   * Returns the node's wall clock.
    *
    * @throws IllegalStateException if the plan has no clocks that can be changed
    */
   public FakeClock clock() {
     if (clock == null) {
-      throw new IllegalStateException("the nodes of this run live by the true time");
+      throw new IllegalStateException("the nodes of this run use the real clock");
     }
     return clock;
   }
@@ -279,19 +279,19 @@ public final class Node {
     }
   }
 
-  /** Whether its process runs, be it stopped. */
+  /** Returns whether the process exists, even if it is paused. */
   public synchronized boolean isAlive() {
     return process != null && process.isAlive();
   }
 
-  /** Whether it says that it can issue. */
+  /** Returns whether the node reports that it is ready. */
   public boolean isReady() {
     return isAlive() && client.isReady();
   }
 
   /**
-   * Whether it does all that it is there for: issues from a majority's word given now, and from
-   * memory by its clock.
+   * Returns whether the node can issue both IDs that need a quorum now and time-based IDs from
+   * memory.
    */
   public boolean serves() {
     return isReady()
@@ -300,7 +300,7 @@ public final class Node {
         && client.post("/generate", "{\"format\":\"snowflake\"}").isOk();
   }
 
-  /** SIGKILL; returns when it is gone. */
+  /** Sends SIGKILL and waits for the process to exit. */
   public void kill() {
     Process running = toEnd();
     if (running != null) {
@@ -309,7 +309,7 @@ public final class Node {
     }
   }
 
-  /** SIGTERM; returns when it has ended. */
+  /** Sends SIGTERM and waits for the process to exit. */
   public int terminate() {
     Process running = toEnd();
     if (running == null) {
@@ -340,13 +340,13 @@ public final class Node {
     return process != null && process.isAlive() ? process : null;
   }
 
-  /** Its process, if it runs, which is to be ended now by us. */
+  /** Returns the running process, if any, and records that the harness is stopping it. */
   private synchronized @Nullable Process toEnd() {
     ended |= isAlive();
     return running();
   }
 
-  /** What its connections and its threads wait for: for people to read. */
+  /** Returns a human-readable dump of the node's connections and threads. */
   public String state() {
     Process running = process;
     String threads =
@@ -361,7 +361,7 @@ public final class Node {
     return network.state(name) + threads;
   }
 
-  /** Whether its last process was ended by us, and not by itself. */
+  /** Returns whether the harness stopped the last process. */
   public synchronized boolean wasEnded() {
     return ended;
   }
@@ -388,19 +388,19 @@ public final class Node {
     }
   }
 
-  /** Takes away everything that it remembers. */
+  /** Deletes all of the node's data. */
   public void wipe() {
     removeBelow(dataDir);
   }
 
-  /** Takes away everything in a directory. */
+  /** Deletes the contents of a directory. */
   public static void removeBelow(Path directory) {
     if (Files.exists(directory)) {
       Shell.run("find", directory.toString(), "-mindepth", "1", "-delete");
     }
   }
 
-  /** Takes away a directory with everything in it. */
+  /** Deletes a directory recursively. */
   public static void remove(Path directory) {
     removeBelow(directory);
     try {
@@ -410,7 +410,7 @@ public final class Node {
     }
   }
 
-  /** Puts a copy of all that it remembers elsewhere. */
+  /** Copies the data directory. */
   public void copyTo(Path copy) {
     Shell.run("cp", "-a", dataDir.toString(), copy.toString());
   }

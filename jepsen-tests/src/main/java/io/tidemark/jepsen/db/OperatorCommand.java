@@ -24,7 +24,7 @@ public final class OperatorCommand {
     this.output = output;
   }
 
-  /** A command that asks the nodes that run. */
+  /** Starts a command against the running nodes. */
   public static OperatorCommand start(Db db, String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.add("--endpoints");
@@ -36,7 +36,7 @@ public final class OperatorCommand {
     return offline(db, all.toArray(new String[0]));
   }
 
-  /** A command that asks nobody. */
+  /** Starts a command that contacts no node. */
   public static OperatorCommand offline(Db db, String... arguments) {
     List<String> words = new ArrayList<>(db.command());
     words.addAll(List.of(arguments));
@@ -53,9 +53,9 @@ public final class OperatorCommand {
   }
 
   /**
-   * Waits for the end.
+   * Waits for the command to exit.
    *
-   * @throws IllegalStateException with what it said, if it fails
+   * @throws IllegalStateException with the command's output, if it fails
    */
   public void requireSuccess() {
     try {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** An authority of the run's own, by which its nodes know one another. */
+/** A CA and node certificates for one run, with which the nodes authenticate each other. */
 final class PeerCertificates {
   private final Path directory;
 
@@ -15,9 +15,9 @@ final class PeerCertificates {
   }
 
   /**
-   * Makes them as an operator does.
+   * Creates the certificates as an operator would.
    *
-   * @param directory a new one, for all of them
+   * @param directory a new directory for all of them
    */
   static PeerCertificates make(DbPlan plan, Path directory, List<String> nodes) {
     PeerCertificates made = new PeerCertificates(directory);
@@ -34,7 +34,7 @@ final class PeerCertificates {
     Shell.run(words.toArray(new String[0]));
   }
 
-  /** What a node is started with, so that it talks to no peer without a certificate. */
+  /** Returns the flags that make a node require certificates from its peers. */
   List<String> flags(String node) {
     Path own = directory.resolve(node);
     return List.of(

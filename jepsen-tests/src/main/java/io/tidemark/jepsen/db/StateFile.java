@@ -27,7 +27,7 @@ public final class StateFile {
    * Reads a copy: its index, epoch and hash, the incarnations, and of each line its mark and
    * ranges.
    *
-   * @throws IOException if it can't be read or believed
+   * @throws IOException if it can't be read or is invalid
    */
   public static ObjectNode describe(Path file, ObjectNode to) throws IOException {
     try (MemoryStore store = new MemoryStore()) {

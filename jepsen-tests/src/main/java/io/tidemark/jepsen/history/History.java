@@ -14,15 +14,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of a run, written to {@code history.jsonl} as it happens and never kept in memory:
- * hours of it have hundreds of millions of IDs. Many threads may add at once; the order of the
- * lines is the order of time.
+ * The record of a run. It is streamed to {@code history.jsonl} and never kept in memory, because a
+ * long run has hundreds of millions of IDs. Thread-safe; lines are in time order.
  */
 public final class History implements AutoCloseable {
-  /** Lines of JSON: what checkers read. */
+  /** The history as JSON lines, which the checkers read. */
   public static final String JSON_FILE = "history.jsonl";
 
-  /** The same as Jepsen writes it. */
+  /** The history in Jepsen's EDN format. */
   public static final String EDN_FILE = "history.edn";
 
   private final BufferedWriter json;
@@ -57,7 +56,7 @@ public final class History implements AutoCloseable {
     return add(process, type, f, node, value, null);
   }
 
-  /** Adds a line that happens now. */
+  /** Adds a line with the current time. */
   public synchronized Operation add(
       int process,
       Operation.Type type,

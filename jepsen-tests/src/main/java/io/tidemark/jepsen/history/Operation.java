@@ -4,15 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of a history: something was asked, or an answer to it was learnt.
+ * One line of a history: an invocation or its completion.
  *
  * @param index place in the history, from 0
  * @param nanos since the history's start, on one monotonic clock
- * @param process the single-threaded client that asked; a client whose operation ended as {@link
- *     Type#INFO} goes on under a new number. {@link #NEMESIS} for what breaks and heals
- * @param f what was asked, such as {@code generate}
- * @param node whom; null for what concerns none or all
- * @param value the arguments, or what was learnt
+ * @param process the single-threaded client that sent the request; a client whose operation ended
+ *     as {@link Type#INFO} continues under a new number. {@link #NEMESIS} for faults
+ * @param f the function, such as {@code generate}
+ * @param node the target node; null if the operation concerns none or all
+ * @param value the arguments, or the result
  * @param error why it failed or is not known; null otherwise
  */
 public record Operation(
@@ -25,21 +25,21 @@ public record Operation(
     JsonNode value,
     @Nullable String error) {
 
-  /** The process of faults. */
+  /** The process number of the nemesis. */
   public static final int NEMESIS = -1;
 
-  /** What a line says of its operation. */
+  /** The type of a history line. */
   public enum Type {
-    /** It begins. */
+    /** The operation begins. */
     INVOKE,
     /** It took effect. */
     OK,
-    /** It took no effect: that is certain. */
+    /** It definitely had no effect. */
     FAIL,
-    /** It took effect or not or will: that is not known. */
+    /** The outcome is unknown: it may have taken effect, or may do so later. */
     INFO;
 
-    /** As Jepsen writes it. */
+    /** Returns the name that Jepsen uses. */
     public String word() {
       return name().toLowerCase(java.util.Locale.ROOT);
     }

@@ -30,7 +30,7 @@ final class OperationText {
   /**
    * Reads what {@link #json} wrote.
    *
-   * @throws UncheckedIOException if it did not
+   * @throws UncheckedIOException if the line is malformed
    */
   static Operation ofJson(String line) {
     try {
@@ -92,7 +92,7 @@ final class OperationText {
     }
   }
 
-  /** JSON's quoting is EDN's for what JSON can say. */
+  /** Quotes a string. JSON's quoting is also valid EDN. */
   private static String quoted(String text) {
     return JSON.getNodeFactory().textNode(text).toString();
   }

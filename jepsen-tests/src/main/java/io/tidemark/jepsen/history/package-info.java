@@ -1,4 +1,4 @@
-/** What was asked, answered and broken, in order, as Jepsen writes it down. */
+/** The ordered record of requests, responses and faults, in Jepsen's format. */
 @NullMarked
 package io.tidemark.jepsen.history;
 

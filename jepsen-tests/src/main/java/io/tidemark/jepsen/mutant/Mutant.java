@@ -3,16 +3,16 @@ package io.tidemark.jepsen.mutant;
 import java.util.List;
 
 /**
- * A build with a fault that we put in. Its classes are made from the sources as they are now, so it
- * can't fall behind them: a place that is not found any more is an error.
+ * A build with a deliberate bug. It is compiled from the current sources, so it cannot go stale: an
+ * edit that no longer matches is an error.
  *
- * @param name what is wrong with it
- * @param workload that shows it
- * @param faults that bring it out, in turn
- * @param caughtBy the checker that must say so
+ * @param name describes the bug
+ * @param workload the workload that exposes it
+ * @param faults the faults that trigger it, in order
+ * @param caughtBy the checker that must detect it
  * @param quick whether a run without waiting for faults is enough
- * @param nodes how many form the cluster
- * @param edits what is changed
+ * @param nodes the cluster size
+ * @param edits the source changes
  */
 record Mutant(
     String name,
@@ -28,7 +28,7 @@ record Mutant(
     edits = List.copyOf(edits);
   }
 
-  /** One that shows on three nodes. */
+  /** Creates a mutant that is tested on three nodes. */
   Mutant(
       String name,
       String workload,
@@ -40,11 +40,11 @@ record Mutant(
   }
 
   /**
-   * A change of one source.
+   * An edit to one source file.
    *
-   * @param source below the root of the checkout
-   * @param found occurs exactly once in it
-   * @param replacement takes its place
+   * @param source the path relative to the root of the checkout
+   * @param found text that occurs exactly once in the file
+   * @param replacement the text that replaces it
    */
   record Edit(String source, String found, String replacement) {}
 }

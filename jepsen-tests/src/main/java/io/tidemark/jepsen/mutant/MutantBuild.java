@@ -17,11 +17,11 @@ final class MutantBuild {
   private MutantBuild() {}
 
   /**
-   * Makes the classes of a mutant.
+   * Compiles the classes of a mutant.
    *
    * @param root of the checkout
-   * @param distribution that they are to stand in front of
-   * @param directory a new one
+   * @param distribution the distribution whose classes they override
+   * @param directory a new directory for the output
    * @return where the classes are
    * @throws IllegalStateException if a place to change is not found once, or the result doesn't
    *     compile

@@ -38,10 +38,10 @@ public final class MutantsCommand implements Callable<Integer> {
   private static final int SESSIONS = 4;
   private static final double RATE = 20;
 
-  @Parameters(paramLabel = "NAME", description = "Which ones (default: all).", arity = "0..*")
+  @Parameters(paramLabel = "NAME", description = "Mutants to run (default: all).", arity = "0..*")
   private List<String> names = List.of();
 
-  @Option(names = "--quick", description = "Only those that show without a fault.")
+  @Option(names = "--quick", description = "Run only mutants that can be detected without a fault.")
   private boolean quick;
 
   @Mixin private Distribution distribution = new Distribution();

@@ -15,11 +15,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** A cluster that is lost, and comes back as a new one from a backup that is a while old. */
+/** Faults that destroy the cluster and restore a new one from a slightly stale backup. */
 final class BackupFaults {
   private static final Duration AGE = Duration.ofSeconds(10);
 
-  /** More than clients of a run ask for of one line. */
+  /** Exceeds the rate at which a run's clients use one line. */
   private static final String RESERVED_PER_SECOND = "1000000";
 
   private BackupFaults() {}
@@ -37,7 +37,7 @@ final class BackupFaults {
     return Wound.of(db.nodes(), Duration.ZERO, Wound::nothing);
   }
 
-  /** Ends the cluster for good, and leaves the directories of a new one. */
+  /** Stops the cluster permanently and restores the data directories of a new one. */
   static void restoreFrom(Db db, Path file) {
     Path backup = copyOf(file, db.nodes().getFirst().beside(".backup"));
     db.nodes().parallelStream().forEach(Node::kill);

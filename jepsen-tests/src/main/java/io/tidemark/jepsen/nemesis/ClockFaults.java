@@ -13,7 +13,7 @@ final class ClockFaults {
   private static final Duration HOUR = Duration.ofHours(1);
   private static final Duration LASTS = Duration.ofSeconds(15);
 
-  /** A process looks at its clock's file once a second. */
+  /** A process rereads its clock file once a second. */
   private static final Duration NOTICED = Duration.ofMillis(1_500);
 
   private static final int STROBES = 10;
@@ -46,7 +46,7 @@ final class ClockFaults {
     Db.pause(NOTICED);
   }
 
-  /** To and fro, by up to a minute. */
+  /** Moves the clock back and forth by up to a minute. */
   private static Wound strobe(Db db, SplittableRandom random) {
     Node victim = Victims.any(db.nodes(), random);
     for (int i = 0; i < STROBES; i++) {
@@ -63,7 +63,7 @@ final class ClockFaults {
         victim,
         LASTS,
         () -> {
-          // libfaketime keeps to a speed that a process was told once: a new one has the true time.
+          // libfaketime keeps a speed once it is set, so only a new process has the real time.
           victim.clock().ahead(Duration.ZERO);
           victim.kill();
         });

@@ -16,12 +16,12 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/** Files of which bytes have changed, or are gone. */
+/** Faults that corrupt or truncate files. */
 final class CorruptionFaults {
-  /** How long a live store that was hit goes on under load. */
+  /** How long a node with a corrupted live store keeps running under load. */
   private static final Duration GOES_ON = Duration.ofSeconds(2);
 
-  /** One of so many refused starts is answered by taking the node in anew. */
+  /** One in this many failed starts is resolved by having the node rejoin. */
   private static final int REJOINED_OF = 4;
 
   private CorruptionFaults() {}
@@ -71,7 +71,7 @@ final class CorruptionFaults {
         });
   }
 
-  /** The last bytes become others, as if the write had been going on. */
+  /** Overwrites the last bytes, like a torn write. */
   private static Fault tear(DataFiles type) {
     return new Fault(
         "tear-" + word(type),
@@ -162,13 +162,13 @@ final class CorruptionFaults {
   }
 
   private interface StoreBlow {
-    /** Strikes, and tells where. */
+    /** Corrupts the file and returns the offset. */
     long to(RandomAccessFile file) throws IOException;
   }
 
   /**
-   * Under the running node, whose store is a cache that each start makes anew. Then all its rows
-   * are read, so that one that was hit is met.
+   * Corrupts the live store of a running node. The store is a cache that every start rebuilds. All
+   * rows are then read, so that the node encounters the corruption.
    */
   private static Wound damageStore(Db db, SplittableRandom random, StoreBlow blow) {
     Node victim = Victims.follower(db, random);
@@ -195,7 +195,7 @@ final class CorruptionFaults {
     }
   }
 
-  /** A byte that is not zero: LMDB leaves room within its pages, and zeros in it. */
+  /** Picks a nonzero byte, because LMDB fills unused space in its pages with zeros. */
   private static long liveByte(RandomAccessFile file, SplittableRandom random) throws IOException {
     byte[] all = new byte[Math.toIntExact(file.length())];
     file.readFully(all);
@@ -206,7 +206,7 @@ final class CorruptionFaults {
     return at;
   }
 
-  /** Without the padding of zeros that Ratis puts behind its log. */
+  /** Returns the size without the zero padding that Ratis appends to its log. */
   private static long liveBytes(RandomAccessFile file) throws IOException {
     byte[] all = new byte[Math.toIntExact(file.length())];
     file.seek(0);

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a node keeps, by type of file. */
+/** The types of file in a node's data directory. */
 enum DataFiles {
   LOG("raft/[^/]+/current/log_(inprogress_\\d+|\\d+-\\d+)"),
   RAFT_META("raft/[^/]+/current/raft-meta"),
@@ -54,7 +54,7 @@ enum DataFiles {
         .toList();
   }
 
-  /** The first entry that the log of a node has; the largest number if it has no log. */
+  /** Returns the first index in a node's log, or the maximum value if it has no log. */
   static long logStart(Node node) {
     return LOG.of(node).stream()
         .mapToLong(file -> number(file, LOG_START))

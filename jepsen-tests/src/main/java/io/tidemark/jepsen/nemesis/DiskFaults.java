@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Disks that are full, empty, or of another time. */
+/** Faults that fill, wipe or roll back disks. */
 final class DiskFaults {
   private static final Duration FULL = Duration.ofSeconds(10);
   private static final Duration AGE = Duration.ofSeconds(10);
@@ -42,7 +42,7 @@ final class DiskFaults {
     return Wound.of(victim, FULL, victim.disk()::free);
   }
 
-  /** It starts where there is no space left. */
+  /** Starts the node on a full disk. */
   private static Wound fullAtStart(Db db, SplittableRandom random) {
     Node victim = Victims.any(db.nodes(), random);
     victim.kill();
@@ -51,7 +51,7 @@ final class DiskFaults {
     return Wound.ofFiles(victim, FULL, victim.disk()::free, Damage.WITHOUT_CURE);
   }
 
-  /** All its snapshots are gone, and so is what its log no longer holds. */
+  /** Deletes all of a node's snapshots, which loses the entries that its log no longer holds. */
   private static Wound loseSnapshots(Db db, SplittableRandom random) {
     Node victim = Victims.follower(db, random);
     victim.kill();
@@ -65,7 +65,7 @@ final class DiskFaults {
     return Wound.ofFiles(victim, Duration.ZERO, Wound::nothing, Damage.WITHOUT_CURE);
   }
 
-  /** It comes back empty, and is taken in again as the operator's guide says. */
+  /** Wipes a node, which then rejoins as the operations guide describes. */
   private static Wound wipe(Db db, SplittableRandom random) {
     Node victim = Victims.follower(db, random);
     victim.kill();
@@ -73,7 +73,7 @@ final class DiskFaults {
     return Wound.ofFiles(victim, Duration.ZERO, Wound::nothing, Damage.WITHOUT_CURE);
   }
 
-  /** Its disk goes back to what it was a while ago. */
+  /** Rolls a node's disk back to an earlier state. */
   private static Wound older(Db db, SplittableRandom random) {
     Node victim = Victims.follower(db, random);
     Path copy = victim.beside("-older");
@@ -103,8 +103,8 @@ final class DiskFaults {
   }
 
   /**
-   * Two of three come back empty: they must not make a cluster of their own. Then the cluster is
-   * restored from the disk that is left.
+   * Wipes two of three nodes, which must not form their own cluster. The cluster is then restored
+   * from the remaining disk.
    */
   private static Wound wipeTwo(Db db, SplittableRandom random) {
     Node left = Victims.any(db.nodes(), random);
@@ -127,7 +127,7 @@ final class DiskFaults {
         Map.of());
   }
 
-  /** What the one disk that is left says of the state: its node needs no majority to write it. */
+  /** Returns the last state on the remaining disk. Its node needs no quorum to write it. */
   private static Path lastOf(Node left) {
     CallResult taken =
         left.client().post("/v1/cluster/members/%s/snapshot".formatted(left.name()), "");

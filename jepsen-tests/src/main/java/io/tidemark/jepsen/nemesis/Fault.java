@@ -10,15 +10,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A way to hurt a cluster.
+ * A fault that can be injected into a cluster.
  *
- * @param name as it is called on the command line
- * @param need what the cluster must have been set up with
- * @param blow strikes, and says what is to be done afterwards
+ * @param name the name on the command line
+ * @param need what the cluster setup must provide
+ * @param blow injects the fault and returns how to heal it
  */
 public record Fault(String name, Need need, Blow blow) {
 
-  /** What a fault takes. */
+  /** What a fault requires. */
   public enum Need {
     NOTHING,
     /** Clocks that can be changed. */
@@ -27,33 +27,33 @@ public record Fault(String name, Need need, Blow blow) {
     HOST_NAMES,
     /** A small file system for each node. */
     DISKS,
-    /** That nobody else changes the members: a node may have to be taken in anew. */
+    /** No concurrent membership changes, because a node may have to rejoin. */
     REJOIN,
     /** A node that is not in the cluster. */
     SPARE,
-    /** Knowing what nodes have forced to disk. */
+    /** A record of what the nodes have fsynced. */
     POWER,
     /** Five nodes that form the cluster. */
     FIVE,
-    /** A workload that bears it that the rules of namespaces go back to a backup. */
+    /** A workload that tolerates namespace rules being rolled back to a backup. */
     REWIND
   }
 
-  /** Strikes. All that is random in it is drawn from the run's seed. */
+  /** Injects a fault. All randomness derives from the run's seed. */
   @FunctionalInterface
   public interface Blow {
-    /** Hurts the cluster, which is whole and calm. */
+    /** Injects the fault into a healthy cluster. */
     Wound strike(Db db, SplittableRandom random);
   }
 
   /**
-   * What a blow has done.
+   * An injected fault.
    *
-   * @param hurt whose answers prove nothing until the cluster has recovered
-   * @param lasts how long it stays so
-   * @param heal takes the cause away; what died is started again afterwards
-   * @param damage of files of the hurt nodes, so that they may refuse to start; null for none
-   * @param told what else is worth knowing of it
+   * @param hurt the affected nodes, which may fail requests until the cluster has recovered
+   * @param lasts how long the fault stays active
+   * @param heal removes the cause; dead nodes are restarted afterwards
+   * @param damage damage to the affected nodes' files, which may prevent a start; null for none
+   * @param told further details for the history
    */
   public record Wound(
       List<Node> hurt,
@@ -62,7 +62,7 @@ public record Fault(String name, Need need, Blow blow) {
       @Nullable Damage damage,
       Map<String, String> told) {
 
-    /** Told with {@code false} by a blow that missed its moment, and so proves nothing. */
+    /** The detail that is {@code false} if the fault missed its moment and so proves nothing. */
     public static final String STRUCK = "struck";
 
     public Wound {
@@ -74,19 +74,19 @@ public record Fault(String name, Need need, Blow blow) {
       return new Wound(hurt, lasts, heal, null, Map.of());
     }
 
-    /** For changed files. */
+    /** Describes a fault that changed files. */
     static Wound ofFiles(Node hurt, Duration lasts, Runnable heal, Damage damage) {
       return new Wound(List.of(hurt), lasts, heal, damage, Map.of());
     }
 
-    /** With something that is worth knowing. */
+    /** Returns a copy with an additional detail. */
     Wound telling(String name, Object what) {
       Map<String, String> more = new TreeMap<>(told);
       more.put(name, what.toString());
       return new Wound(hurt, lasts, heal, damage, more);
     }
 
-    /** For wounds that need no healing but that what died is started again. */
+    /** The healing step for faults that only need dead nodes restarted. */
     static void nothing() {}
 
     static Wound of(Node hurt, Duration lasts, Runnable heal) {
@@ -95,11 +95,11 @@ public record Fault(String name, Need need, Blow blow) {
   }
 
   /**
-   * Files that are not what their node left.
+   * Damage to a node's files.
    *
-   * @param type of file that was hit, for the count of such hits; null if it is not one of those
-   * @param cure puts the files right again, if the node refused to start with them; null if there
-   *     is none, so that the node is taken in anew
+   * @param type the file type, for the corruption counts; null if it is not counted
+   * @param cure repairs the files if the node refuses to start; null if the node must rejoin
+   *     instead
    */
   public record Damage(@Nullable String type, @Nullable Runnable cure) {
 

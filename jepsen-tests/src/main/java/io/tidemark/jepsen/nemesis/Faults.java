@@ -3,7 +3,7 @@ package io.tidemark.jepsen.nemesis;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** All faults by their names. */
+/** The catalog of faults. */
 public final class Faults {
   private static final List<Fault> ALL =
       Stream.of(
@@ -22,13 +22,12 @@ public final class Faults {
 
   private Faults() {}
 
-  /** All of them. */
   public static List<Fault> all() {
     return ALL;
   }
 
   /**
-   * The fault of a name.
+   * Returns the fault with this name.
    *
    * @throws IllegalArgumentException if there is none
    */

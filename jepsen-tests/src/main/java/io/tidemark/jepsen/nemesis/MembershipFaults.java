@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Members that come and go. */
+/** Faults that add and remove members. */
 final class MembershipFaults {
 
   private MembershipFaults() {}

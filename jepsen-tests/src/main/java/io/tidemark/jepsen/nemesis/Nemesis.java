@@ -15,18 +15,18 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Strikes, heals, sees to it that the cluster recovers, and writes down when. One fault at a time:
- * after each, every node serves again before the next.
+ * Injects and heals faults, waits for the cluster to recover, and records the times. Faults never
+ * overlap: every node must serve again before the next one.
  */
 public final class Nemesis {
   private static final JsonMapper JSON = new JsonMapper();
   private static final Duration CALM_SPREAD = Duration.ofSeconds(3);
   private static final int LOG_LINES = 3;
 
-  /** After which it is worth knowing what a cluster waits for that was only to be healed. */
+  /** A recovery without restarts that takes longer than this triggers a diagnostic dump. */
   private static final Duration SLOW = Duration.ofSeconds(4);
 
-  /** The same if nodes were started. */
+  /** The same threshold for a recovery in which nodes were restarted. */
   private static final Duration SLOW_START = Duration.ofSeconds(15);
 
   private final Db db;
@@ -35,10 +35,10 @@ public final class Nemesis {
   private final SplittableRandom random;
 
   /**
-   * A nemesis.
+   * Creates a nemesis.
    *
-   * @param calm before each fault, at least
-   * @param random from the run's seed
+   * @param calm the minimum quiet period before each fault
+   * @param random derived from the run's seed
    */
   public Nemesis(Db db, History history, Duration calm, SplittableRandom random) {
     this.db = db;
@@ -47,10 +47,12 @@ public final class Nemesis {
     this.random = random;
   }
 
-  /** After a calm, strikes once. False if the cluster did not recover. */
+  /**
+   * Waits for a quiet period and injects one fault. Returns false if the cluster did not recover.
+   */
   public boolean strike(Fault fault) {
     Db.pause(calm.plusMillis(random.nextLong(CALM_SPREAD.toMillis())));
-    // Whom it hurts is known only afterwards: until then it is any node.
+    // The victims are known only after the injection. Until then any node may be affected.
     note("fault", describe(fault, db.everyone()));
     try {
       Fault.Wound wound = fault.blow().strike(db, random.split());
@@ -80,13 +82,15 @@ public final class Nemesis {
     }
   }
 
-  /** When they do; -1 if they don't. Writes down what they wait for if it takes them long. */
+  /**
+   * Returns the time at which all nodes serve, or -1 on timeout. Dumps diagnostics if that is slow.
+   */
   private long awaitAllServing(Fault fault, Duration slow) {
     if (db.awaitAllServing(slow)) {
       return history.now();
     }
     note("slow", describe(fault, db.nodes().stream().filter(n -> !n.serves()).toList()));
-    // Beside the wait: it must not make a slow recovery slower.
+    // Dump in the background, so as not to delay a slow recovery further.
     Thread writing = Thread.ofPlatform().daemon().name("states").start(this::writeStates);
     long serving = db.awaitAllServing(Db.PATIENCE) ? history.now() : -1;
     try {
@@ -100,7 +104,7 @@ public final class Nemesis {
     return serving;
   }
 
-  /** Beside each node's log. */
+  /** Writes a diagnostic dump next to each node's log. */
   private void writeStates() {
     long seconds = history.now() / 1_000_000_000;
     for (Node node : db.everyone()) {
@@ -125,7 +129,7 @@ public final class Nemesis {
   }
 
   /**
-   * Starts what is dead, as a supervisor does; takes in anew what can't be started.
+   * Restarts dead nodes like a supervisor. A node that cannot start rejoins the cluster.
    *
    * @return whether any was dead
    */
@@ -164,7 +168,7 @@ public final class Nemesis {
     }
   }
 
-  /** It refused to start, so it has changed nothing: with the right bytes it goes on. */
+  /** Repairs a node's files. It refused to start and so changed nothing, which lets it resume. */
   private void cure(Node node, Fault.Damage damage) {
     if (damage.cure() == null || node.isAlive()) {
       rejoin(node);
@@ -174,7 +178,7 @@ public final class Nemesis {
     db.start(node);
   }
 
-  /** Whether it runs and can't go on by itself: an empty node of a cluster that exists. */
+  /** Returns whether the node is running but stuck: it is empty and its cluster already exists. */
   private static boolean isWaiting(Node node) {
     return node.isAlive() && isEmpty(node);
   }
@@ -193,7 +197,7 @@ public final class Nemesis {
     note("rejoined", JSON.createObjectNode().put("node", node.name()));
   }
 
-  /** Whether it had ended by itself. */
+  /** Records an exit. Returns whether the node exited on its own. */
   private boolean noteExit(Fault fault, Node node, boolean damaged, long woundedNanos) {
     Integer code = node.exitCode();
     boolean byItself = code != null && !node.wasEnded();

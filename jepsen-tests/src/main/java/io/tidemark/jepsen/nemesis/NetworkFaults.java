@@ -9,18 +9,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/**
- * Packets between nodes that don't arrive, or arrive late. Clients reach every node all the time.
- */
+/** Faults that drop or delay packets between nodes. Clients can always reach every node. */
 final class NetworkFaults {
   private static final Duration CUT = Duration.ofSeconds(12);
 
-  /** Longer than a node that was cut off goes by what it knows. */
+  /** Longer than an isolated node relies on its local state. */
   private static final Duration CUT_LONG = Duration.ofSeconds(90);
 
   private static final Duration SLOW = Duration.ofSeconds(15);
 
-  /** Longer than what nodes hold covers. */
+  /** Longer than the nodes' reserved values last. */
   private static final Duration STUCK = Duration.ofSeconds(25);
 
   private static final int LOSS_PERCENT = 50;
@@ -63,13 +61,13 @@ final class NetworkFaults {
     return Wound.of(victim, lasts, db.network()::heal);
   }
 
-  /** The victim hears nobody, and everybody hears it. */
+  /** Drops the victim's incoming traffic only. */
   private static Wound deafen(Db db, Node victim) {
     db.others(victim).forEach(other -> db.network().drop(other.name(), victim.name()));
     return Wound.of(victim, CUT, db.network()::heal);
   }
 
-  /** Nobody hears the victim, and it hears everybody. */
+  /** Drops the victim's outgoing traffic only. */
   private static Wound mute(Db db, Node victim) {
     db.others(victim).forEach(other -> db.network().drop(victim.name(), other.name()));
     return Wound.of(victim, CUT, db.network()::heal);
@@ -87,7 +85,7 @@ final class NetworkFaults {
     return Wound.of(nodes, CUT, db.network()::heal);
   }
 
-  /** A follower that the leader's connections do not reach any more; new ones would. */
+  /** Black-holes the leader's existing connections to a follower. New connections work. */
   private static Wound stickFollower(Db db, SplittableRandom random) {
     Node leader = Victims.leader(db, random);
     Node follower = Victims.any(db.others(leader), random);
@@ -97,7 +95,9 @@ final class NetworkFaults {
         .telling("connections", connections);
   }
 
-  /** The leader dies, and the connections between the others carry nothing; new ones would. */
+  /**
+   * Kills the leader and black-holes existing connections between the others. New connections work.
+   */
   private static Wound stickElection(Db db, SplittableRandom random) {
     Node leader = passAround(db, Victims.leader(db, random));
     int connections = 0;
@@ -113,10 +113,9 @@ final class NetworkFaults {
   }
 
   /**
-   * Has every node lead once, so that it has all of Raft's connections to the others, and keeps
-   * them.
+   * Makes every node leader once, so that each opens and keeps all Raft connections to its peers.
    *
-   * @return the last one, which leads on
+   * @return the last node, which remains leader
    */
   private static Node passAround(Db db, Node last) {
     db.others(last).forEach(node -> lead(db, node));
@@ -141,7 +140,7 @@ final class NetworkFaults {
     }
   }
 
-  /** One of the connections is the one by which nodes ask each other; the rest are Raft's. */
+  /** Black-holes connections. One carries requests between the nodes; the rest are Raft's. */
   private static int stick(Db db, Node one, Node other) {
     int connections = db.network().stick(one.name(), other.name(), Node.RAFT_PORT);
     if (connections < 2) {

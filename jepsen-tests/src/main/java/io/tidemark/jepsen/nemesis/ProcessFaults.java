@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
-/** Processes that die, stand still, or run twice. */
+/** Faults that kill, pause or duplicate processes. */
 final class ProcessFaults {
   private static final int TRANSFERS = 10;
   private static final long TWIN_SECONDS_MAX = 30;
 
-  /** From the start of the second one. */
+  /** Measured from the start of the second process. */
   private static final Duration ONE_ENDS_WITHIN = Duration.ofSeconds(40);
 
   private ProcessFaults() {}
@@ -70,7 +70,7 @@ final class ProcessFaults {
     return Wound.of(db.nodes(), Duration.ofMillis(200), Wound::nothing);
   }
 
-  /** What is left issues what it holds, and then says so. */
+  /** Removes the quorum. The remaining nodes issue their reserved values and then report errors. */
   private static Wound loseQuorum(Db db, SplittableRandom random, int seconds) {
     Node survivor = Victims.any(db.nodes(), random);
     db.others(survivor).parallelStream().forEach(Node::kill);
@@ -85,7 +85,7 @@ final class ProcessFaults {
   private static Wound transferLeader(Db db, SplittableRandom random) {
     for (int i = 0; i < TRANSFERS; i++) {
       String to = Victims.any(db.nodes(), random).name();
-      // That it is refused or fails now and then is no matter.
+      // Occasional rejections and failures do not matter here.
       Victims.any(db.nodes(), random)
           .client()
           .post("/v1/cluster/transfer-leader", "{\"to\":\"%s\"}".formatted(to));
@@ -93,7 +93,7 @@ final class ProcessFaults {
     return Wound.of(List.of(), Duration.ZERO, Wound::nothing);
   }
 
-  /** One after the other, each only after the one before serves again. */
+  /** Restarts the nodes one at a time, waiting for each to serve again. */
   private static Wound rollingRestart(Db db, SplittableRandom random) {
     for (Node node : db.nodes()) {
       node.terminate();
@@ -103,7 +103,7 @@ final class ProcessFaults {
     return Wound.of(db.nodes(), Duration.ZERO, Wound::nothing);
   }
 
-  /** A second process, with a copy of the data that is as old as the first one's last stop. */
+  /** Starts a second process from a copy of the data taken at the first one's last stop. */
   private static Wound twin(Db db, SplittableRandom random) {
     Node victim = Victims.follower(db, random);
     victim.kill();
@@ -113,7 +113,9 @@ final class ProcessFaults {
     return beside(db, victim, copy);
   }
 
-  /** The same of a machine that was copied while it ran, as a virtual one can be. */
+  /**
+   * Starts a second process from a copy taken while the node ran, like a cloned virtual machine.
+   */
   private static Wound cloneRunning(Db db, SplittableRandom random) {
     Node victim = Victims.any(db.nodes(), random);
     victim.stop();
@@ -137,7 +139,7 @@ final class ProcessFaults {
     return copy;
   }
 
-  /** One of the two must not go on; if it is the first one, its disk is the older one now. */
+  /** One of the two processes must exit. If the original exits, its disk is now the stale one. */
   private static Wound beside(Db db, Node victim, Path copy) {
     Process twin = victim.startTwin(copy.resolve("data"), db.peers());
     return Wound.ofFiles(

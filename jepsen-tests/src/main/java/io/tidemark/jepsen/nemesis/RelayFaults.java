@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Something that stands between clients and nodes, or between nodes. */
+/** Faults that put a proxy between clients and nodes, or between nodes. */
 final class RelayFaults {
   private static final Duration LASTS = Duration.ofSeconds(12);
   private static final Duration RESET = Duration.ofMillis(1_500);
@@ -27,8 +27,8 @@ final class RelayFaults {
   }
 
   /**
-   * Clients lose the connection when a node has done what they asked for, and ask for it again
-   * elsewhere.
+   * Drops client connections after the node has executed the request. Clients retry on another
+   * node.
    */
   private static Wound cutAnswers(Db db, SplittableRandom random) {
     Node victim = Victims.any(db.nodes(), random);
@@ -45,7 +45,7 @@ final class RelayFaults {
         });
   }
 
-  /** All that Raft says between the victim and the others arrives a tenth of a second later. */
+  /** Delays all Raft traffic between the victim and the others by 100 ms. */
   private static Wound latency(Db db, SplittableRandom random) {
     Node victim = Victims.any(db.nodes(), random);
     List<Relay> relays = new ArrayList<>();

@@ -27,7 +27,7 @@ final class RoutingFaults {
 
   private static final String MISMATCHES = "tidemark_peer_mismatches_total";
 
-  /** What sends connections the wrong way. */
+  /** What misroutes the connections. */
   private enum Cause {
     DNS,
     FORWARD
@@ -107,7 +107,10 @@ final class RoutingFaults {
     }
   }
 
-  /** Starts a cluster of one node that has the victim's name and certificate; returns its end. */
+  /**
+   * Starts a cluster of one node that has the victim's name and certificate; returns an action that
+   * stops it.
+   */
   private static Runnable startNamesake(Db db, Node victim) {
     Path directory = victim.beside("-namesake");
     Process namesake = victim.startNamesake(Db.OUTSIDE_HOST, directory);

@@ -18,7 +18,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Nodes that are behind a log that was shortened, or die while a snapshot is on its way. */
+/**
+ * Faults in which nodes fall behind a compacted log, or die while writing or installing a snapshot.
+ */
 final class SnapshotFaults {
   private static final Duration UNTIL_PURGED = Duration.ofSeconds(60);
   private static final Duration UNTIL_SEEN = Duration.ofSeconds(20);
@@ -43,7 +45,9 @@ final class SnapshotFaults {
             (db, random) -> install(db, random, "", "snapshots")));
   }
 
-  /** It comes back when the others have dropped what it lacks, and is sent a snapshot. */
+  /**
+   * Restarts a node after the others have compacted the entries it lacks, so it needs a snapshot.
+   */
   private static Wound behind(Db db, SplittableRandom random) {
     Node victim = Victims.follower(db, random);
     boolean behind = fallBehind(db, victim);
@@ -78,7 +82,7 @@ final class SnapshotFaults {
         });
   }
 
-  /** It is told to take a snapshot, and dies when something shows in a directory. */
+  /** Triggers a snapshot and kills the node when a file appears in a directory. */
   private static Wound take(Db db, SplittableRandom random, String directory) {
     Node victim = Victims.any(db.nodes(), random);
     long after = random.nextLong(MICROS_AFTER_MAX);
@@ -96,14 +100,14 @@ final class SnapshotFaults {
     }
   }
 
-  /** It is sent a snapshot, and dies when something shows where that is put. */
+  /** Kills a node that is receiving a snapshot when a file appears in the target directory. */
   private static Wound install(Db db, SplittableRandom random, String directory, String name) {
     Node victim = Victims.follower(db, random);
     long after = random.nextLong(MICROS_AFTER_MAX);
     boolean behind = fallBehind(db, victim);
     Path watched = replica(victim).resolve(directory);
     try (WatchService watch = victim.dataDir().getFileSystem().newWatchService()) {
-      // A start makes the directory of what comes in anew: from then on it is watched.
+      // Startup recreates the directory for incoming snapshots. Watch the new one.
       Object before = Files.getAttribute(watched, BORN);
       db.start(victim);
       if (!directory.isEmpty()) {
@@ -116,7 +120,7 @@ final class SnapshotFaults {
     }
   }
 
-  /** By its birth: numbers of inodes are used again at once. */
+  /** Compares creation times, because inode numbers are reused immediately. */
   private static boolean isAnother(Path directory, Object born) {
     try {
       return !Files.getAttribute(directory, BORN).equals(born);

@@ -5,12 +5,12 @@ import io.tidemark.jepsen.db.Node;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Whom a fault strikes. */
+/** Selects the nodes that a fault targets. */
 final class Victims {
 
   private Victims() {}
 
-  /** The leader; any node if nobody knows one. */
+  /** Returns the leader, or any node if none is known. */
   static Node leader(Db db, SplittableRandom random) {
     return db.leader().filter(db.nodes()::contains).orElseGet(() -> any(db.nodes(), random));
   }

@@ -1,4 +1,4 @@
-/** Faults, and the order in which they strike. */
+/** Faults and their scheduling. */
 @NullMarked
 package io.tidemark.jepsen.nemesis;
 

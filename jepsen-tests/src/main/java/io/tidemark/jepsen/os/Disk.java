@@ -18,7 +18,7 @@ public final class Disk {
     this.directory = directory;
   }
 
-  /** Mounts one at a directory, which is made. */
+  /** Creates a directory and mounts a file system on it. */
   public static Disk mount(Path directory, int mebibytes) {
     try {
       Files.createDirectories(directory);
@@ -36,7 +36,7 @@ public final class Disk {
     return new Disk(directory);
   }
 
-  /** Takes all space but so much. */
+  /** Fills the file system, leaving the given amount of space. */
   public void fillUpTo(long leftBytes) {
     try (FileChannel channel =
         FileChannel.open(ballast(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
@@ -63,7 +63,7 @@ public final class Disk {
     }
   }
 
-  /** Takes the file system away, with all that is on it. */
+  /** Unmounts the file system and discards its contents. */
   public void unmount() {
     Shell.run("umount", "-l", directory.toString());
   }

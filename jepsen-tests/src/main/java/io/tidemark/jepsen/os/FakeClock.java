@@ -12,15 +12,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A wall clock that jumps and drifts when told to, by libfaketime. Elapsed time stays true. */
+/**
+ * A wall clock that jumps and drifts on demand, using libfaketime. Monotonic time is unaffected.
+ */
 public final class FakeClock {
   private final Path file;
   private final Path library;
 
   /**
-   * A clock that tells the true time at first.
+   * Creates a clock that starts at the real time.
    *
-   * @param file by which the node is told
+   * @param file the control file that the node reads
    * @throws IllegalStateException if libfaketime is not installed
    */
   public FakeClock(Path file) {
@@ -32,12 +34,12 @@ public final class FakeClock {
     set("+0");
   }
 
-  /** To be loaded in front of libc. */
+  /** Returns the library to preload. */
   public Path library() {
     return library;
   }
 
-  /** What else a process needs to live by this clock. */
+  /** Returns the other environment variables that a process needs to use this clock. */
   public Map<String, String> variables() {
     // NO_FAKE_STAT: an AOT cache checks the dates of files. Without the last one, libfaketime
     // 0.9.10
@@ -51,12 +53,15 @@ public final class FakeClock {
         "FAKETIME_FORCE_MONOTONIC_FIX", "0");
   }
 
-  /** From within a second on, it is so far ahead of the true time. */
+  /** Sets the clock's offset from the real time. Takes effect within a second. */
   public void ahead(Duration offset) {
     set(String.format(Locale.ROOT, "%+.3f", offset.toMillis() / 1e3));
   }
 
-  /** From within a second on, it runs so many times as fast as time, from the true time on. */
+  /**
+   * Runs the clock at a multiple of real speed, starting from the real time. Takes effect within a
+   * second.
+   */
   public void drift(double speed) {
     set(String.format(Locale.ROOT, "+0 x%.3f", speed));
   }

@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What of a process' files was forced to disk, by a library that stands in front of {@code fsync}
- * and {@code fdatasync}; and a power cut, which leaves just that. A name is left only if its
- * directory was forced after it was given, and content as it was when it was last forced: disks may
- * keep more, but need not.
+ * Records what a process has fsynced, using a library that intercepts {@code fsync} and {@code
+ * fdatasync}, and simulates a power cut that keeps only that. A directory entry survives only if
+ * its directory was fsynced after it was created. A file keeps the content of its last fsync. Real
+ * disks may keep more, but need not.
  */
 public final class ForcedFiles {
   private static final String SOURCE = "forced.c";
@@ -50,10 +50,10 @@ public final class ForcedFiles {
   }
 
   /**
-   * What one process forces.
+   * Creates the record for one process.
    *
-   * @param library that was compiled
-   * @param records a directory for what is left after a power cut, which is made
+   * @param library the compiled library
+   * @param records the directory to create for the data that survives a power cut
    */
   public static ForcedFiles of(Path library, Path records) {
     try {
@@ -64,17 +64,17 @@ public final class ForcedFiles {
     return new ForcedFiles(library, records);
   }
 
-  /** To be loaded in front of libc. */
+  /** Returns the library to preload. */
   public Path library() {
     return library;
   }
 
-  /** What else a process needs so that what it forces is known. */
+  /** Returns the other environment variables that a process needs to record its fsyncs. */
   public Map<String, String> variables() {
     return Map.of("FORCED_DIR", records.toString());
   }
 
-  /** Leaves of a directory what was forced; nobody writes to it meanwhile. */
+  /** Reduces a directory to what was fsynced. There must be no concurrent writers. */
   public void cutPower(Path directory) {
     try {
       Path left = directory.resolveSibling(directory.getFileName() + "-left");
@@ -115,7 +115,7 @@ public final class ForcedFiles {
     return Files.exists(record) ? Files.readAllLines(record) : List.of();
   }
 
-  /** All that is in a directory now is on disk, whoever put it there. */
+  /** Treats the current contents of a directory as durable, whichever process wrote them. */
   public void assumeForced(Path directory) {
     try {
       List<String> lines = new ArrayList<>();

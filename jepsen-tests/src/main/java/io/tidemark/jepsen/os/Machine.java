@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The machine that clusters are broken on. */
+/** The prerequisites of the machine that runs the tests. */
 public final class Machine {
   private static final Map<String, String> PACKAGES =
       new TreeMap<>(
@@ -22,7 +22,7 @@ public final class Machine {
 
   private Machine() {}
 
-  /** What it lacks, and the way out; empty if nothing. */
+  /** Returns the missing prerequisites and how to get them. */
   public static List<String> missing() {
     List<String> missing = new ArrayList<>();
     if (!System.getProperty("os.name").equals("Linux")) {
@@ -40,7 +40,7 @@ public final class Machine {
     return missing;
   }
 
-  /** Whether it can compile C, without which no power is cut. */
+  /** Returns whether a C compiler is available, which power cuts require. */
   public static boolean hasCompiler() {
     return isOnPath("cc") && Files.exists(Path.of("/usr/include/stdio.h"));
   }

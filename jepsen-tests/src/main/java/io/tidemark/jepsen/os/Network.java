@@ -5,12 +5,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A switch with hosts on it, made of network namespaces: each node has an address of its own, and
- * what passes between two of them can be cut off or thinned out without touching the clients, who
- * stand in the machine's own namespace. Needs root and Linux.
+ * A virtual switch with hosts, built from network namespaces. Each node has its own address.
+ * Traffic between nodes can be dropped or throttled without affecting the clients, which run in the
+ * machine's own namespace. Needs root and Linux.
  *
- * <p>The names carry the id of this process, so that what a killed run has left can be told from
- * what belongs to a living one.
+ * <p>Names include this process's ID, to distinguish the leftovers of a killed run from a live one.
  */
 public final class Network implements AutoCloseable {
   private static final String PREFIX = "tmj";
@@ -26,7 +25,7 @@ public final class Network implements AutoCloseable {
     this.subnet = subnet;
   }
 
-  /** Makes the switch, and takes away what dead runs have left. */
+  /** Creates the switch and removes the leftovers of dead runs. */
   public static Network create() {
     removeLeftovers();
     long owner = ProcessHandle.current().pid();
@@ -94,12 +93,12 @@ public final class Network implements AutoCloseable {
           "nft",
           "add chain ip jepsen %s { type filter hook input priority 0; }".formatted(chain));
     }
-    // Connections that begin before a rule does must be known to it: so the chain is there first.
+    // Create the chain first, so that connections opened before a rule is added are tracked.
     in(host, "nft", "add chain ip jepsen divert { type nat hook output priority -100; }");
     in(host, "nft", "add chain ip jepsen sever { type filter hook output priority 0; }");
   }
 
-  /** Where a host is found by the others and by clients. */
+  /** Returns the address at which other hosts and clients reach a host. */
   public String addressOf(String host) {
     return address(1 + hosts.indexOf(host));
   }
@@ -109,7 +108,7 @@ public final class Network implements AutoCloseable {
     return address(CLIENT_HOST);
   }
 
-  /** The words that make a command run on a host. */
+  /** Returns the command prefix that runs a command on a host. */
   public List<String> on(String host) {
     return List.of("ip", "netns", "exec", namespace(host));
   }
@@ -120,22 +119,22 @@ public final class Network implements AutoCloseable {
     Shell.run(command.toArray(new String[0]));
   }
 
-  /** From now on nothing that {@code from} sends reaches {@code to}. */
+  /** Drops all packets from {@code from} to {@code to}. */
   public void drop(String from, String to) {
     in(to, "nft", "add rule ip jepsen partition ip saddr %s drop".formatted(addressOf(from)));
   }
 
-  /** From now on nothing passes between the two. */
+  /** Drops all packets between the two hosts. */
   public void cut(String one, String other) {
     drop(one, other);
     drop(other, one);
   }
 
   /**
-   * From now on nothing passes by the connections that {@code from} has made to a port of {@code
-   * to}. Others, and new ones, work.
+   * Black-holes the existing connections from {@code from} to a port of {@code to}. Other
+   * connections, including new ones, still work.
    *
-   * @return how many there are
+   * @return the number of affected connections
    */
   public int stick(String from, String to, int port) {
     List<String> ask = new ArrayList<>(on(from));
@@ -164,9 +163,7 @@ public final class Network implements AutoCloseable {
     return ports.size();
   }
 
-  /**
-   * From now on so many of a hundred packets from other hosts get lost before they reach this one.
-   */
+  /** Drops the given percentage of packets from other hosts to this one. */
   public void lose(String host, int percent) {
     for (String other : hosts) {
       if (!other.equals(host)) {
@@ -179,7 +176,7 @@ public final class Network implements AutoCloseable {
     }
   }
 
-  /** From now on the host sends no faster than that. */
+  /** Limits the host's outgoing bandwidth. */
   public void slow(String host, int kilobitsPerSecond) {
     in(
         host,
@@ -198,14 +195,14 @@ public final class Network implements AutoCloseable {
         "400ms");
   }
 
-  /** Where what stands between hosts listens. */
+  /** Returns the address on which proxies between hosts listen. */
   public String clientAddress() {
     return address(CLIENT_HOST);
   }
 
   /**
-   * From now on connections that {@code from} makes to a port of {@code to} go to another address
-   * instead. Those that it has are reset, for as long as that takes.
+   * Redirects new connections from {@code from} to a port of {@code to} to another address.
+   * Existing connections are reset.
    */
   public void divert(String from, String to, int port, String newAddress, int newPort) {
     in(
@@ -225,12 +222,12 @@ public final class Network implements AutoCloseable {
             .formatted(addressOf(to), port));
   }
 
-  /** Resets no connections any more. */
+  /** Stops resetting connections. */
   public void endResets() {
     hosts.forEach(host -> in(host, "nft", "flush chain ip jepsen sever"));
   }
 
-  /** What a host's connections wait for, and what is kept from it: for people to read. */
+  /** Returns a human-readable dump of a host's connections and packet filters. */
   public String state(String host) {
     StringBuilder state = new StringBuilder();
     for (List<String> question :
@@ -255,7 +252,7 @@ public final class Network implements AutoCloseable {
     }
   }
 
-  /** Takes the hosts and the switch away. Whoever still runs there loses its network. */
+  /** Removes the hosts and the switch. Processes still running there lose their network. */
   @Override
   public void close() {
     List<String> all = new ArrayList<>(hosts);

@@ -17,10 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Stands between callers and a server, and passes on what they send: late, or not at all. Kernels
- * without {@code netem} have nothing else that does.
- */
+/** A TCP proxy that delays or drops traffic. It also works on kernels without {@code netem}. */
 public final class Relay implements AutoCloseable {
   private static final int CHUNK_BYTES = 1 << 14;
   private static final int CHUNKS_WAITING_MAX = 1_024;
@@ -36,7 +33,7 @@ public final class Relay implements AutoCloseable {
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
-  /** Bytes on their way; {@link #END} is none. */
+  /** Bytes in transit. {@link #END} marks the end of the stream. */
   private static final class Chunk {
     private final byte[] bytes;
     private final long dueNanos;
@@ -60,17 +57,17 @@ public final class Relay implements AutoCloseable {
   }
 
   /**
-   * Passes everything on after a while, both ways.
+   * Starts a proxy that delays both directions.
    *
-   * @param host where it listens, at a port that is free
+   * @param host the address to listen on, at a free port
    */
   public static Relay delaying(String host, InetSocketAddress to, Duration delay) {
     return new Relay(host, to, delay, 0);
   }
 
   /**
-   * Passes requests on, and cuts off so many of a hundred answers: it has seen the answer's first
-   * bytes when it closes the caller's connection, so that what was asked for has happened.
+   * Starts a proxy that drops a percentage of responses. It closes the client's connection after
+   * seeing the first bytes of the response, so the request has already been executed.
    */
   public static Relay cuttingAnswers(String host, InetSocketAddress to, int of100) {
     return new Relay(host, to, Duration.ZERO, of100);
@@ -81,7 +78,7 @@ public final class Relay implements AutoCloseable {
     return (InetSocketAddress) server.getLocalSocketAddress();
   }
 
-  /** How many answers it has cut off. */
+  /** Returns the number of dropped responses. */
   public long answersCut() {
     return answersCut.get();
   }
@@ -126,7 +123,7 @@ public final class Relay implements AutoCloseable {
     try (InputStream in = from.getInputStream()) {
       for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
         if (answers && answersCutOf100 > 0 && isCut()) {
-          into.setSoLinger(true, 0); // The caller learns of it at once.
+          into.setSoLinger(true, 0); // The client notices immediately.
           break;
         }
         waiting.put(new Chunk(Arrays.copyOf(buffer, count), System.nanoTime() + delay.toNanos()));
@@ -139,7 +136,7 @@ public final class Relay implements AutoCloseable {
     }
   }
 
-  /** Every so many answers, evenly: which ones they are is up to the callers' timing anyway. */
+  /** Drops responses at even intervals. Client timing already randomizes which ones are hit. */
   private boolean isCut() {
     long seen = answersSeen.incrementAndGet();
     boolean cut = seen * answersCutOf100 / 100 > (seen - 1) * answersCutOf100 / 100;
@@ -161,7 +158,7 @@ public final class Relay implements AutoCloseable {
         out.write(next.bytes);
       }
     } catch (IOException e) {
-      // The other end is gone; so is this one then.
+      // The other side closed, so close this one too.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {

@@ -12,11 +12,11 @@ public final class Shell {
 
   private Shell() {}
 
-  /** What a command came to. */
+  /** The result of a command. */
   public record Result(int exitCode, String output) {}
 
   /**
-   * Runs a command and waits for its end, a minute at most.
+   * Runs a command and waits up to a minute for it to exit.
    *
    * @return its output, standard error included
    * @throws IllegalStateException if it fails
@@ -32,9 +32,9 @@ public final class Shell {
   }
 
   /**
-   * Runs a command and waits for its end, a minute at most, whatever it comes to.
+   * Runs a command and waits up to a minute for it to exit, with any exit code.
    *
-   * @throws IllegalStateException if it doesn't end
+   * @throws IllegalStateException on timeout
    */
   public static Result tryRun(List<String> words) {
     try {

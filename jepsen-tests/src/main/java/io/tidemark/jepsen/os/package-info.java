@@ -1,4 +1,4 @@
-/** What hurts a node from outside: its network, clock and disk. */
+/** Control over a node's environment: its network, clock and disk. */
 @NullMarked
 package io.tidemark.jepsen.os;
 

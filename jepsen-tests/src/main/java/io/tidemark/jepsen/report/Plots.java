@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 
-/** The pictures that Jepsen draws of a run, by gnuplot, with a band for each fault. */
+/** Jepsen-style plots of a run, drawn by gnuplot, with a band for each fault. */
 final class Plots {
   private static final int POINTS_MAX = 40_000;
   private static final double BUCKET_SECONDS = 2;
@@ -47,7 +47,7 @@ final class Plots {
     List<String> curves = new ArrayList<>();
     for (Operation.Type type :
         List.of(Operation.Type.OK, Operation.Type.INFO, Operation.Type.FAIL)) {
-      // What failed is rare and is what people look for: all of it is drawn.
+      // Failures are rare and important, so all of them are plotted.
       int every = type == Operation.Type.OK ? step : 1;
       Path data = directory.resolve("raw-%s.data".formatted(type.word()));
       long count = 0;
@@ -94,7 +94,7 @@ final class Plots {
               .formatted(
                   data, COLOURS[i], QUANTILES[i] == 100 ? "max" : "p%.0f".formatted(QUANTILES[i])));
     }
-    gnuplot("latency-quantiles", "Latency of answered calls", "ms", true, curves);
+    gnuplot("latency-quantiles", "Latency of completed calls", "ms", true, curves);
   }
 
   private void rate() throws IOException {
@@ -116,7 +116,7 @@ final class Plots {
           "'%s' with lines lw 1.5 lc rgb '%s' title '%s'"
               .formatted(data, COLOUR_OF.get(of.getKey()), of.getKey().word()));
     }
-    gnuplot("rate", "Calls by what came of them", "calls/s", false, curves);
+    gnuplot("rate", "Calls by outcome", "calls/s", false, curves);
   }
 
   private void gnuplot(

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Pages to read: one of each run, and one over all of them. */
+/** HTML reports: one for each run, and an index. */
 public final class Report {
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -111,7 +111,7 @@ public final class Report {
     body.append("</td></tr>");
   }
 
-  /** The page over all runs of a folder, the latest first. */
+  /** Writes the index of all runs in a folder, newest first. */
   private static void index(Path store) throws IOException {
     StringBuilder rows = new StringBuilder();
     List<Path> runs;

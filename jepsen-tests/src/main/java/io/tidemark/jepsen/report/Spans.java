@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A history as pictures need it: calls with how long they took, and faults with when they ended.
+ * A history prepared for plotting: calls with their latencies, and faults with their durations.
  *
- * @param seconds how long it is
+ * @param seconds the length of the history
  */
 record Spans(List<Call> calls, List<Fault> faults, double seconds) {
 
-  /** So many calls can be told apart in a picture; of more, an even choice is kept. */
+  /** The most calls that a plot can show. Larger histories are sampled evenly. */
   private static final int CALLS_MAX = 2_000_000;
 
   /** A call. */
   record Call(String node, String f, Operation.Type type, double start, double millis) {}
 
-  /** From the blow until every node served again, and the nodes that were hurt. */
+  /** A fault, from its injection until every node served again, and the affected nodes. */
   record Fault(String name, String nodes, double start, double healed, double end) {}
 
   static Spans of(Path directory) throws IOException {
@@ -56,7 +56,7 @@ record Spans(List<Call> calls, List<Fault> faults, double seconds) {
     return new Spans(kept.calls, faults, last[0]);
   }
 
-  /** Every call, or every second, fourth and so on. */
+  /** An even sample: every call, or every second, fourth and so on. */
   private static final class Kept {
     private List<Call> calls = new ArrayList<>();
     private long step = 1;

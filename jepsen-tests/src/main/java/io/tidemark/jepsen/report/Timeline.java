@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What happened when, a lane for each node, as a page of its own. */
+/** The timeline page, with a lane for each node. */
 final class Timeline {
   private static final int PIXELS_PER_SECOND = 12;
   private static final int LANE = 70;
@@ -38,9 +38,8 @@ final class Timeline {
     return Page.of(
         title,
         """
-        <p>Each lane is a node: green are calls that were answered, red calls that were refused, orange calls of
-        which nobody knows. Bands are faults, darker until their cause was gone, lighter until every node served
-        again; the nodes that a fault hurt are shaded. Point at a band to read its name.</p>
+        <p>Each lane is a node: green are calls that succeeded, red calls that failed, orange calls whose outcome is unknown. Bands are faults, darker until their cause was gone, lighter until every node served
+        again; the nodes that a fault affected are shaded. Point at a band to read its name.</p>
         <div class='wide'>%s</div>
         <p><a href='./'>back</a></p>
         """

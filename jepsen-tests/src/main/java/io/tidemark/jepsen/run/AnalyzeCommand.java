@@ -10,14 +10,14 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code analyze}: what the checkers of today say of histories that are there. */
+/** {@code analyze}: runs the current checkers on stored histories. */
 @Command(
     name = "analyze",
     mixinStandardHelpOptions = true,
     description = {
-      "Judge runs once more by their histories, with the checkers of today.",
-      "Exit code 0: every checker finds every run valid, and runs of 'release' measured what is",
-      "demanded of them; 1: not so."
+      "Check the histories of earlier runs with the current checkers.",
+      "Exit code 0: every checker finds every run valid, and 'release' runs meet their",
+      "requirements; 1: otherwise."
     },
     footer = {"", "Example:", "  tidemark-jepsen analyze jepsen-tests/target/store/2026*"})
 public final class AnalyzeCommand implements Callable<Integer> {
@@ -54,7 +54,7 @@ public final class AnalyzeCommand implements Callable<Integer> {
     return passed ? 0 : 1;
   }
 
-  /** A folder's name ends with what the run was. */
+  /** Identifies a release run by the suffix of its folder's name. */
   private static Optional<ReleaseRun> releaseIn(Path directory) {
     String name = directory.getFileName().toString();
     return ReleaseRun.all().stream()

@@ -6,19 +6,19 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What a release must show of one figure.
+ * A release requirement on one figure.
  *
- * @param checker whose figure it is
- * @param figure its name
- * @param relation what it is held against
- * @param bound in the figure's unit; of no meaning if it is only told
+ * @param checker the checker that reports the figure
+ * @param figure the figure's name
+ * @param relation how the figure is compared with the bound
+ * @param bound in the figure's unit; ignored if the figure is only reported
  */
 record Demand(String checker, String figure, Relation relation, double bound) {
 
   enum Relation {
     AT_MOST,
     AT_LEAST,
-    /** It is worth knowing, and nothing is demanded. */
+    /** The figure is only reported. */
     TOLD
   }
 
@@ -42,7 +42,7 @@ record Demand(String checker, String figure, Relation relation, double bound) {
         .findAny();
   }
 
-  /** Whether it is as demanded. What was not measured is not. */
+  /** Returns whether the requirement is met. A missing figure does not meet it. */
   boolean isMet(List<Verdict> verdicts) {
     Optional<Number> value = in(verdicts);
     return switch (relation) {
@@ -52,7 +52,7 @@ record Demand(String checker, String figure, Relation relation, double bound) {
     };
   }
 
-  /** As people read it: {@code at most 5,000}. */
+  /** Returns the requirement as text, such as {@code at most 5,000}. */
   String text() {
     return switch (relation) {
       case AT_MOST -> "at most " + number(bound);

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** Options of commands that run clusters: what they run. */
+/** The options that select the distribution under test. */
 public final class Distribution {
 
   @Option(
@@ -23,7 +23,7 @@ public final class Distribution {
     return directory.toAbsolutePath();
   }
 
-  /** What keeps clusters from being run and broken here; empty if nothing does. */
+  /** Returns the missing prerequisites for running tests on this machine. */
   public List<String> missing() {
     List<String> missing = new ArrayList<>(Machine.missing());
     if (!Files.isExecutable(directory().resolve("tidemark"))) {

@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the checkers say of a run, by the history in its folder and nothing else. */
+/** Runs the checkers on a run, using only the history in its folder. */
 final class Judgement {
   private static final JsonMapper JSON = new JsonMapper();
   private static final String RESULTS = "results.json";
@@ -28,9 +28,9 @@ final class Judgement {
   private Judgement() {}
 
   /**
-   * What is judged.
+   * The run being checked.
    *
-   * @param again the options of {@code test} that draw the same again
+   * @param again the {@code test} options that repeat the run
    */
   record Subject(String workload, String faults, long seed, String again) {
 
@@ -47,7 +47,7 @@ final class Judgement {
     }
   }
 
-  /** Judges, and writes {@code results.json}. */
+  /** Runs the checkers and writes {@code results.json}. */
   static List<Verdict> pass(Path directory, Subject subject) throws IOException {
     List<Checker> checkers = new ArrayList<>(Workloads.of(subject.workload()).checkers());
     checkers.addAll(
@@ -73,7 +73,7 @@ final class Judgement {
   }
 
   /**
-   * Judges a run that was judged before once more, with the checkers of today.
+   * Checks an earlier run again with the current checkers.
    *
    * @throws IOException if there is no such run
    */
@@ -89,7 +89,8 @@ final class Judgement {
   private static JsonNode before(Path directory) throws IOException {
     Path file = directory.resolve(RESULTS);
     if (!Files.exists(file)) {
-      throw new IOException("%s is no folder of a run: it has no %s".formatted(directory, RESULTS));
+      throw new IOException(
+          "%s is not the folder of a run: it has no %s".formatted(directory, RESULTS));
     }
     return JSON.readTree(file.toFile());
   }

@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What nodes have on record, as their own copies of the state say: read again and again during a
- * run, since old ranges are forgotten.
+ * Reads the registry from each node's own copy of the state. It is read repeatedly during a run,
+ * because old ranges are deleted.
  */
 final class Registry {
   private static final JsonMapper JSON = new JsonMapper();
@@ -25,10 +25,10 @@ final class Registry {
   private final int members;
 
   /**
-   * A reader.
+   * Creates a reader.
    *
    * @param directory for the copies
-   * @param members how many nodes are to have the same state in the end
+   * @param members how many nodes must have the same state in the end
    */
   Registry(History history, Path directory, int members) {
     this.history = history;
@@ -36,7 +36,7 @@ final class Registry {
     this.members = members;
   }
 
-  /** Reads the state of a node; false if it did not give it. */
+  /** Reads a node's state. Returns false if the node did not provide it. */
   boolean read(Node node, int process) {
     ObjectNode asked = JSON.createObjectNode().put("node", node.name());
     history.add(process, Operation.Type.INVOKE, F, node.name(), asked);

@@ -10,13 +10,13 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code regressions}: what once found something, again. */
+/** {@code regressions}: repeats the tests that once found a bug. */
 @Command(
     name = "regressions",
     mixinStandardHelpOptions = true,
     description = {
-      "Run again the tests that once found something, with their seeds.",
-      "Exit code 0: every checker of each says that it is valid; 1: one doesn't, or can't tell."
+      "Repeat the tests that once found a bug, with their seeds.",
+      "Exit code 0: all runs are valid; 1: a checker reports invalid or unknown."
     },
     footer = {"", "Example:", "  tidemark-jepsen regressions"})
 public final class RegressionsCommand implements Callable<Integer> {
@@ -25,7 +25,7 @@ public final class RegressionsCommand implements Callable<Integer> {
       names = "--list",
       paramLabel = "FILE",
       defaultValue = "${sys:tidemark.root}/jepsen-tests/regressions.txt",
-      description = "The tests, a line each, as the options of 'test'.")
+      description = "File with one test per line, given as options of 'test'.")
   private Path list = Path.of("");
 
   @Override
@@ -41,7 +41,7 @@ public final class RegressionsCommand implements Callable<Integer> {
     return failed.isEmpty() ? 0 : 1;
   }
 
-  /** Lines without those that are empty or a comment. */
+  /** Returns the lines that are neither empty nor comments. */
   static List<String> tests(List<String> lines) {
     return lines.stream()
         .map(String::strip)

@@ -14,14 +14,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code release}: the long runs, and what each must show. */
+/** {@code release}: the long runs and their requirements. */
 @Command(
     name = "release",
     mixinStandardHelpOptions = true,
     description = {
-      "Run what a release must pass: hours in all, on a machine that does nothing else.",
+      "Run the release tests. They take hours and need an otherwise idle machine.",
       "Prints a table in Markdown after each run, and keeps it in the folder of all runs.",
-      "Exit code 0: every figure is as demanded and every checker finds it valid; 1: not so."
+      "Exit code 0: all requirements are met and all runs are valid; 1: otherwise."
     },
     footer = {
       "",
@@ -44,19 +44,20 @@ public final class ReleaseCommand implements Callable<Integer> {
   @Option(
       names = "--faults-max",
       paramLabel = "N",
-      description = "Try it out: end each after so many faults. What is demanded stays.")
+      description =
+          "For trial runs: end each run after this many faults. Requirements still apply.")
   private @Nullable Integer faultsMax;
 
   @Option(
       names = "--minutes",
       paramLabel = "N",
-      description = "Try it out: end each after so long. What is demanded stays.")
+      description = "For trial runs: end each run after this time. Requirements still apply.")
   private @Nullable Integer minutes;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "Draws everything random again as the run did that printed this seed.")
+      description = "Seed printed by an earlier run, to repeat its random choices.")
   private @Nullable Long seed;
 
   @Mixin private Distribution distribution = new Distribution();

@@ -15,17 +15,17 @@ import java.util.stream.Stream;
 /**
  * One of the runs that a release must pass.
  *
- * @param name as it is called on the command line
+ * @param name the name on the command line
  * @param workload what clients do
  * @param nodes how many form the cluster
  * @param peerTls whether they require TLS of one another
- * @param faults in turn; 'mix' draws from all
- * @param faultsMax after so many it ends
- * @param calm how long the cluster is whole before each fault, at least
- * @param minutesMax or after so long
- * @param clients of each node
+ * @param faults in turn; 'mix' picks randomly from all
+ * @param faultsMax the run ends after this many faults
+ * @param calm the minimum quiet period before each fault
+ * @param minutesMax the run ends after this many minutes
+ * @param clients clients per node
  * @param rate calls per second of each client
- * @param demands beside that every checker finds it valid
+ * @param demands requirements in addition to valid verdicts
  */
 record ReleaseRun(
     String name,
@@ -40,7 +40,7 @@ record ReleaseRun(
     double rate,
     List<Demand> demands) {
 
-  /** Before its name, at the end of its folder's. */
+  /** Precedes the run's name at the end of its folder's name. */
   static final String FOLDER = "release-";
 
   private static final int NODES = 3;
@@ -48,10 +48,10 @@ record ReleaseRun(
   private static final double RATE = 10;
   private static final int HITS_EACH = 36;
 
-  /** Of a hundred thousand calls and more. */
+  /** Out of 100,000 calls or more. */
   private static final int BEYOND_DEMAND_MAX = 20;
 
-  /** In such a calm a node learns again what it is asked for, and prepares for it. */
+  /** A quiet period long enough for a node to measure demand again and reserve for it. */
   private static final Duration DEMAND_KNOWN = Duration.ofSeconds(10);
 
   ReleaseRun {

@@ -3,13 +3,13 @@ package io.tidemark.jepsen.run;
 import io.tidemark.jepsen.checker.Verdict;
 import java.util.List;
 
-/** What release runs have shown, as a table in Markdown. */
+/** The results of release runs as a Markdown table. */
 final class ReleaseTable {
   private final StringBuilder rows =
       new StringBuilder(
           "| run | figure | measured | demanded | |\n| --- | --- | --- | --- | --- |\n");
 
-  /** Adds a run: what its checkers say, how much it did, and each figure that counts. */
+  /** Adds a run: its verdicts, its size and each required figure. */
   void add(ReleaseRun run, long seed, List<Verdict> verdicts) {
     List<String> invalid =
         verdicts.stream()

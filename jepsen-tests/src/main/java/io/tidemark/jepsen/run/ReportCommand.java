@@ -10,11 +10,11 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code report}: the pages of all runs once more. */
+/** {@code report}: regenerates the reports of all runs. */
 @Command(
     name = "report",
     mixinStandardHelpOptions = true,
-    description = "Write the pages of all runs once more, and the page over them.",
+    description = "Regenerate the reports of all runs and their index.",
     footer = {"", "Example:", "  tidemark-jepsen report"})
 public final class ReportCommand implements Callable<Integer> {
 

@@ -6,7 +6,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import picocli.CommandLine.Option;
 
-/** Options of all commands: where runs leave what they found. */
+/** The option, shared by all commands, that sets where results are stored. */
 public final class Store {
   private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss");
 
@@ -14,7 +14,7 @@ public final class Store {
       names = "--store",
       paramLabel = "DIR",
       defaultValue = "${sys:tidemark.jepsen.store:-store}",
-      description = "Where runs leave what they found (default: ${DEFAULT-VALUE}).")
+      description = "Directory for results (default: ${DEFAULT-VALUE}).")
   private Path directory = Path.of("");
 
   /** The folder of all runs. */

@@ -25,8 +25,8 @@ import picocli.CommandLine.Option;
     name = "test",
     mixinStandardHelpOptions = true,
     description = {
-      "Run one workload while faults strike, and judge what happened.",
-      "Exit code 0: every checker says that it is valid; 1: one doesn't, or can't tell."
+      "Run one workload while injecting faults, and check the history.",
+      "Exit code 0: the run is valid; 1: a checker reports invalid or unknown."
     },
     footer = {
       "",
@@ -49,17 +49,17 @@ public final class TestCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "mix",
       paramLabel = "NAME",
-      description = "Faults to draw from; 'mix' for all that the cluster can be hurt by, 'none'.")
+      description = "Faults to pick from; 'mix' for all applicable faults, or 'none'.")
   private List<String> faults = List.of();
 
-  @Option(names = "--in-order", description = "Take the faults in turn instead of drawing them.")
+  @Option(names = "--in-order", description = "Inject the faults in order instead of randomly.")
   private boolean inOrder;
 
   @Option(
       names = "--faults-max",
       defaultValue = "1000000",
       paramLabel = "N",
-      description = "End after so many faults.")
+      description = "End after this many faults.")
   private int faultsMax;
 
   @Option(
@@ -67,7 +67,7 @@ public final class TestCommand implements Callable<Integer> {
       defaultValue = "2",
       paramLabel = "SECONDS",
       description =
-          "How long the cluster is whole before each fault, at least; up to 3 s more are drawn"
+          "Minimum quiet period before each fault; up to 3 s are added at random"
               + " (default: ${DEFAULT-VALUE}).")
   private long calm;
 
@@ -75,7 +75,7 @@ public final class TestCommand implements Callable<Integer> {
       names = "--time",
       defaultValue = "60",
       paramLabel = "SECONDS",
-      description = "No fault begins later (default: ${DEFAULT-VALUE}).")
+      description = "Start no fault after this time (default: ${DEFAULT-VALUE}).")
   private long seconds;
 
   @Option(
@@ -94,7 +94,7 @@ public final class TestCommand implements Callable<Integer> {
       names = "--clients",
       defaultValue = "4",
       paramLabel = "N",
-      description = "Clients of each node (default: ${DEFAULT-VALUE}).")
+      description = "Clients per node (default: ${DEFAULT-VALUE}).")
   private int clients;
 
   @Option(
@@ -107,7 +107,7 @@ public final class TestCommand implements Callable<Integer> {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "Draws everything random again as the run did that printed this seed.")
+      description = "Seed printed by an earlier run, to repeat its random choices.")
   private @Nullable Long seed;
 
   @Mixin private Distribution distribution = new Distribution();
@@ -150,12 +150,12 @@ public final class TestCommand implements Callable<Integer> {
       return "Everything looks good!";
     }
     boolean invalid = verdicts.stream().anyMatch(v -> v.validity() == Verdict.Validity.INVALID);
-    return "%s To draw the same again:%n  ./tidemark-jepsen test %s"
-        .formatted(invalid ? "Analysis invalid!" : "It can't be told.", plan.options());
+    return "%s To repeat this run:%n  ./tidemark-jepsen test %s"
+        .formatted(invalid ? "Analysis invalid!" : "The result is unknown.", plan.options());
   }
 
   /**
-   * The faults of these names, or all that the workload bears on so many nodes.
+   * Returns the named faults, or all that the workload supports at this cluster size.
    *
    * @throws IllegalArgumentException if there is no such fault, or it would do nothing here
    */
@@ -179,7 +179,7 @@ public final class TestCommand implements Callable<Integer> {
     return named;
   }
 
-  /** Why a fault can't strike, or would be judged wrongly; empty if nothing is in its way. */
+  /** Returns why a fault cannot be injected or would cause a false verdict, if either is so. */
   private static Optional<String> obstacle(Fault fault, String workload, int nodes) {
     if (fault.need() == Fault.Need.FIVE && nodes < 5) {
       return Optional.of("takes five nodes: --nodes 5");

@@ -10,18 +10,18 @@ import org.jspecify.annotations.Nullable;
  * One test.
  *
  * @param workload the name of what clients do
- * @param faults of which one after the other is drawn; none leaves the cluster in peace
- * @param inOrder whether they are taken in turn and not drawn
- * @param faultsMax after so many it ends, whatever time is left
- * @param calm how long the cluster is whole before each fault, at least
- * @param lasts how long clients go on
+ * @param faults the faults to pick from; empty for a run without faults
+ * @param inOrder whether they are injected in order instead of randomly
+ * @param faultsMax the test ends after this many faults, even if time remains
+ * @param calm the minimum quiet period before each fault
+ * @param lasts how long clients run
  * @param voters nodes of the cluster
  * @param peerTls whether nodes require TLS of one another
  * @param sessionsPerNode clients of each node
- * @param rate calls per second that each client makes, unless answers are slower
- * @param seed what everything random is drawn from
+ * @param rate calls per second that each client makes, unless responses are slower
+ * @param seed the seed of all random choices
  * @param distribution directory of the packaged distribution
- * @param mutant directory of classes in front of the distribution's; null for none
+ * @param mutant directory of classes that override the distribution's; null for none
  */
 public record TestPlan(
     String workload,
@@ -38,7 +38,7 @@ public record TestPlan(
     Path distribution,
     @Nullable Path mutant) {
 
-  /** Nodes serve again, and hold little yet. */
+  /** Long enough for nodes to serve again, but not to reserve much. */
   public static final Duration USUAL_CALM = Duration.ofSeconds(2);
 
   private static final Duration CALM_MAX = Duration.ofMinutes(10);
@@ -61,7 +61,7 @@ public record TestPlan(
     return faults.stream().anyMatch(fault -> fault.need() == need);
   }
 
-  /** The options of {@code test} that draw the same faults, victims and clients again. */
+  /** Returns the {@code test} options that reproduce the same faults, victims and clients. */
   String options() {
     return "--workload %s --faults %s%s --faults-max %d --calm %d --time %d --nodes %d%s --clients %d --rate %s --seed %d"
         .formatted(
@@ -78,7 +78,7 @@ public record TestPlan(
             seed);
   }
 
-  /** The faults' names, as a folder can be called. */
+  /** Returns the faults' names in a form suitable for a folder name. */
   public String faultsText() {
     return switch (faults.size()) {
       case 0 -> "none";

@@ -24,7 +24,10 @@ import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** A test from its plan to its verdicts: set up, ask and hurt, look at what is left, judge. */
+/**
+ * Executes a test: sets up the cluster, runs clients and faults, reads the final state, and checks
+ * the history.
+ */
 public final class TestRun {
   private static final JsonMapper JSON = new JsonMapper();
   private static final Duration REGISTRY_EVERY = Duration.ofSeconds(5);
@@ -32,7 +35,10 @@ public final class TestRun {
   private static final long NANOS_PER_SECOND = 1_000_000_000L;
   private static final long PAUSE_NANOS_MAX = 20_000_000L;
 
-  /** So small that a minute shortens the log and sends snapshots to who is behind. */
+  /**
+   * Limits small enough that, within a minute, the log is compacted and lagging nodes get
+   * snapshots.
+   */
   private static final List<String> FLAGS =
       List.of(
           "--limit",
@@ -44,7 +50,7 @@ public final class TestRun {
 
   private static final int DISK_MEBIBYTES = 192;
 
-  /** The operator's first process, above all clients' for a long time. */
+  /** The operator's first process number, far above those of the clients. */
   private static final int OPERATOR = 1 << 30;
 
   private static final int OPERATOR_STEP = 1;
@@ -62,14 +68,15 @@ public final class TestRun {
     this.plan = plan;
     this.directory = directory;
     this.random = new SplittableRandom(plan.seed());
-    this.nemesisRandom = random.split(); // First: what it draws depends on no client.
+    this.nemesisRandom =
+        random.split(); // Split first, so that its random choices do not depend on the clients.
   }
 
   /**
-   * Runs a test, and judges it also if it did not get to its end.
+   * Runs a test and checks its history, even if the test was aborted.
    *
-   * @param directory a new one, for everything that is found out
-   * @return what each checker says
+   * @param directory a new directory for all results
+   * @return each checker's verdict
    */
   public static List<Verdict> run(TestPlan plan, Path directory) throws IOException {
     Files.createDirectories(directory);
@@ -83,12 +90,13 @@ public final class TestRun {
     }
     List<Verdict> verdicts = Judgement.pass(directory, Judgement.Subject.of(plan));
     if (verdicts.stream().allMatch(Verdict::isValid)) {
-      Node.remove(directory.resolve(Db.DATA)); // Of a run that is not, the files may tell more.
+      Node.remove(
+          directory.resolve(Db.DATA)); // Keep the files of a run that is not valid, for diagnosis.
     }
     return verdicts;
   }
 
-  /** Else it would be judged by less than it was to do. */
+  /** Records a harness failure, so that an incomplete run cannot pass. */
   private static void broke(History history, String what, RuntimeException thrown) {
     thrown.printStackTrace();
     history.add(
@@ -217,10 +225,10 @@ public final class TestRun {
     }
   }
 
-  /** Copies what is on record, as a client of its own. */
+  /** Starts a separate client that copies the registry. */
   private Thread startReader(Db db, History history, Registry registry) {
     SplittableRandom choice = random.split();
-    int process = Integer.MAX_VALUE; // Never a session's.
+    int process = Integer.MAX_VALUE; // No session uses this process number.
     return start(
         history,
         "registry",
@@ -280,7 +288,8 @@ public final class TestRun {
           node.name(),
           JSON.createObjectNode().put("bytes", node.bytesOnDisk()));
     }
-    // An idle cluster still commits now and then, so it takes a few looks to see all at one index.
+    // An idle cluster still commits occasionally, so it takes a few reads to see all nodes at one
+    // index.
     for (int i = 0; i < SAME_INDEX_TRIES && !areAtOneIndex(db); i++) {
       Db.pause(Duration.ofMillis(250));
     }

@@ -1,4 +1,4 @@
-/** One test from its plan to its verdict. */
+/** The commands that plan, run and check tests. */
 @NullMarked
 package io.tidemark.jepsen.run;
 

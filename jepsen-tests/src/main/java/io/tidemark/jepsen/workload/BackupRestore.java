@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Sequences that clients ask for, while an operator saves a backup again and again and restores it
- * for each node, in directories that are looked at and never run: what is restored must lie above
- * all that was issued since.
+ * Clients use sequences while an operator repeatedly saves a backup and restores it for each node.
+ * The restored directories are inspected but never started. Their high-water marks must exceed
+ * everything issued since the backup.
  */
 final class BackupRestore implements Workload {
   private static final List<Rule> NAMESPACES =
@@ -32,7 +32,7 @@ final class BackupRestore implements Workload {
               Restored.PREFIX + "five", "{\"kind\":\"sequence\",\"start\":\"5\",\"step\":\"5\"}"));
   private static final int COUNT_MAX = 50;
 
-  /** More than clients of a run ask for of one line. */
+  /** More values than a run's clients request from one line. */
   private static final String RAISED_BY = "1000000";
 
   @Override

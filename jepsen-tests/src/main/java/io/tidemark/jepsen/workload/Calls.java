@@ -16,12 +16,12 @@ final class Calls {
     return JSON.createObjectNode();
   }
 
-  /** Asks for IDs of a namespace. */
+  /** Requests IDs from a namespace. */
   static CallResult generate(Session session, String namespace, int count) {
     return generate(session, namespace, object().put("namespace", namespace), count);
   }
 
-  /** Asks for IDs of a kind without a namespace. */
+  /** Requests IDs of a format, without a namespace. */
   static CallResult generateFormat(Session session, String format, int count) {
     return generate(session, format, object().put("format", format), count);
   }

@@ -13,8 +13,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients whose numbers belong to documents: by an {@code Idempotency-Key}, by a {@code ref}, or by
- * a transaction. Each asks again and again, through any node, whatever was answered before.
+ * Clients request numbers for documents, by {@code Idempotency-Key}, {@code ref} or transaction.
+ * They repeat each request on any node, regardless of earlier responses.
  */
 final class Documents implements Workload {
   private static final String LINE = "d-invoices";
@@ -22,13 +22,13 @@ final class Documents implements Workload {
   private static final String TRANSACTIONS = "/v1/transactions/";
   private static final int COUNT_MAX = 3;
 
-  /** How often IDs are asked for that belong to nothing. */
+  /** How often a step requests IDs that belong to no document. */
   private static final int PLAIN_EVERY = 20;
 
-  /** So many of the latest documents are asked for again. */
+  /** The number of recent documents whose requests are repeated. */
   private static final int RECENT = 40;
 
-  /** How often a step is that of a worker that stalls. */
+  /** How often a step simulates a stalled worker. */
   private static final int STALLED_EVERY = 20;
 
   private final StalledWorkers stalled = new StalledWorkers(LINE);
@@ -47,7 +47,7 @@ final class Documents implements Workload {
   @Override
   public void step(Session session) {
     if (session.random().nextInt(PLAIN_EVERY) == 0) {
-      Calls.generateFormat(session, "uuid7", 1); // Shows whether anybody answers.
+      Calls.generateFormat(session, "uuid7", 1); // Shows whether the cluster responds at all.
       return;
     }
     if (session.random().nextInt(STALLED_EVERY) == 0) {
@@ -55,7 +55,7 @@ final class Documents implements Workload {
       return;
     }
     int document = document(session.random());
-    // Everything about a document follows from its number, so that it is asked for alike.
+    // Derive everything from the document's number, so that repeated requests are identical.
     int count = 1 + document / 4 % COUNT_MAX;
     switch (document % 4) {
       case 0 ->
@@ -86,7 +86,9 @@ final class Documents implements Workload {
     return (ref == null ? body : body.put("ref", ref)).toString();
   }
 
-  /** What a document has is told under the same name whatever it was asked by. */
+  /**
+   * Requests a document's numbers and records them under one function name for all request types.
+   */
   private static void ask(
       Session session, String name, int count, Function<NodeClient, CallResult> call) {
     session.call(
@@ -106,7 +108,7 @@ final class Documents implements Workload {
         Calls.object().put("document", id),
         client -> client.put(path, body.toString(), null),
         reply -> reply.isOk() ? Calls.object().put("document", id) : null);
-    // Most come to be; each client may think otherwise, and only one of them is right.
+    // Most are committed. Clients may disagree, and only one of them wins.
     if (session.random().nextInt(8) == 0) {
       session.call(
           "void",

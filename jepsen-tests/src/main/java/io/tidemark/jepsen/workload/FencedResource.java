@@ -5,11 +5,11 @@ import io.tidemark.jepsen.history.Operation;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What leases are for: it takes a write only if it has seen no newer token. */
+/** A resource protected by a lease. It accepts a write only if it has seen no newer token. */
 final class FencedResource {
   private final Map<String, Long> fences = new HashMap<>();
 
-  /** Takes a write or not, and has that on record in the order of its decisions. */
+  /** Accepts or rejects a write, and records the decisions in order. */
   synchronized void write(Session session, String lease, String holder, long token) {
     boolean taken = fences.getOrDefault(lease, 0L) <= token;
     if (taken) {

@@ -12,8 +12,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients that get IDs by keys, while keys are made, rotated and revoked all the time. Keys that
- * have ended are tried for a long time.
+ * Clients request IDs with API keys that are continually created, rotated and revoked. They keep
+ * trying invalidated keys for a long time.
  */
 final class Keys implements Workload {
   private static final String PATH = "/v1/keys";
@@ -27,9 +27,9 @@ final class Keys implements Workload {
   private int made;
 
   /**
-   * A secret that somebody has.
+   * A secret that a client holds.
    *
-   * @param name of the secret in the history, where the secret itself has no place
+   * @param name stands for the secret in the history, which must not contain secrets
    */
   private record Held(String name, String id, String text) {}
 
@@ -79,7 +79,7 @@ final class Keys implements Workload {
     return reply.isOk() ? Calls.object().put("id", reply.body().path("id").asText()) : null;
   }
 
-  /** Ends a secret, and tells on which nodes it no longer counts. */
+  /** Invalidates a secret and records which nodes confirmed that. */
   private static CallResult end(Session session, String f, Held key) {
     ObjectNode asked = Calls.object().put("key", key.name());
     String path = PATH + "/" + key.id();

@@ -15,23 +15,22 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Programs that hold leases, and write by them to a resource that compares the tokens; and
- * generators outside the cluster that stamp by the worker numbers of a pool. Those that have lost
- * what they held go on for a while, as if they had been paused, and the generators' clocks are
- * wrong.
+ * Lease holders write to a resource that compares fencing tokens, and external generators create
+ * IDs with worker numbers from a pool. Both continue for a while after losing their lease, as if
+ * they had been paused. The generators' clocks are wrong.
  */
 final class Leases implements Workload {
   private static final String LEASES = "/v1/leases/";
   private static final int LEASE_NAMES = 3;
   private static final String POOL = "w-shop";
 
-  /** Fewer numbers than there are generators, so that each is soon another's. */
+  /** Fewer worker numbers than generators, so that numbers are soon reassigned. */
   private static final int POOL_BITS = 3;
 
   private static final int TTL_SECONDS_MAX = 4;
   private static final int COUNT_MAX = 40;
 
-  /** So many of the latest holders and generators go on. */
+  /** The number of recent holders and generators that stay active. */
   private static final int RECENT = 24;
 
   private static final long WRONG_MILLIS_MAX = 90_000;
@@ -41,7 +40,7 @@ final class Leases implements Workload {
   private final List<OutsideGenerator> generators = new ArrayList<>();
   private int runs;
 
-  /** What a program believes to hold. */
+  /** A lease that a client believes it holds. */
   private record Held(String lease, String holder, long token) {}
 
   @Override
@@ -156,7 +155,7 @@ final class Leases implements Workload {
     return Instant.parse(time.asText()).toEpochMilli();
   }
 
-  /** Needs no node: the pool's name stands for the line. */
+  /** Generates IDs without a node. The pool's name is recorded as the line. */
   private static void generate(Session session, OutsideGenerator generator) {
     SplittableRandom random = session.random();
     long wrongBy =
@@ -172,7 +171,7 @@ final class Leases implements Workload {
 
   @Override
   public boolean bears(Fault.Need need) {
-    return true; // Also a restore: no token and no window of time comes again.
+    return true; // This includes a restore, which never reissues a token or a time window.
   }
 
   @Override

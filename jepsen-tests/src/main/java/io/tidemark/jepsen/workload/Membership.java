@@ -16,8 +16,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node is taken in and out all the time, while clients of the others ask for monotonic values and
- * for the list of members.
+ * A node is repeatedly added and removed, while clients of the other nodes request monotonic values
+ * and the member list.
  */
 final class Membership implements Workload {
   private static final String LINE = "m-members";
@@ -25,16 +25,16 @@ final class Membership implements Workload {
       List.of(new Rule(LINE, "{\"kind\":\"sequence\",\"mode\":\"monotonic\"}"));
   private static final String PATH = "/v1/cluster/members";
 
-  /** These change members themselves, or the node that comes and goes would be in their way. */
+  /** Needs of faults that change the membership themselves or conflict with the extra node. */
   private static final Set<Fault.Need> NOT_BORNE =
       Set.of(Fault.Need.REJOIN, Fault.Need.SPARE, Fault.Need.REWIND, Fault.Need.DISKS);
 
-  /** 202 would say that it goes on. */
+  /** Status 202 would mean that the change is still in progress. */
   private static final int DONE = 200;
 
   private static final Duration HALTED_MAX = Duration.ofSeconds(10);
 
-  /** Whether the node is to be taken in; the operator's own. */
+  /** Whether the next change adds the node. Only the operator uses this. */
   private boolean joins;
 
   @Override
@@ -78,7 +78,9 @@ final class Membership implements Workload {
     return value;
   }
 
-  /** Takes the node in if it is out, and out if it is in; each until it is done. */
+  /**
+   * Adds the node if it is not a member and removes it otherwise, retrying until that completes.
+   */
   @Override
   public Operator operator() {
     return (db, session) -> {
@@ -116,7 +118,7 @@ final class Membership implements Workload {
             client -> client.delete(PATH + "/" + spare.name()),
             reply -> done(reply, asked));
     if (isOut(removed)) {
-      // It halts when it learns of it; what it keeps is of no use any more.
+      // The node halts when it learns of its removal. Its data is no longer needed.
       Db.await(HALTED_MAX, () -> !spare.isAlive());
       spare.kill();
       spare.wipe();

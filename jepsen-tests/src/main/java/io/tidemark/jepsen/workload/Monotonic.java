@@ -6,7 +6,7 @@ import io.tidemark.jepsen.checker.Unique;
 import io.tidemark.jepsen.nemesis.Fault;
 import java.util.List;
 
-/** Sequences of mode {@code monotonic}, asked for through all nodes at once. */
+/** Clients use {@code monotonic} sequences on all nodes concurrently. */
 final class Monotonic implements Workload {
   private static final String PREFIX = "m-";
   private static final String RULE = "{\"kind\":\"sequence\",\"mode\":\"monotonic\"}";
@@ -32,7 +32,7 @@ final class Monotonic implements Workload {
 
   @Override
   public boolean bears(Fault.Need need) {
-    return true; // Also that a restore takes the rules of namespaces back to a backup.
+    return true; // This includes a restore that rolls namespace rules back to a backup.
   }
 
   @Override

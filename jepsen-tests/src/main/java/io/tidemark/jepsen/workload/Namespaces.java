@@ -12,9 +12,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rules of namespaces as registers: read, written, and compared and set by their generation. New
- * names every now and then, because what never got an answer stays possible for as long as its name
- * is used, and makes the search for an order longer and longer.
+ * Uses namespace rules as registers, with reads, writes and compare-and-set on the generation.
+ * Names change periodically, because a call with an unknown outcome stays pending as long as its
+ * name is used, which slows the linearizability search.
  */
 final class Namespaces implements Workload {
   private static final int KEYS = 3;

@@ -10,14 +10,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Orders whose steps elsewhere have to be undone if they come to nothing: some are committed, some
- * voided, and some are forgotten by their clients and expire.
+ * Orders with external steps that must be compensated on abort. Some are committed, some are
+ * voided, and some are abandoned and expire.
  */
 final class Orders implements Workload {
   private static final String LINE = "o-receipts";
   private static final int STEPS_MAX = 3;
 
-  /** One in so many steps is an order: their receivers answer a few calls at a time. */
+  /** One in this many steps is an order, because the participants handle few calls at a time. */
   private static final int EVERY = 20;
 
   private volatile @Nullable String receiver;
@@ -76,7 +76,7 @@ final class Orders implements Workload {
     }
   }
 
-  /** Lets the cluster call the participants, and writes down what they have answered. */
+  /** Allows the cluster to call the participants, and records their responses. */
   @Override
   public Operator operator() {
     return (db, session) -> {

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A generator of Snowflakes that the cluster gives its worker number. It stamps no time outside the
- * window that came with the number, and none before its last one, whatever its clock says.
+ * A Snowflake generator with a worker number leased from the cluster. Its timestamps stay within
+ * the lease's window and never decrease, whatever its clock reads.
  */
 final class OutsideGenerator {
   private static final int COUNTER_BITS = 4;
@@ -20,7 +20,7 @@ final class OutsideGenerator {
   private int counter;
 
   /**
-   * A generator that may not stamp anything yet.
+   * Creates a generator that has no lease yet.
    *
    * @param holder the name of this run
    */
@@ -33,7 +33,7 @@ final class OutsideGenerator {
     return holder;
   }
 
-  /** From now on it has this number, and may stamp from the one time to before the other. */
+  /** Sets the worker number and its time window, whose end is exclusive. */
   synchronized void leased(int number, long fromMillis, long untilMillis) {
     worker = number;
     notBeforeMillis = fromMillis;
@@ -41,9 +41,9 @@ final class OutsideGenerator {
   }
 
   /**
-   * Makes IDs, or fewer if the window ends before.
+   * Generates IDs; fewer than requested if the window ends.
    *
-   * @param clockMillis the time that it believes to be
+   * @param clockMillis the generator's clock reading
    */
   synchronized List<String> generate(long clockMillis, int count) {
     List<String> ids = new ArrayList<>();

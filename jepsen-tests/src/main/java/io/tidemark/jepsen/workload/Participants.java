@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 
 /**
- * Services that took part in orders, and are asked to undo that. Some are slow, refuse a few times,
- * or hang up after they have done it. Where clients stand, so that nodes reach them.
+ * Services that took part in orders and receive compensation calls. Some are slow, reject a few
+ * calls, or disconnect after compensating. They run on the clients' host, which nodes can reach.
  */
 final class Participants {
   private static final JsonMapper JSON = new JsonMapper();
   private static final Duration SLOW = Duration.ofSeconds(1);
 
-  /** No answer. */
+  /** No response. */
   private static final int NONE = 0;
 
   private final HttpServer server;
@@ -35,7 +35,7 @@ final class Participants {
     this.server = server;
   }
 
-  /** Begins to answer, for as long as this JVM runs. */
+  /** Starts the server, which runs until this JVM exits. */
   static Participants begin() {
     try {
       Participants participants =
@@ -69,13 +69,13 @@ final class Participants {
     }
   }
 
-  /** On record before the cluster can know of it, so that the order is that of the cluster. */
+  /** Records the decision before responding, so that the recorded order matches the cluster's. */
   private synchronized int decide(byte[] body, String key) throws IOException {
     int call = calls.merge(key, 1, Integer::sum);
     int failures = Math.floorMod(key.hashCode(), 4);
     int status = call > failures ? 200 : List.of(500, 302, NONE).get(call % 3);
     ObjectNode undone = asked(body);
-    // Whoever hangs up has done it all the same.
+    // A participant that disconnects has still compensated the step.
     answered.add(undone.put("done", status == 200 || status == NONE).put("status", status));
     return status;
   }
@@ -88,7 +88,7 @@ final class Participants {
     throw new IOException("not what was registered: " + read);
   }
 
-  /** What was answered since the last look, in the order of the answers. */
+  /** Returns the calls handled since the last invocation, in response order. */
   synchronized List<JsonNode> takeAnswered() {
     List<JsonNode> taken = List.copyOf(answered);
     answered.clear();

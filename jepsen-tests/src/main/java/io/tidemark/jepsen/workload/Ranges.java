@@ -14,8 +14,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sequences whose every value is accounted for: what was issued is compared with what the registry
- * says was reserved, by whom, and how far the mark stands.
+ * Sequences whose values are all accounted for. Issued values are compared with the registry's
+ * ranges, their owners and the high-water mark.
  */
 final class Ranges implements Workload {
   private static final List<Rule> NAMESPACES =
@@ -76,7 +76,7 @@ final class Ranges implements Workload {
     return read;
   }
 
-  /** Asks where an ID comes from; whoever is asked, it is the node that issued it. */
+  /** Looks up an ID's origin. Every node must report the node that issued it. */
   private static void decode(Session session, ObjectNode asked) {
     String path =
         "/v1/ids/%s?namespace=%s".formatted(asked.path("id").asText(), asked.path("line").asText());

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One single-threaded client of one node. After an operation whose outcome is not known it goes on
- * as another process, since for all we know the old one is still busy with it.
+ * A single-threaded client of one node. After an operation with an unknown outcome it continues
+ * under a new process number, because that operation may still be in flight.
  */
 public final class Session {
   private final History history;
@@ -24,11 +24,12 @@ public final class Session {
   private Node askedLast;
 
   /**
-   * A session.
+   * Creates a session.
    *
-   * @param elsewhere who is asked once more if an answer does not come
-   * @param process its first number
-   * @param processesStep added to the number after an unknown outcome: how many sessions there are
+   * @param elsewhere the node to retry on if there is no response
+   * @param process the first process number
+   * @param processesStep the number of sessions, added to the process number after an unknown
+   *     outcome
    */
   public Session(
       History history,
@@ -46,13 +47,13 @@ public final class Session {
     this.askedLast = node;
   }
 
-  /** What an answer teaches. */
+  /** Extracts an operation's result from a response. */
   public interface Reading {
-    /** What was learnt, or null if the call had no effect or an unknown one. */
+    /** Returns the result, or null if the call had no effect or an unknown outcome. */
     @Nullable JsonNode of(CallResult reply);
   }
 
-  /** Records something that is done in another way than by a call of its node. */
+  /** Records an operation that is not a request to this session's node. */
   public void record(
       String f, Operation.Type type, String of, JsonNode value, @Nullable String error) {
     history.add(process, type, f, of, value, error);
@@ -61,29 +62,28 @@ public final class Session {
     }
   }
 
-  /** Draws from the run's seed. */
+  /** Returns a generator derived from the run's seed. */
   public SplittableRandom random() {
     return random;
   }
 
-  /** Whom it asks. */
   public Node node() {
     return node;
   }
 
-  /** Who gave the last answer: the node itself, or who was asked once more. */
+  /** Returns the node that sent the last response: this session's node, or the retry target. */
   Node askedLast() {
     return askedLast;
   }
 
   /**
-   * Makes a call and records it. If no answer comes, it is made once more, of another node, as
-   * callers do who don't care whether it happened twice.
+   * Makes a call and records it. If there is no response, retries once on another node, like a
+   * client that tolerates duplicate execution.
    *
-   * @param f what it is
-   * @param asked its arguments
-   * @param call makes it
-   * @param reading what an answer teaches, also one that HTTP calls an error
+   * @param f the function name
+   * @param asked the arguments
+   * @param call sends the request
+   * @param reading extracts the result, also from HTTP error responses
    */
   public CallResult call(
       String f, JsonNode asked, Function<NodeClient, CallResult> call, Reading reading) {
@@ -102,7 +102,7 @@ public final class Session {
       history.add(process, Operation.Type.OK, f, of.name(), learnt);
       return reply;
     }
-    // An answer of success that teaches nothing is none.
+    // A success response without a readable result counts as no response.
     Operation.Type conclusion = reply.isOk() ? Operation.Type.INFO : reply.conclusion();
     String error = reply.error() == null ? "not understood: " + reply.body() : reply.error();
     history.add(process, conclusion, f, of.name(), asked, error);

@@ -54,7 +54,7 @@ final class StalledWorkers {
     return !stalled.isEmpty() && stalled.getFirst().hasStalled() ? stalled.removeFirst() : null;
   }
 
-  /** Null if it failed, or if the node is of a version without attempts. */
+  /** Returns null on failure, or if the node's version does not support attempts. */
   private @Nullable Worker open(Session session, String id, String ttl) {
     ObjectNode body = Calls.object().put("ttl", ttl);
     body.putArray("reserve").addObject().put("namespace", namespace).put("number_at", "reserve");

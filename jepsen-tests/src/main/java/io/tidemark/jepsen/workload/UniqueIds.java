@@ -46,7 +46,7 @@ final class UniqueIds implements Workload {
 
   @Override
   public boolean bears(Fault.Need need) {
-    return true; // Also that a restore takes the rules of namespaces back to a backup.
+    return true; // This includes a restore that rolls namespace rules back to a backup.
   }
 
   @Override

@@ -7,52 +7,54 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients do and how it is judged. A further workload is a further implementation, listed in
- * {@link Workloads}.
+ * What clients do and how it is checked. To add a workload, implement this and list it in {@link
+ * Workloads}.
  */
 public interface Workload {
 
-  /** As it is called on the command line. */
+  /** Returns the name used on the command line. */
   String name();
 
   /** Namespaces that must be there, with their rules. */
   List<Rule> namespaces();
 
-  /** Makes one call, drawn from the session's randomness. */
+  /** Makes one call, chosen with the session's random generator. */
   void step(Session session);
 
-  /** Whether it can do with faults that need this, and its checkers as well. */
+  /** Returns whether the workload and its checkers support faults with this need. */
   default boolean bears(Fault.Need need) {
     return need != Fault.Need.REWIND;
   }
 
-  /** Whether the nodes can want a key all the time; a restore ends all keys. */
+  /**
+   * Returns whether authentication can stay enforced throughout. A restore invalidates all keys.
+   */
   default boolean keepsKeys() {
     return true;
   }
 
-  /** How many nodes it takes in and out. */
+  /** Returns the number of nodes that the workload adds and removes. */
   default int spares() {
     return 0;
   }
 
-  /** What is done beside the clients, again and again; null for nothing. */
+  /** Returns the task that runs repeatedly alongside the clients, or null. */
   default @Nullable Operator operator() {
     return null;
   }
 
-  /** Does what operators do. */
+  /** An administrative task. */
   @FunctionalInterface
   interface Operator {
     /**
-     * Does it once.
+     * Runs the task once.
      *
-     * @param session records it; its process is nobody else's
+     * @param session records the operations under its own process number
      */
     void operate(Db db, Session session);
   }
 
-  /** Judges for one run. */
+  /** Creates the checkers for one run. */
   List<Checker> checkers();
 
   /**

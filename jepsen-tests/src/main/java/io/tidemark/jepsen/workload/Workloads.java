@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** All workloads by their names. Here the next one is added. */
+/** The catalog of workloads. Add new ones here. */
 public final class Workloads {
   /** All of them at once. */
   public static final String ALL = "all";
@@ -23,13 +23,12 @@ public final class Workloads {
           Documents::new,
           Leases::new);
 
-  /** With an operator, who wants the cluster for himself. */
+  /** Workloads with an operator, which need the cluster to themselves. */
   private static final List<Supplier<Workload>> OPERATED =
       List.of(Membership::new, BackupRestore::new, Orders::new);
 
   private Workloads() {}
 
-  /** The names. */
   public static List<String> names() {
     List<String> names =
         new ArrayList<>(
@@ -39,7 +38,7 @@ public final class Workloads {
   }
 
   /**
-   * A workload for one run.
+   * Creates a workload for one run.
    *
    * @throws IllegalArgumentException if there is none of that name
    */
@@ -58,7 +57,7 @@ public final class Workloads {
                         .formatted(name, String.join(", ", names()))));
   }
 
-  /** Several workloads in turn, each judged by its own checkers. */
+  /** Several workloads in turn, each checked by its own checkers. */
   private record Mixed(List<Workload> workloads) implements Workload {
 
     @Override

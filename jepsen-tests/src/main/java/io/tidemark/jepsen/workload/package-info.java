@@ -1,4 +1,4 @@
-/** What clients do, and which checkers judge it. */
+/** Client workloads and their checkers. */
 @NullMarked
 package io.tidemark.jepsen.workload;
 

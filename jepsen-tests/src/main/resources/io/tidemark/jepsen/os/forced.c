@@ -1,14 +1,13 @@
 /*
  * Keeps, beside the files of a process, what would be left of them after a power cut.
  *
- * Loaded in front of libc. Whenever a file is forced to disk, its content is copied to
+ * Preloaded before libc. Whenever a file is fsynced, its content is copied to
  * $FORCED_DIR/ID, and whenever a directory is, its names are written there, one a line:
  *
  *   d|f ID NAME
  *
- * An ID is the inode's number and the time of its birth, as numbers are used again. What was never
- * forced has no file there: a power cut leaves nothing of it. What a disk may keep beyond what it
- * must is not kept: a file is as it was when it was last forced.
+ * An ID is the inode's number and its creation time, as numbers are reused. What was never fsynced has no file there: a power cut leaves nothing of it. What a disk may keep beyond what it
+ * must is not kept: a file is as it was when it was last fsynced.
  */
 #define _GNU_SOURCE
 #include <dirent.h>
@@ -38,7 +37,7 @@ static void write_all(int to, const char *bytes, size_t count) {
   while (count > 0) {
     ssize_t written = write(to, bytes, count);
     if (written <= 0) {
-      abort(); /* Half a record would be taken for a whole one. */
+      abort(); /* A partial record would be mistaken for a complete one. */
     }
     bytes += written;
     count -= (size_t)written;
