@@ -18,22 +18,23 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What the README shows works on a cluster that began closed, and speaks TLS on all its ports. */
+/**
+ * Runs the commands of the quickstart against a cluster with access control and TLS on all ports.
+ */
 @ExtendWith(ClusterLogs.class)
 final class ReadmeCommandsIT {
 
-  private static final Path README = Path.of("../README.md");
+  private static final Path QUICKSTART = Path.of("../docs/guides/quickstart.md");
   private static final String TYPED = "./tidemark ";
 
   @AutoClose private final RealCluster cluster = RealCluster.of(3);
   private final List<String> common = new ArrayList<>();
 
-  /** The commands of the section on using it, in their order. */
+  /** Returns the commands of the section on the command line, in order. */
   private static List<String> typed() throws IOException {
-    String readme = Files.readString(README);
-    int begin = readme.indexOf("\n## Use it");
-    return readme
-        .substring(begin, readme.indexOf("\n## ", begin + 1))
+    String page = Files.readString(QUICKSTART);
+    int begin = page.indexOf("\n## Use the command line");
+    return page.substring(begin, page.indexOf("\n## ", begin + 1))
         .lines()
         .filter(line -> line.startsWith(TYPED))
         .toList();

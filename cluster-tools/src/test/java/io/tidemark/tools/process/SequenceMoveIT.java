@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(ClusterLogs.class)
 final class SequenceMoveIT {
   private static final Path DOCUMENT = Path.of("..", "docs", "guides", "java-client.md");
-  private static final String SECTION = "\n## From a sequence of PostgreSQL\n";
+  private static final String SECTION = "## Migrate from a PostgreSQL sequence";
   private static final Pattern SQL = Pattern.compile("```sql\n(.*?)```", Pattern.DOTALL);
   private static final Pattern PUT =
       Pattern.compile("curl -X PUT localhost:8080/v1/namespaces/(\\w+) -d '(.*)'");

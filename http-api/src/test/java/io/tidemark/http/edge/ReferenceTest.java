@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 
 final class ReferenceTest {
 
-  private static final Path REFERENCE = Path.of("..", "docs", "reference", "http-api.md");
+  private static final Path ERRORS = Path.of("../docs/reference/errors.md");
+  private static final Path NAMESPACES = Path.of("../docs/reference/namespaces.md");
   private static final Pattern ROW =
       Pattern.compile("(?m)^\\| `([a-z_]+)` \\| ([45][0-9]{2}) \\| .+ \\|$");
 
@@ -32,7 +33,7 @@ final class ReferenceTest {
                 Arrays.stream(EdgeProblem.values()).map(EdgeProblem::type))
             .collect(Collectors.toMap(ProblemType::code, ProblemType::status));
     Map<String, Integer> documented = new TreeMap<>();
-    for (MatchResult row : ROW.matcher(Files.readString(REFERENCE)).results().toList()) {
+    for (MatchResult row : ROW.matcher(Files.readString(ERRORS)).results().toList()) {
       boolean repeated = documented.put(row.group(1), Integer.valueOf(row.group(2))) != null;
       assertFalse(repeated, row.group(1) + " is listed twice");
     }
@@ -44,6 +45,6 @@ final class ReferenceTest {
     String sizes =
         "`range_size_min`, `range_size_max` | `\"%d\"`, `\"%d\"` |"
             .formatted(SequenceRule.DEFAULT.rangeSizeMin(), SequenceRule.DEFAULT.rangeSizeMax());
-    assertTrue(Files.readString(REFERENCE).contains(sizes), sizes);
+    assertTrue(Files.readString(NAMESPACES).contains(sizes), sizes);
   }
 }

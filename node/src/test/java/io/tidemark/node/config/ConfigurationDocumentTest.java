@@ -1,19 +1,23 @@
 package io.tidemark.node.config;
 
 import static java.util.Map.entry;
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** docs/reference/configuration.md says what the code does. */
+/**
+ * Keeps the tables of {@code docs/reference/configuration.md} in step with the code. With {@code
+ * -Dgolden.write=true}, it regenerates the flag, variable, default and range of each row. The last
+ * column is prose, so a new setting needs a row with its key and meaning first.
+ */
 final class ConfigurationDocumentTest {
   private static final Path DOCUMENT = Path.of("..", "docs", "reference", "configuration.md");
 
@@ -42,31 +46,42 @@ final class ConfigurationDocumentTest {
           entry(ConfigKey.PEER_TLS_KEY, "none"),
           entry(ConfigKey.PEER_TLS_AUTHORITY, "none"));
 
+  private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z_.]+)` \\|.*?( [^|\n]+ \\|)$");
+
   @Test
   void itsTablesHaveEverySettingAndNoOther() throws IOException {
-    Stream<String> plain =
-        DEFAULTS.keySet().stream().map(key -> row(key, DEFAULTS.getOrDefault(key, "")));
-    Stream<String> limits =
-        Arrays.stream(Limit.values())
-            .map(
-                limit ->
-                    row(ConfigKey.of(limit), Long.toString(limit.defaultValue()))
-                        + " %d to %d |".formatted(limit.min(), limit.max()));
-
     assertEquals(
-        Stream.concat(plain, limits).sorted().collect(Collectors.joining("\n")),
-        rows().stream().sorted().collect(Collectors.joining("\n")));
+        ConfigKey.ALL.stream().map(ConfigKey::toString).sorted().toList(),
+        ROW.matcher(Files.readString(DOCUMENT))
+            .results()
+            .map(row -> row.group(1))
+            .sorted()
+            .toList());
   }
 
-  private static String row(ConfigKey key, String defaultValue) {
+  @Test
+  void itsFlagsVariablesDefaultsAndRangesAreThoseOfTheCode() throws IOException {
+    Map<String, String> generated = new HashMap<>();
+    DEFAULTS.forEach((key, value) -> generated.put(key.toString(), cells(key, value)));
+    for (Limit limit : Limit.values()) {
+      ConfigKey key = ConfigKey.of(limit);
+      String range = " %d to %d |".formatted(limit.min(), limit.max());
+      generated.put(key.toString(), cells(key, Long.toString(limit.defaultValue())) + range);
+    }
+    String page =
+        ROW.matcher(Files.readString(DOCUMENT))
+            .replaceAll(
+                row -> {
+                  String cells = requireNonNull(generated.get(row.group(1)), row.group(1));
+                  return Matcher.quoteReplacement(cells + row.group(2));
+                });
+    if (Boolean.getBoolean("golden.write")) {
+      Files.writeString(DOCUMENT, page);
+    }
+    assertEquals(page, Files.readString(DOCUMENT), "regenerate the page with -Dgolden.write=true");
+  }
+
+  private static String cells(ConfigKey key, String defaultValue) {
     return "| `%s` | `%s` | `%s` | %s |".formatted(key, key.flag(), key.variable(), defaultValue);
-  }
-
-  /** All rows about a setting, without their last cell, which is prose. */
-  private static List<String> rows() throws IOException {
-    return Files.readAllLines(DOCUMENT).stream()
-        .filter(line -> line.startsWith("| `") && line.contains("`TIDEMARK_"))
-        .map(line -> line.substring(0, line.lastIndexOf('|', line.length() - 2) + 1))
-        .toList();
   }
 }

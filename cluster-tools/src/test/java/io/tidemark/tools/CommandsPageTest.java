@@ -1,0 +1,72 @@
+package io.tidemark.tools;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.tidemark.tools.server.Member;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+/**
+ * Keeps {@code docs/reference/commands.md} in step with the help texts. Run it with {@code
+ * -Dgolden.write=true} to regenerate the page.
+ */
+final class CommandsPageTest {
+  private static final Path PAGE = Path.of("../docs/reference/commands.md");
+  private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.)\\s");
+  private static final String INTRODUCTION =
+      """
+      # Commands
+
+      ```sh
+      tidemark --help
+      tidemark namespace put --help
+      ```
+
+      Add `--help` to any command for its arguments, options and examples. `CommandsPageTest` generates this page from the help texts.
+
+      | command | summary |
+      | --- | --- |
+      """;
+
+  private static final Member.Start NEVER_STARTED =
+      config -> {
+        throw new IllegalStateException("this test starts no node");
+      };
+
+  @Test
+  void thePageListsEveryCommand() throws IOException {
+    StringBuilder page = new StringBuilder(INTRODUCTION);
+    appendSubcommands(Tidemark.commandLine(NEVER_STARTED, Map.of()), page);
+    if (Boolean.getBoolean("golden.write")) {
+      Files.writeString(PAGE, page);
+    }
+    assertEquals(
+        page.toString(), Files.readString(PAGE), "regenerate the page with -Dgolden.write=true");
+  }
+
+  private static void appendSubcommands(CommandLine parent, StringBuilder page) {
+    // A command is listed once more for each of its aliases.
+    for (CommandLine command : parent.getSubcommands().values().stream().distinct().toList()) {
+      CommandSpec spec = command.getCommandSpec();
+      if (!spec.usageMessage().hidden() && !spec.helpCommand()) {
+        page.append(
+            "| `%s` | %s |\n".formatted(spec.qualifiedName(), summary(spec.usageMessage())));
+        appendSubcommands(command, page);
+      }
+    }
+  }
+
+  /** Returns the first sentence of a command's help. */
+  private static String summary(UsageMessageSpec usage) {
+    String[] lines = usage.header().length > 0 ? usage.header() : usage.description();
+    String text = String.join(" ", lines).replace("%n", " ").replace("%%", "%").strip();
+    return SENTENCE_END.split(text, 2)[0].replace("|", "\\|");
+  }
+}

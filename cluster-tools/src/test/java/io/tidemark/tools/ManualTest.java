@@ -1,0 +1,177 @@
+package io.tidemark.tools;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Checks the links in all Markdown files, references to the manual, and the length of its pages.
+ */
+final class ManualTest {
+  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+  private static final Path DOCS = ROOT.resolve("docs");
+  private static final int WORDS_MAX = 3_000;
+  private static final long SOURCE_BYTES_MAX = 1 << 20;
+  private static final Set<String> SKIPPED_DIRECTORIES = Set.of("target", "node_modules");
+
+  private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
+  private static final Pattern CODE_SPAN = Pattern.compile("`[^`\n]*`");
+  private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?![a-z]+:)([^)\\s]+)\\)");
+  private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+  private static final Pattern PAGE_PATH =
+      Pattern.compile("(?<![\\w/])docs/[\\w/-]+\\.md(?:#[\\w-]+)?");
+  private static final Pattern TOKEN = Pattern.compile("\\S+");
+
+  @Test
+  void relativeLinksAndAnchorsResolve() throws IOException {
+    List<String> broken = new ArrayList<>();
+    for (Path page : pages(ROOT)) {
+      brokenLinks(page).forEach(link -> broken.add(ROOT.relativize(page) + ": " + link));
+    }
+    assertEquals("", String.join("\n", broken));
+  }
+
+  @Test
+  void pagesNamedInSourcesScriptsAndConfigurationExist() throws IOException {
+    List<String> broken = new ArrayList<>();
+    for (Path file : files(ROOT)) {
+      if (Files.size(file) <= SOURCE_BYTES_MAX) {
+        // Latin-1 decodes any bytes, so binary files need no special case.
+        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        for (String path :
+            text.contains("docs/") ? matches(PAGE_PATH, 0, text) : List.<String>of()) {
+          if (!resolves(ROOT.resolve("README.md"), path)) {
+            broken.add(ROOT.relativize(file) + ": " + path);
+          }
+        }
+      }
+    }
+    assertEquals("", String.join("\n", broken));
+  }
+
+  @Test
+  void theIndexLinksToEveryPage() throws IOException {
+    Path index = DOCS.resolve("README.md");
+    List<String> links = matches(RELATIVE_LINK, 1, Files.readString(index));
+    assertEquals(
+        List.of(),
+        pages(DOCS).stream()
+            .filter(page -> !page.equals(index) && !page.getParent().endsWith("adr"))
+            .map(page -> DOCS.relativize(page).toString())
+            .filter(page -> !links.contains(page))
+            .toList());
+  }
+
+  @Test
+  void noPageExceedsTheWordLimit() throws IOException {
+    List<Path> pages = pages(ROOT);
+    assertTrue(pages.size() > 30, pages::toString);
+    List<String> tooLong = new ArrayList<>();
+    for (Path page : pages) {
+      // Table borders and other bare punctuation are not words.
+      long words =
+          matches(TOKEN, 0, Files.readString(page)).stream()
+              .filter(token -> token.chars().anyMatch(Character::isLetterOrDigit))
+              .count();
+      if (words > WORDS_MAX) {
+        tooLong.add(ROOT.relativize(page) + ": " + words + " words");
+      }
+    }
+    assertEquals(List.of(), tooLong);
+  }
+
+  @Test
+  void brokenLinksAreDetected(@TempDir Path directory) throws IOException {
+    Files.writeString(directory.resolve("other.md"), "# A tenant's `ref`\n## Twice\n## Twice\n");
+    Path page =
+        Files.writeString(
+            directory.resolve("page.md"),
+            """
+            # Top
+            [a](#top) [b](other.md#a-tenants-ref) [c](other.md#twice-1) [d](https://example.com)
+            [`e`](missing.md) [f](other.md#top) [g](#comment) `[h](code)`
+            ```
+            # comment
+            ```
+            """);
+    assertEquals(List.of("missing.md", "other.md#top", "#comment"), brokenLinks(page));
+  }
+
+  private static List<String> brokenLinks(Path page) throws IOException {
+    String text = CODE_SPAN.matcher(withoutCodeBlocks(page)).replaceAll("");
+    List<String> broken = new ArrayList<>();
+    for (String link : matches(RELATIVE_LINK, 1, text)) {
+      if (!resolves(page, link)) {
+        broken.add(link);
+      }
+    }
+    return broken;
+  }
+
+  private static boolean resolves(Path page, String link) throws IOException {
+    String[] parts = link.split("#", 2);
+    Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
+    return Files.exists(target)
+        && (parts.length == 1 || !isMarkdown(target) || anchors(target).contains(parts[1]));
+  }
+
+  /** Returns the anchors that GitHub generates for the headings of a page. */
+  private static Set<String> anchors(Path page) throws IOException {
+    Set<String> anchors = new HashSet<>();
+    for (String heading : matches(HEADING, 1, withoutCodeBlocks(page))) {
+      String slug =
+          heading.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N} _-]", "").replace(' ', '-');
+      String anchor = slug;
+      for (int repeat = 1; !anchors.add(anchor); repeat++) {
+        anchor = slug + "-" + repeat;
+      }
+    }
+    return anchors;
+  }
+
+  private static String withoutCodeBlocks(Path page) throws IOException {
+    return CODE_BLOCK.matcher(Files.readString(page)).replaceAll("");
+  }
+
+  private static List<String> matches(Pattern pattern, int group, String text) {
+    return pattern.matcher(text).results().map(match -> match.group(group)).toList();
+  }
+
+  private static boolean isMarkdown(Path file) {
+    return file.toString().endsWith(".md");
+  }
+
+  private static List<Path> pages(Path directory) throws IOException {
+    return files(directory).stream().filter(ManualTest::isMarkdown).toList();
+  }
+
+  /** Lists files recursively, skipping build output and hidden directories other than CI's. */
+  private static List<Path> files(Path directory) throws IOException {
+    List<Path> files = new ArrayList<>();
+    try (Stream<Path> entries = Files.list(directory)) {
+      for (Path entry : entries.sorted().toList()) {
+        String name = entry.getFileName().toString();
+        boolean hidden = name.startsWith(".") && !name.equals(".ci");
+        if (Files.isRegularFile(entry)) {
+          files.add(entry);
+        } else if (Files.isDirectory(entry) && !hidden && !SKIPPED_DIRECTORIES.contains(name)) {
+          files.addAll(files(entry));
+        }
+      }
+    }
+    return files;
+  }
+}
