@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# Groups of benchmarks/run that tell what grows with what, read by it. Each puts lines of group,
-# case, figure and value into facts.tsv.
+# The groups of benchmarks/run that measure scaling; sourced by it. Each appends lines of group, case, figure and
+# value to facts.tsv.
 
 # These measure everything once, on clusters of their own.
 
@@ -21,7 +21,7 @@ resident_mib() { # server
   awk '$1 == "VmRSS:" { printf "%d\n", $2 / 1024 }' "/proc/${pid_of[$1]}/status"
 }
 
-disk_kib() { # directory; files have holes
+disk_kib() { # directory; files may be sparse
   du -sk "$1" | cut -f 1
 }
 
@@ -78,7 +78,8 @@ namespaces() {
   launch=("$root/tidemark" server)
 }
 
-# Each waits until it is in force on all nodes, so many go at once: ten of curl's most. What is refused meanwhile is put again.
+# Each PUT waits until it takes effect on all nodes, so send many in parallel: ten curl processes at their
+# maximum. Rejected requests are retried.
 put_namespaces() { # from, to
   local from=$1 to=$2 begin end share=$((($2 - $1) / 10 + 1))
   for ((begin = from; begin <= to; begin += share)); do
@@ -96,7 +97,7 @@ snapshot_kib() { # node: of its newest snapshot, which is taken now
     sort -n | awk 'END { printf "%d\n", $2 / 1024 }'
 }
 
-await_ready() { # node; what it takes is measured, so ask often
+await_ready() { # node; polls often, because the wait is measured
   local end=$((SECONDS + start_seconds_max))
   until answers "$(http_of "$1")/health/readiness"; do
     [ $SECONDS -lt $end ] || die "n$1 is not ready: $(tail -n 5 "$work/n$1.log")"
@@ -110,7 +111,7 @@ members() {
   local many
   for many in 1 2 3 4 5; do
     fresh_cluster "$many"
-    # Each has to compile its own code first.
+    # Each node needs its own JIT warm-up.
     (seconds=$warm_up on_all "$connections" >/dev/null)
     (seconds=$warm_up http 64 "$node" 1 '{"namespace":"rising"}' >/dev/null)
     fact members "$many" "uuid7 a second, one node asked" "$(rate_of "$connections" "$node" 1)"
@@ -121,7 +122,7 @@ members() {
 
 # ---- IDs ----
 
-# State and log for a billion IDs, from how they grow while some hundred millions are issued.
+# Extrapolates the size of state and log for a billion IDs from their growth over a few hundred million.
 billions() {
   local kind body before after from ids grown
   fresh_cluster 3
@@ -145,7 +146,7 @@ BODIES
 
 # ---- Ranges ----
 
-# What a node reserves at once, against what that costs. Not adapted to demand: least and most are the same.
+# The cost of different range sizes. Minimum and maximum are equal, so the size does not adapt to demand.
 ranges() {
   local size before after rate
   fresh_cluster 3
@@ -161,7 +162,7 @@ ranges() {
   done
 }
 
-# Segments are filled up with zeros beforehand: what counts is where the last entry ends.
+# Segments are preallocated with zeros, so measure where the last entry ends.
 raft_bytes() {
   find "$work/n$leader" -name 'log_*' -exec sh -c 'for f; do tr -d "\0" <"$f" | wc -c; done' sh {} + |
     awk '{ bytes += $1 } END { printf "%d\n", bytes }'
@@ -172,7 +173,7 @@ raft_bytes() {
 memory() {
   local name options
   while IFS='|' read -r name options; do
-    # shellcheck disable=SC2206 # They are several.
+    # shellcheck disable=SC2206 # Word splitting is intended.
     launch=("$java" "@$dist/conf/jvm.options" $options -XX:+ExitOnOutOfMemoryError
       "-XX:AOTCache=$dist/tidemark.aot" "-Dtidemark.home=$dist" -jar "$dist/tidemark.jar" server)
     fresh_cluster 3

@@ -1,7 +1,8 @@
 # shellcheck shell=bash
-# How benchmarks/run measures: one contestant after the other, in rounds, each a line of samples.tsv.
+# Measurement functions of benchmarks/run. Contestants take turns in rounds, and each measurement is a line of
+# samples.tsv.
 
-# Processor time that servers have used, in hundredths of a second.
+# CPU time used by the servers, in hundredths of a second.
 ticks() {
   local name total=0 line
   for name; do
@@ -12,11 +13,11 @@ ticks() {
   printf '%d\n' "$total"
 }
 
-# Runs a measurement that prints "per_second p50_micros p99_micros errors", and keeps it as a sample.
-# Without "keep" it only warms up, which programs that are not compiled as they run don't need.
+# Runs a measurement that prints "per_second p50_micros p99_micros errors" and stores it as a sample. Without
+# "keep" the run is only a warm-up, which servers without a JIT compiler do not need.
 keep=
 compiled_as_they_run='bare flushing plain n1 n2 n3'
-sample() { # group, contestant, servers (comma list), IDs an answer, command...
+sample() { # group, contestant, servers (comma list), IDs per response, command...
   local group=$1 name=$2 servers=${3//,/ } times=$4 before after result
   shift 4
   if [ -z "$keep" ] && [[ " $compiled_as_they_run " != *" ${servers%% *} "* ]]; then return; fi
@@ -41,7 +42,7 @@ http() { # connections, url, depth, body, accept
 
 redis() { # connections, port, depth
   local lasts=$seconds
-  # It takes a number of requests, not a time: first see how many there are in a second.
+  # This tool takes a request count instead of a duration, so estimate the rate first.
   local rate
   rate=$(redis_benchmark "$1" "$2" "$3" 20000 | awk '{ printf "%d", $1 }')
   redis_benchmark "$1" "$2" "$3" $((rate * lasts + 1))
@@ -57,7 +58,7 @@ pgbench_of() { # connections
   bin=$(postgres_bin)
   "$bin/pgbench" -h 127.0.0.1 -p $((port + 40)) -U postgres -n -M prepared -f "$work/nextval.sql" \
     -c "$1" -j $(($1 < 2 ? 1 : 2)) -T "$seconds" postgres 2>&1 |
-    sed -n 's/^tps = \([0-9.]*\).*/\1 0 0 0/p' # It tells no percentiles.
+    sed -n 's/^tps = \([0-9.]*\).*/\1 0 0 0/p' # This tool reports no percentiles.
 }
 
 in_rounds() { # a function that measures each contestant once

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# The group "remembered" of benchmarks/run: a node with millions of keys and many open transactions,
-# in turn with a node that begins empty. Each is a cluster of its own.
+# The "remembered" group of benchmarks/run. It alternates between a node with millions of idempotency keys and
+# many open transactions, and a node that starts empty. Each is a separate cluster.
 
 remembered() {
   local launch=(env JDK_JAVA_OPTIONS=-XX:MaxRAM=2g "$root/tidemark" server) # A heap of 512 MiB.

@@ -1,5 +1,5 @@
-# Samples (group, contestant, per second, p50 and p99 in microseconds, errors, processor time of a
-# request in microseconds) to medians, spreads and ratios: results.md, results.json, and what is plotted.
+# Reduces samples (group, contestant, per second, p50 and p99 in microseconds, errors, CPU time per request in
+# microseconds) to medians, spreads and ratios. Writes results.md, results.json and the plot data.
 BEGIN { FS = "\t" }
 
 function sorted(from, to, count,   i, j, t) {
@@ -23,7 +23,7 @@ function spread(name,   list, line, n) {
   sorted(list, line, n)
   return median(name, 3) ? 100 * (line[n] - line[1]) / median(name, 3) : 0
 }
-# The median over the rounds of what two contestants did in the same round.
+# The median of the per-round ratios of two contestants.
 function ratio(a, b, column,   i, list, line, n) {
   n = count[a] < count[b] ? count[a] : count[b]
   for (i = 1; i <= n; i++) list[i] = sample[b, column, i] ? sample[a, column, i] / sample[b, column, i] : 0
@@ -33,7 +33,7 @@ function ratio(a, b, column,   i, list, line, n) {
 function compare(what, a, b, column, aim) {
   if (count[a] && count[b]) printf "| %s | %.2f | %s |\n", what, ratio(a, b, column), aim >ratios
 }
-# What the contestant that is printed had; nothing if that is not known.
+# The value for the contestant being printed; empty if unknown.
 function shown(column, unit, name,   m) {
   m = median(order[i], column)
   return m ? sprintf("%.2f%s", m / unit, name) : ""

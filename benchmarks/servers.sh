@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What benchmarks/run measures: starts each server and waits until it answers.
+# The servers that benchmarks/run measures. Starts each one and waits until it responds.
 
 start() { # name, command...
   local name=$1
@@ -44,7 +44,7 @@ start_node() { # number
     --http "$(http_of "$1")" "${redis[@]}" --raft "127.0.0.1:$((port + 50 + $1))" --peers "${peers#,}"
 }
 
-start_cluster() { # `leader` is the number of the node that leads
+start_cluster() { # `leader` is the number of the leader node
   local i
   for ((i = 1; i <= size; i++)); do start_node "$i"; done
   for ((i = 1; i <= size; i++)); do await "n$i" answers "$(http_of "$i")/health/readiness"; done
@@ -64,7 +64,7 @@ start_redis() { # name, port, settings...
   await "$name" redis-cli -p "$at" ping
 }
 
-start_etcd() { # three members; `etcd` is the leader's address of a write
+start_etcd() { # three members; `etcd` is the leader's write address
   local i members= id
   for i in 1 2 3; do members+=",e$i=http://127.0.0.1:$((port + 33 + i))"; done
   for i in 1 2 3; do

@@ -19,18 +19,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Asks every target for IDs while something is done to the cluster, and finds any that came twice
- * and any call that failed though its target was meant to work. Told by lines on standard input:
+ * Requests IDs from every target while the cluster is disrupted, and detects duplicates and
+ * unexpected failures. Reads commands from standard input:
  *
  * <ul>
  *   <li>{@code excuse NAME...}: these targets may fail from now on
- *   <li>{@code expect NAME...}: these must not fail any more, once each has answered
- *   <li>{@code step NAME}: says what came since the last step
- *   <li>{@code end}: says what came in all, and ends
+ *   <li>{@code expect NAME...}: these must not fail any more, once each has responded
+ *   <li>{@code step NAME}: prints the results since the last step
+ *   <li>{@code end}: prints the totals and exits
  * </ul>
  *
- * <p>Each is answered by a line. Exits with 1 if there was a duplicate or a failure. Calls show the
- * key in {@code TIDEMARK_API_KEY}.
+ * <p>Each command prints one line. Exits with 1 if there was a duplicate or a failure. Calls
+ * present the key in {@code TIDEMARK_API_KEY}.
  */
 final class ContainerLoad {
 
@@ -39,7 +39,7 @@ final class ContainerLoad {
   private static final long PAUSE_NANOS = 20_000_000;
   private static final int FAULTS_KEPT_MAX = 20;
 
-  /** Ways to ask: a prefix that tells the IDs of two rules apart, and the body. */
+  /** The request bodies, keyed by a prefix that distinguishes the IDs of different rules. */
   private static final Map<String, String> BODIES = bodies();
 
   private static final String KEY =
@@ -61,7 +61,7 @@ final class ContainerLoad {
 
   private ContainerLoad() {}
 
-  /** Where IDs are asked for; how often that was excused or expected tells a change. */
+  /** A server to request IDs from. A counter of excuse and expect commands reveals changes. */
   private static final class Target {
     private final String name;
     private final URI address;
@@ -73,7 +73,7 @@ final class ContainerLoad {
       int equals = argument.indexOf('=');
       name = argument.substring(0, equals);
       address = URI.create(argument.substring(equals + 1) + "/generate");
-      // The first "expect" tells that it is there.
+      // The first "expect" signals that the target is up.
       mayFail = true;
     }
   }
@@ -87,7 +87,7 @@ final class ContainerLoad {
     for (Target target : load.targets.values()) {
       Thread.ofPlatform().daemon().start(() -> load.ask(target));
     }
-    System.exit(load.obey() ? 0 : 1);
+    System.exit(load.runCommands() ? 0 : 1);
   }
 
   private static Map<String, String> bodies() {
@@ -99,8 +99,8 @@ final class ContainerLoad {
     return bodies;
   }
 
-  /** Returns whether all was well. */
-  private boolean obey() throws IOException {
+  /** Executes the commands. Returns whether there were no duplicates or failures. */
+  private boolean runCommands() throws IOException {
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = in.readLine(); line != null; line = in.readLine()) {
@@ -108,7 +108,7 @@ final class ContainerLoad {
       switch (words[0]) {
         case "excuse" -> change(words, true);
         case "expect" -> {
-          awaitAnswers(words);
+          awaitResponses(words);
           change(words, false);
         }
         case "step" -> say(words[1]);
@@ -123,8 +123,8 @@ final class ContainerLoad {
     throw new IOException("ended without 'end'");
   }
 
-  /** Waits until each target has answered again. */
-  private void awaitAnswers(String[] words) throws IOException {
+  /** Waits until each target has responded again. */
+  private void awaitResponses(String[] words) throws IOException {
     long deadline = System.nanoTime() + ANSWER_MAX.toNanos();
     for (int i = 1; i < words.length; i++) {
       Target target = targets.get(words[i]);
@@ -199,7 +199,7 @@ final class ContainerLoad {
     }
   }
 
-  /** Asks once; returns what went wrong, if anything did. IDs count even where a call may fail. */
+  /** Sends one request and returns the error, if any. IDs are checked even on excused targets. */
   private String call(Target target, String rule, String body) {
     HttpRequest request =
         HttpRequest.newBuilder(target.address)

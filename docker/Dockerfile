@@ -21,7 +21,7 @@ COPY http-api http-api
 COPY client client
 COPY cluster-tools/pom.xml cluster-tools/
 COPY cluster-tools/src cluster-tools/src
-# Maven wants to see all modules, also those that it does not build.
+# Maven needs all modules to be present, even those that it does not build.
 COPY spring-boot-starter/pom.xml spring-boot-starter/
 COPY jepsen-tests/pom.xml jepsen-tests/
 COPY benchmarks/pom.xml benchmarks/
@@ -34,14 +34,14 @@ COPY cluster-tools/target/tidemark /distribution
 
 FROM ${DISTRIBUTION} AS distribution
 
-# ---- A Java of just these modules, and a cache of what a start loads ----
+# ---- A minimal Java runtime and the AOT cache ----
 
 FROM eclipse-temurin:25-jdk AS image
 COPY --from=distribution /distribution /opt/tidemark
 COPY docker/conf docker/pack build/own-runtime /pack/
 RUN sh /pack/pack
 
-# ---- What runs: a C library, and no shell ----
+# ---- The final image: a C library and no shell ----
 
 FROM gcr.io/distroless/base-nossl-debian12:nonroot
 ARG VERSION=0.1.0-SNAPSHOT
@@ -53,7 +53,7 @@ LABEL org.opencontainers.image.title="Tidemark" \
       org.opencontainers.image.revision="$REVISION"
 COPY --from=image /opt/tidemark /opt/tidemark
 COPY --from=image --chown=65532:65532 /pack/volume /var/lib/tidemark
-# Where the Compose files have their keys.
+# The Compose files store their keys here.
 COPY --from=image --chown=65532:65532 /pack/volume /run/tidemark
 ENV PATH=/opt/tidemark \
     TIDEMARK_DATA_DIR=/var/lib/tidemark/node \

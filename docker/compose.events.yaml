@@ -1,10 +1,10 @@
-# Who changed what, and how many IDs a day, in PostgreSQL and on a dashboard:
+# The audit trail and daily ID counts, in PostgreSQL and on a dashboard:
 #
 #   EVENTS_PASSWORD=... docker compose -f docker/compose.yaml -f docker/compose.events.yaml up -d
 #
-# Grafana is on 127.0.0.1, port 3001. docs/guides/events.md tells the rest.
+# Grafana is on 127.0.0.1, port 3001. See docs/guides/events.md.
 services:
-  # Makes a key that reads the events of all tenants and changes nothing, once: tries until the cluster is there.
+  # Creates, once, a read-only key for the events of all tenants. Retries until the cluster is up.
   events-key:
     extends: {file: node.yaml, service: node}
     depends_on: {root-key: {condition: service_completed_successfully}}
@@ -24,7 +24,7 @@ services:
     read_only: true
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
-    healthcheck: {disable: true} # The image's is that of a node.
+    healthcheck: {disable: true} # The image's check applies only to a node.
     restart: unless-stopped
 
   events-database:

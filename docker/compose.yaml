@@ -1,15 +1,15 @@
-# Three nodes, a cluster:
+# A three-node cluster:
 #
 #   docker compose -f docker/compose.yaml up -d
 #
-# HTTP on 127.0.0.1, ports 8080 to 8082, for those who show a key. This prints the root key:
+# HTTP is on 127.0.0.1, ports 8080 to 8082, and requires an API key. This prints the root key:
 #
 #   docker compose -f docker/compose.yaml exec -T n1 tidemark access show-key
 #
 # With --profile balancer also HAProxy on port 8090, and with --profile observability Prometheus on
-# 9090 and Grafana on 3000. docs/operations/docker.md tells the rest.
+# 9090 and Grafana on 3000. See docs/operations/docker.md.
 services:
-  # Draws the root key of a new cluster, once, and ends.
+  # Generates the root key of a new cluster, once, and exits.
   root-key:
     extends: {file: node.yaml, service: node}
     command: ["access", "draw", "--if-missing", "/run/tidemark/root.key"]
@@ -47,7 +47,7 @@ services:
     security_opt: ["no-new-privileges:true"]
     restart: unless-stopped
 
-  # Makes a key for Prometheus, once: tries until the cluster is there.
+  # Creates a key for Prometheus, once. Retries until the cluster is up.
   monitor-key:
     extends: {file: node.yaml, service: node}
     profiles: [observability]
@@ -70,7 +70,7 @@ services:
       - ./prometheus/targets/three.yaml:/etc/tidemark-targets.yaml:ro
       - keys:/run/tidemark:ro
       - prometheus:/prometheus
-    group_add: ["65532"] # Whose the key is.
+    group_add: ["65532"] # The owner of the key file.
     restart: unless-stopped
 
   grafana:

@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Gives each paid order one invoice number, whatever breaks: run it again after a crash.
+ * Gives each paid order one invoice number, despite failures. Just run it again after a crash.
  *
  * <p>usage: java Invoices.java BOOKS &lt; ORDERS (one order id a line; TIDEMARK_ENDPOINTS names
  * other nodes)
@@ -34,14 +34,18 @@ final class Invoices {
               .getOrDefault("TIDEMARK_ENDPOINTS", "http://127.0.0.1:8080,http://127.0.0.1:8081")
               .split(","));
 
-  /** Your JSON library does this better. */
+  /**
+   * Use a JSON library in real code.
+   */
   private static final Pattern FIRST_ID = Pattern.compile("\"ids\":\\[\"([^\"]+)\"");
 
   private static final Pattern ATTEMPT = Pattern.compile("\"attempt\":\"[^\"]+\"");
 
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
-  /** Asks one node after another until one answers. Each call here may be made again and again. */
+  /**
+   * Tries each node until one responds. Every request here is safe to retry.
+   */
   private static String call(String method, String path, String body) throws InterruptedException {
     while (true) {
       for (String node : NODES) {
@@ -61,14 +65,16 @@ final class Invoices {
             throw new IllegalStateException(answer.body());
           }
         } catch (IOException e) {
-          // No answer: it may have happened or not. The next try comes to the same.
+          // No response, so the outcome is unknown. A retry gives the same result.
         }
       }
       Thread.sleep(200);
     }
   }
 
-  /** Stands for your payment provider, which knows the order by its id as well. */
+  /**
+   * A stand-in for your payment provider, which also identifies the order by its id.
+   */
   private static boolean charge(String order) {
     return !order.endsWith("-declined");
   }

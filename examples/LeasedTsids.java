@@ -19,8 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * TSIDs of the library tsid-creator, with a worker number that the cluster lends. They are made in
- * this process; the cluster is only asked every ten seconds to go on lending the number.
+ * TSIDs of the library tsid-creator, with a worker number leased from the cluster. IDs are generated in this process, which only contacts the cluster every ten seconds to renew the lease.
  *
  * <p>usage: java -cp tsid-creator-5.2.6.jar LeasedTsids.java COUNT (a hundred a second;
  * TIDEMARK_ENDPOINTS names other nodes)
@@ -39,17 +38,23 @@ final class LeasedTsids implements AutoCloseable {
   private static final int RENEW_SECONDS = 10;
   private static final String ASKED = "{\"bits\":%d,\"ttl\":\"30s\"}".formatted(WORKER_BITS);
 
-  /** Your JSON library does this better. */
+  /**
+   * Use a JSON library in real code.
+   */
   private static final Pattern LEASE =
       Pattern.compile("\"worker\":(\\d+),\"not_before\":\"([^\"]+)\",\"not_after\":\"([^\"]+)\"");
 
-  /** A worker number, and the times that may be stamped by it. */
+  /**
+   * A worker number, and the time window in which it may be used.
+   */
   private record Lease(int worker, long notBeforeMillis, long notAfterMillis, TsidFactory tsids) {}
 
   private final HttpClient client = HttpClient.newHttpClient();
   private final ScheduledExecutorService renewals = Executors.newSingleThreadScheduledExecutor();
 
-  /** Names this run, and no other: the next one doesn't know what this one has stamped. */
+  /**
+   * Unique to this run, because the next run does not know which timestamps this one used.
+   */
   private final String path;
 
   private volatile Lease lease;
@@ -61,7 +66,7 @@ final class LeasedTsids implements AutoCloseable {
   }
 
   /**
-   * The next one.
+   * Returns the next ID.
    *
    * @throws IllegalStateException if the worker number is lost
    */
@@ -69,7 +74,7 @@ final class LeasedTsids implements AutoCloseable {
     Lease by = lease;
     if (by != null) {
       Tsid id = by.tsids().create();
-      // The library stamps ahead of its clock if it is asked for more than fits into a millisecond.
+      // The library runs ahead of its clock if more IDs are requested than fit into a millisecond.
       if (id.getUnixMilliseconds() < by.notAfterMillis()) {
         return id;
       }
@@ -77,7 +82,9 @@ final class LeasedTsids implements AutoCloseable {
     throw lost();
   }
 
-  /** What the library takes for the time: within the lease, whatever this machine's clock says. */
+  /**
+   * Returns the time for the library, kept within the lease whatever the system clock reads.
+   */
   private long millis() {
     long now = Math.max(System.currentTimeMillis(), lease.notBeforeMillis());
     if (now >= lease.notAfterMillis()) {
@@ -90,7 +97,9 @@ final class LeasedTsids implements AutoCloseable {
     return new IllegalStateException("the worker number is lost: no node has renewed it in time");
   }
 
-  /** Asks one node after another until one answers. If none does, the next renewal tries again. */
+  /**
+   * Tries each node until one responds. If none does, the next renewal tries again.
+   */
   private void renew() {
     for (String node : NODES) {
       HttpRequest.Builder request =
@@ -119,7 +128,9 @@ final class LeasedTsids implements AutoCloseable {
     }
   }
 
-  /** While the number is the same, so is its factory, which knows what it has stamped. */
+  /**
+   * Keeps the factory while the worker number is unchanged, because it tracks its last timestamp.
+   */
   private void take(int worker, long notBeforeMillis, long notAfterMillis) {
     TsidFactory tsids =
         lease != null && lease.worker() == worker

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Gives each paid order one invoice number, whatever breaks: run it again after a crash.
+// Gives each paid order one invoice number, despite failures. Just run it again after a crash.
 //
 // usage: invoices.mjs BOOKS < ORDERS     (one order id a line; TIDEMARK_ENDPOINTS names other nodes)
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
@@ -9,7 +9,7 @@ const nodes = (process.env.TIDEMARK_ENDPOINTS ?? "http://127.0.0.1:8080,http://1
 const key = process.env.TIDEMARK_API_KEY;
 const headers = key ? { authorization: `Bearer ${key}` } : {};
 
-// Asks one node after another until one answers. Each call here may be made again and again.
+// Tries each node until one responds. Every request here is safe to retry.
 async function call(method, path, body) {
   for (;;) {
     for (const node of nodes) {
@@ -19,7 +19,7 @@ async function call(method, path, body) {
         answer = await fetch(node + path, { method, headers, body: JSON.stringify(body), signal });
         if (answer.ok) return await answer.json();
       } catch {
-        continue; // No answer: it may have happened or not. The next try comes to the same.
+        continue; // No response, so the outcome is unknown. A retry gives the same result.
       }
       if (answer.status < 500) throw new Error(await answer.text());
     }
@@ -27,7 +27,7 @@ async function call(method, path, body) {
   }
 }
 
-// Stands for your payment provider, which knows the order by its id as well.
+// A stand-in for your payment provider, which also identifies the order by its id.
 const charge = (order) => !order.endsWith("-declined");
 
 const books = process.argv[2];

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Gives each paid order one invoice number, whatever breaks: run it again after a crash.
+"""Gives each paid order one invoice number, despite failures. Just run it again after a crash.
 
 usage: invoices.py BOOKS < ORDERS     (one order id a line; TIDEMARK_ENDPOINTS names other nodes)
 """
@@ -15,7 +15,7 @@ KEY = os.environ.get("TIDEMARK_API_KEY", "")
 
 
 def call(method, path, body):
-    """Asks one node after another until one answers. Each call here may be made again and again."""
+    """Tries each node until one responds. Every request here is safe to retry."""
     while True:
         for node in NODES:
             request = urllib.request.Request(node + path, json.dumps(body).encode(), method=method)
@@ -28,12 +28,12 @@ def call(method, path, body):
                 if refusal.code < 500:
                     raise RuntimeError(refusal.read().decode()) from refusal
             except OSError:
-                pass  # No answer: it may have happened or not. The next try comes to the same.
+                pass  # No response, so the outcome is unknown. A retry gives the same result.
         time.sleep(0.2)
 
 
 def charge(order):
-    """Stands for your payment provider, which knows the order by its id as well."""
+    """A stand-in for your payment provider, which also identifies the order by its id."""
     return not order.endswith("-declined")
 
 

@@ -1,6 +1,5 @@
 #!/usr/bin/env node
-// Snowflakes of the library @sapphire/snowflake, with a worker number that the cluster lends. They are made in
-// this process; the cluster is only asked every ten seconds to go on lending the number.
+// Snowflakes of the library @sapphire/snowflake, with a worker number leased from the cluster. IDs are generated\n// in this process, which only contacts the cluster every ten seconds to renew the lease.
 //
 // usage: npm install @sapphire/snowflake
 //        leased_snowflakes.mjs COUNT     (a hundred a second; TIDEMARK_ENDPOINTS names other nodes)
@@ -12,7 +11,7 @@ const nodes = (process.env.TIDEMARK_ENDPOINTS ?? "http://127.0.0.1:8080,http://1
 const key = process.env.TIDEMARK_API_KEY;
 const headers = key ? { authorization: `Bearer ${key}` } : {};
 
-// Names this run, and no other: the next one doesn't know what this one has stamped.
+// Unique to this run, because the next run does not know which timestamps this one used.
 const path = `/v1/worker-pools/orders/leases/${randomUUID()}`;
 
 const PER_MILLISECOND = 4096;
@@ -21,7 +20,7 @@ let lease = { worker: 0, notBefore: 0, notAfter: 0 };
 let last = 0;
 let made = 0;
 
-// Asks one node after another until one answers. If none does, the next renewal tries again.
+// Tries each node until one responds. If none does, the next renewal tries again.
 async function renew() {
   for (const node of nodes) {
     try {
@@ -40,14 +39,14 @@ async function renew() {
   }
 }
 
-// Stamps no time outside the lease, and none before the last one, whatever this machine's clock says.
+// Timestamps stay within the lease and never decrease, whatever the system clock reads.
 function next() {
   let time = Math.max(Date.now(), lease.notBefore, last);
   if (time === last && made === PER_MILLISECOND) time++;
   if (time >= lease.notAfter) throw new Error("the worker number is lost: no node has renewed it in time");
   made = time === last ? made + 1 : 1;
   last = time;
-  // The library has the ten bits of a worker in two halves.
+  // The library splits the ten worker bits into two fields.
   return snowflakes.generate({
     timestamp: time, workerId: BigInt(lease.worker >> 5), processId: BigInt(lease.worker & 31),
   });

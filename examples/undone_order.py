@@ -37,7 +37,7 @@ def call(method, url, body=None, key=""):
 
 
 class Service(BaseHTTPRequestHandler):
-    """Does steps of orders, and undoes them. A real one keeps both sets of keys in its database."""
+    """Executes and compensates order steps. A real service keeps both sets of keys in its database."""
 
     name, secret = "", ""
     done, undone = set(), set()
@@ -52,7 +52,7 @@ class Service(BaseHTTPRequestHandler):
 
     def do(self, order, key):
         if key in self.undone:
-            return 409  # Whoever asks is late: this try has come to nothing.
+            return 409  # The request is late: this attempt was already aborted.
         if key not in self.done:
             self.done.add(key)
             say(self.name, f"does its part of {order}")
@@ -83,7 +83,7 @@ class Service(BaseHTTPRequestHandler):
 
 
 def take_order(cluster, payment, stock, fate):
-    """Says how to undo each step before it takes the step."""
+    """Registers each step's compensation before executing the step."""
     transaction = f"{cluster}/v1/transactions/{ORDER}"
     dies = fate == "dies"
     opened = call("PUT", transaction, {"reserve": [{"namespace": "invoices"}], "ttl": "3s" if dies else "5m"})
@@ -94,7 +94,7 @@ def take_order(cluster, payment, stock, fate):
         if dies and service == stock:
             say("order", "says how to undo the stock, and is killed before it takes any")
             os.kill(os.getpid(), signal.SIGKILL)
-        # The key of the call that undoes the step. If the order is taken again, its steps have others.
+        # The key of the call that compensates the step. A retried order gets new keys.
         call("POST", service + "/do", {"order": ORDER, "step": undo["id"]})
     invoice = call("POST", transaction + "/commit", ours)["reserved"][0]["ids"][0]
     say("order", f"commits {ORDER}, which has invoice {invoice}")
@@ -153,7 +153,7 @@ def is_open(url):
     try:
         return urllib.request.urlopen(url, timeout=2)
     except urllib.error.HTTPError:
-        return True  # It has an answer, if only that it knows no GET.
+        return True  # The server is up, even if it rejects GET.
 
 
 if __name__ == "__main__":

@@ -1,15 +1,15 @@
--- POST with the body and the Accept header given after "--", so many requests in a row as given.
+-- POST with the body and the Accept header given after "--", pipelined to the given depth.
 -- Arguments: depth, body, accept, and one of DIFFERING, or "transactions" to open some and commit them.
 
--- The header that no two requests have alike.
+-- The header that is unique to each request.
 local DIFFERING = { varied = "X-Request-Id", keyed = "Idempotency-Key", decoded = "X-Order" }
 
 local requests
 local depth
-local head, tail -- Around what differs.
+local head, tail -- The request text before and after the unique part.
 local made = 0
 
--- So many calls later the answer to a call has come, whatever connection it was made on.
+-- After this many further requests, a request's response has arrived, whichever connection carried it.
 local LAG = 512
 local threads = 0
 local transactions

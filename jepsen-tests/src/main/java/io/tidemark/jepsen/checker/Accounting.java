@@ -110,7 +110,7 @@ public final class Accounting implements Checker {
     String before = processes.put(number, process);
     if (before != null && !before.equals(process)) {
       findings.violation(
-          "incarnation %d is of two processes, %s and %s".formatted(number, before, process));
+          "incarnation %d belongs to two processes, %s and %s".formatted(number, before, process));
     }
   }
 
@@ -142,7 +142,7 @@ public final class Accounting implements Checker {
           (before, now) -> {
             if (before.end() != now.end() || before.incarnation() != now.incarnation()) {
               findings.violation(
-                  "the range of %s from %s was told as %s and as %s"
+                  "the range of %s from %s was reported as %s and as %s"
                       .formatted(name, range.path(0), before, now));
             }
             return before.sealedEnd() == Range.OPEN ? now : before;
@@ -172,7 +172,7 @@ public final class Accounting implements Checker {
       } else if (first > next) {
         whole = false;
         findings.unknown(
-            "the registry forgot a range of %s before a copy was taken: from %d to %d"
+            "the registry deleted a range of %s before a copy was taken: from %d to %d"
                 .formatted(name, next, first));
       }
       reserved += (range.getValue().end() - first) / line.step;
@@ -215,7 +215,7 @@ public final class Accounting implements Checker {
       String owner = incarnations.get(range.getValue().incarnation());
       if (!value.node().equals(owner)) {
         findings.violation(
-            "%d of %s was issued by %s in operation %d, but its range is of %s"
+            "%d of %s was issued by %s in operation %d, but its range belongs to %s"
                 .formatted(value.value(), name, value.node(), value.index(), owner));
       }
       long sealedEnd = range.getValue().sealedEnd();

@@ -24,7 +24,7 @@ public final class Availability implements Checker {
   private static final long ELECTION_NANOS = 5_000_000_000L;
 
   private final Set<String> hurt = new HashSet<>();
-  private final Map<Integer, Asked> open = new HashMap<>();
+  private final Map<Integer, PendingRequest> open = new HashMap<>();
   private final Histogram unhurtLatency = new Histogram(HIGHEST_NANOS, 3);
   private final Histogram survivorLatency = new Histogram(HIGHEST_NANOS, 3);
   private final Histogram quorumLatency = new Histogram(HIGHEST_NANOS, 3);
@@ -39,7 +39,7 @@ public final class Availability implements Checker {
   private final SequenceDemand demand = new SequenceDemand();
 
   /** A request in flight, and whether a fault has affected its node since it was sent. */
-  private record Asked(Operation operation, boolean excused) {}
+  private record PendingRequest(Operation operation, boolean excused) {}
 
   @Override
   public String name() {
@@ -87,7 +87,7 @@ public final class Availability implements Checker {
     value.path("nodes").forEach(node -> hurt.add(node.asText()));
     open.replaceAll(
         (process, call) ->
-            new Asked(call.operation(), call.excused() || isExcused(call.operation())));
+            new PendingRequest(call.operation(), call.excused() || isExcused(call.operation())));
   }
 
   private boolean isExcused(Operation call) {
@@ -122,10 +122,10 @@ public final class Availability implements Checker {
   private void client(Operation operation) {
     if (operation.type() == Operation.Type.INVOKE) {
       asked++;
-      open.put(operation.process(), new Asked(operation, isExcused(operation)));
+      open.put(operation.process(), new PendingRequest(operation, isExcused(operation)));
       return;
     }
-    Asked call = open.remove(operation.process());
+    PendingRequest call = open.remove(operation.process());
     if (call == null) {
       return;
     }
@@ -149,7 +149,7 @@ public final class Availability implements Checker {
     } else {
       failed++;
       findings.violation(
-          "%s, which nothing hurt, failed operation %d (%s): %s"
+          "%s, which no fault affected, failed operation %d (%s): %s"
               .formatted(
                   operation.node(),
                   operation.index(),

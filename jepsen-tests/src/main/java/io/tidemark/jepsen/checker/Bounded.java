@@ -21,8 +21,7 @@ public final class Bounded implements Checker {
       largest = Math.max(largest, bytes);
       if (bytes > BYTES_MAX) {
         findings.violation(
-            "%s keeps %d bytes, and %d are the bound"
-                .formatted(operation.node(), bytes, BYTES_MAX));
+            "%s keeps %d bytes, and the limit is %d".formatted(operation.node(), bytes, BYTES_MAX));
       }
     }
   }

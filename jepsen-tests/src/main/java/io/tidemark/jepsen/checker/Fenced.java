@@ -18,7 +18,7 @@ public final class Fenced implements Checker {
   private static final Set<String> REWINDS = Set.of("restore-backup", "wipe-two");
 
   private final Map<String, Lease> leases = new HashMap<>();
-  private final Map<Integer, Asked> open = new HashMap<>();
+  private final Map<Integer, PendingRequest> open = new HashMap<>();
   private final Verdict.Findings findings = new Verdict.Findings("fenced");
   private boolean timeIsTrue = true;
   private long told;
@@ -27,7 +27,7 @@ public final class Fenced implements Checker {
   private long refused;
 
   /** A lease request, and the largest token granted for that lease when it was sent. */
-  private record Asked(long nanos, long token) {}
+  private record PendingRequest(long nanos, long token) {}
 
   /** A holder, and the time until which its lease is guaranteed. */
   private record Promise(String holder, long token, double untilMillis) {}
@@ -67,17 +67,17 @@ public final class Fenced implements Checker {
     timeIsTrue = !clocks || operation.f().equals("recovered");
     if (clocks || REWINDS.contains(fault)) {
       leases.values().forEach(lease -> lease.promise = null);
-      open.replaceAll((process, asked) -> new Asked(0, asked.token()));
+      open.replaceAll((process, asked) -> new PendingRequest(0, asked.token()));
     }
   }
 
   private void lease(Operation operation) {
     Lease lease = leaseOf(operation);
     if (operation.type() == Operation.Type.INVOKE) {
-      open.put(operation.process(), new Asked(operation.nanos(), lease.token));
+      open.put(operation.process(), new PendingRequest(operation.nanos(), lease.token));
       return;
     }
-    Asked asked = open.remove(operation.process());
+    PendingRequest asked = open.remove(operation.process());
     if (operation.type() != Operation.Type.OK || asked == null) {
       return;
     }
@@ -114,7 +114,7 @@ public final class Fenced implements Checker {
         && !holder.equals(promise.holder())
         && operation.millis() < promise.untilMillis()) {
       findings.violation(
-          "operation %d: %s got a lease that was to be %s's for %.0f ms more"
+          "operation %d: %s got a lease that was promised to %s for %.0f ms more"
               .formatted(
                   operation.index(),
                   holder,

@@ -70,7 +70,7 @@ public final class Linearizable implements Checker {
         case LINEARIZABLE -> {}
         case NOT_LINEARIZABLE ->
             findings.violation(
-                "the %d calls on %s have no order that explains their answers"
+                "the %d calls on %s have no order that explains their responses"
                     .formatted(intervals.size(), register.getKey()));
         case UNKNOWN ->
             findings.unknown(

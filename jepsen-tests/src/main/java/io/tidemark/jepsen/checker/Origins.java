@@ -46,7 +46,7 @@ public final class Origins implements Checker {
     findings.figure("told", told);
     findings.figure("forgotten", forgotten);
     if (told == 0) {
-      findings.unknown("no origin was told");
+      findings.unknown("no origin was reported");
     }
     return findings.verdict();
   }

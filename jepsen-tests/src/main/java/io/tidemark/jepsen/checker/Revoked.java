@@ -66,7 +66,7 @@ public final class Revoked implements Checker {
       used++;
       if (late) {
         findings.violation(
-            "operation %d: %s served key %s, which had ended there"
+            "operation %d: %s accepted key %s after it was invalidated there"
                 .formatted(operation.index(), operation.node(), key));
       }
     }
@@ -78,7 +78,7 @@ public final class Revoked implements Checker {
     findings.figure("tried_after", tried);
     findings.figure("used", used);
     if (tried == 0 || used == 0) {
-      findings.unknown("%d uses, and %d of keys that had ended".formatted(used, tried));
+      findings.unknown("%d uses, and %d of invalidated keys".formatted(used, tried));
     }
     return findings.verdict();
   }

@@ -77,7 +77,7 @@ public final class Undone implements Checker {
     Order order = orders.get(id);
     calls++;
     if (order == null) {
-      findings.violation("a step of %s was undone, which nobody opened".formatted(id));
+      findings.violation("a step of %s was undone, but the order was never opened".formatted(id));
       return;
     }
     int step = operation.value().path("step").asInt();
@@ -108,7 +108,7 @@ public final class Undone implements Checker {
         judged++;
         if (order.undone.size() < order.steps) {
           findings.violation(
-              "%s came to nothing, and only its steps %s were undone, of %d"
+              "%s was aborted, and only its steps %s were undone, of %d"
                   .formatted(entry.getKey(), order.undone, order.steps));
         }
       }

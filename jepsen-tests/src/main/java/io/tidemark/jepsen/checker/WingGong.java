@@ -63,7 +63,7 @@ final class WingGong {
     VersionedRegister register = VersionedRegister.NOTHING;
     int from = 0;
     for (long step = 0; step < stepsMax; step++) {
-      if (allAnsweredAreIn(ordered)) {
+      if (allCompletedAreLinearized(ordered)) {
         return Result.LINEARIZABLE;
       }
       Candidate next = candidate(ordered, register, from, seen);
@@ -121,7 +121,7 @@ final class WingGong {
   }
 
   /** Returns whether all completed calls are linearized. Calls without a response need not be. */
-  private boolean allAnsweredAreIn(BitSet ordered) {
+  private boolean allCompletedAreLinearized(BitSet ordered) {
     return earliestReturn(ordered) == Interval.NEVER;
   }
 }

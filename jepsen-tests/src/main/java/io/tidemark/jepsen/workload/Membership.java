@@ -26,7 +26,7 @@ final class Membership implements Workload {
   private static final String PATH = "/v1/cluster/members";
 
   /** Needs of faults that change the membership themselves or conflict with the extra node. */
-  private static final Set<Fault.Need> NOT_BORNE =
+  private static final Set<Fault.Need> UNSUPPORTED =
       Set.of(Fault.Need.REJOIN, Fault.Need.SPARE, Fault.Need.REWIND, Fault.Need.DISKS);
 
   /** Status 202 would mean that the change is still in progress. */
@@ -54,7 +54,7 @@ final class Membership implements Workload {
 
   @Override
   public boolean bears(Fault.Need need) {
-    return !NOT_BORNE.contains(need);
+    return !UNSUPPORTED.contains(need);
   }
 
   @Override
