@@ -2,13 +2,16 @@ package io.tidemark.node;
 
 import io.tidemark.core.AccessOutcome;
 import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.Command;
 import io.tidemark.core.Entry;
 import io.tidemark.core.Envelope;
 import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.IncarnationOutcome;
+import io.tidemark.core.LineCommand;
+import io.tidemark.core.LineOutcome;
 import io.tidemark.core.LogPosition;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceName;
+import io.tidemark.core.NamespaceOutcome;
 import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.Outcome;
 import io.tidemark.core.RejectionReason;
@@ -60,13 +63,13 @@ final class AppliedWatch implements AppliedListener {
     for (int i = 0; i < replies.size(); i++) {
       changes.applied(entry.envelopes().get(i), replies.get(i).outcome());
       switch (replies.get(i).outcome()) {
-        case Outcome.NamespacePut(NamespaceRecord namespace, boolean _) ->
+        case NamespaceOutcome.NamespacePut(NamespaceRecord namespace, boolean _) ->
             watched.ruleChanged(namespace.key(), namespace.generation());
-        case Outcome.NamespaceDeleted(NamespaceRecord tombstone) ->
+        case NamespaceOutcome.NamespaceDeleted(NamespaceRecord tombstone) ->
             watched.ruleChanged(tombstone.key(), tombstone.generation());
-        case Outcome.HighWaterMarkRaised _ -> raised(watched, entry.envelopes().get(i));
+        case LineOutcome.HighWaterMarkRaised _ -> raised(watched, entry.envelopes().get(i));
         case Outcome.Rejected(RejectionReason reason, _, _) -> now.clock().refused(reason);
-        case Outcome.IncarnationRegistered(IncarnationNumber number, _) ->
+        case IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, _) ->
             now.own().registered(entry.envelopes().get(i).proposer(), number);
         default -> {}
       }
@@ -81,7 +84,7 @@ final class AppliedWatch implements AppliedListener {
    * Drops the cached ranges, because IDs issued after a raise are expected to lie above the mark.
    */
   private static void raised(Issuers watched, Envelope envelope) {
-    if (envelope.command() instanceof Command.RaiseHighWaterMark(NamespaceName name, _, _, _)) {
+    if (envelope.command() instanceof LineCommand.RaiseHighWaterMark(NamespaceName name, _, _, _)) {
       watched.dropHeld(new NamespaceKey(envelope.tenant(), name));
     }
   }

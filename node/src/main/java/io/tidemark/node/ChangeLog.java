@@ -1,11 +1,13 @@
 package io.tidemark.node;
 
-import io.tidemark.core.Command;
 import io.tidemark.core.CompensationOutcome;
 import io.tidemark.core.DestinationRecord;
 import io.tidemark.core.Envelope;
+import io.tidemark.core.LineCommand;
+import io.tidemark.core.LineOutcome;
 import io.tidemark.core.Membership;
 import io.tidemark.core.NamespaceName;
+import io.tidemark.core.NamespaceOutcome;
 import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.OnceCommand;
 import io.tidemark.core.OnceOutcome;
@@ -70,7 +72,7 @@ final class ChangeLog {
   /** Describes an administrative change; returns empty for any other outcome. */
   static Optional<String> text(Envelope envelope, Outcome outcome) {
     return switch (outcome) {
-      case Outcome.NamespacePut(NamespaceRecord namespace, boolean created) ->
+      case NamespaceOutcome.NamespacePut(NamespaceRecord namespace, boolean created) ->
           Optional.of(
               "%s was %s: generation %d, %s"
                   .formatted(
@@ -78,16 +80,16 @@ final class ChangeLog {
                       created ? "created" : "changed",
                       namespace.generation(),
                       rule(namespace)));
-      case Outcome.NamespaceDeleted(NamespaceRecord tombstone) ->
+      case NamespaceOutcome.NamespaceDeleted(NamespaceRecord tombstone) ->
           Optional.of("%s was deleted".formatted(named(tombstone.tenant(), tombstone.name())));
-      case Outcome.HighWaterMarkRaised raised
-          when envelope.command() instanceof Command.RaiseHighWaterMark command ->
+      case LineOutcome.HighWaterMarkRaised raised
+          when envelope.command() instanceof LineCommand.RaiseHighWaterMark command ->
           Optional.of(text(envelope.tenant(), command, raised));
       case OnceOutcome.Answered answered
           when !answered.again()
-              && answered.answer().outcome() instanceof Outcome.HighWaterMarkRaised raised
+              && answered.answer().outcome() instanceof LineOutcome.HighWaterMarkRaised raised
               && envelope.command()
-                  instanceof OnceCommand.Once(_, _, Command.RaiseHighWaterMark command) ->
+                  instanceof OnceCommand.Once(_, _, LineCommand.RaiseHighWaterMark command) ->
           Optional.of(text(envelope.tenant(), command, raised));
       case CompensationOutcome.DestinationPut(
               NamespaceName name,
@@ -103,7 +105,9 @@ final class ChangeLog {
   }
 
   private static String text(
-      TenantId tenant, Command.RaiseHighWaterMark command, Outcome.HighWaterMarkRaised raised) {
+      TenantId tenant,
+      LineCommand.RaiseHighWaterMark command,
+      LineOutcome.HighWaterMarkRaised raised) {
     PeriodLabel label = command.label();
     return "the high-water mark of %s%s was raised from %d to %d"
         .formatted(

@@ -17,7 +17,7 @@ record KnownState(StateReader state) implements AppliedState {
   public long highWaterMark(LineKey key) {
     return state.read(
         view -> {
-          LineRecord line = view.lines().get(key);
+          LineRecord line = view.table(LineRecord.TABLE).get(key);
           return line == null ? 0 : line.highWaterMark();
         });
   }

@@ -4,7 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.tidemark.core.Command;
 import io.tidemark.core.Envelope;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.IncarnationOutcome;
+import io.tidemark.core.LineCommand;
+import io.tidemark.core.LineOutcome;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NodeName;
 import io.tidemark.core.Outcome;
@@ -29,14 +33,17 @@ final class ChangeLogTest {
         Optional.of("the high-water mark of namespace orders was raised from 5 to 900"),
         text(
             TenantId.DEFAULT,
-            new Command.RaiseHighWaterMark(orders, PeriodLabel.NONE, 900),
-            new Outcome.HighWaterMarkRaised(5, 900)));
+            new LineCommand.RaiseHighWaterMark(orders, PeriodLabel.NONE, 900),
+            new LineOutcome.HighWaterMarkRaised(5, 900)));
   }
 
   @Test
   void whatNodesDoByThemselvesIsNoChange() {
     assertEquals(
         Optional.empty(),
-        text(TenantId.DEFAULT, new Command.ReportClock(), new Outcome.ClockReported()));
+        text(
+            TenantId.DEFAULT,
+            new IncarnationCommand.ReportClock(),
+            new IncarnationOutcome.ClockReported()));
   }
 }

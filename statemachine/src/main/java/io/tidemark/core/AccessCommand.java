@@ -22,7 +22,7 @@ public sealed interface AccessCommand extends Command
 
   @Override
   default int featureLevel() {
-    return ReplicatedState.ACCESS_LEVEL;
+    return FeatureLevel.ACCESS;
   }
 
   /**

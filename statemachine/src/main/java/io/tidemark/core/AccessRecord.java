@@ -16,7 +16,7 @@ public record AccessRecord(AccessMode mode, long generation, List<KeyId> roots) 
 
   /** Where this record is stored. */
   public static final TableId<OneRow, AccessRecord> TABLE =
-      new TableId<>("access", 7, ReplicatedState.ACCESS_LEVEL, 1);
+      new TableId<>("access", 7, FeatureLevel.ACCESS, 1);
 
   /** The most keys that may do everything. */
   public static final int ROOTS_MAX = 32;

@@ -32,24 +32,7 @@ final class AccessRules {
 
   private AccessRules() {}
 
-  static Outcome decide(Transition transition, Envelope envelope, AccessCommand command) {
-    return switch (command) {
-      case AccessCommand.CreateKey c -> create(transition, envelope, c);
-      case AccessCommand.RotateKey c -> rotate(transition, envelope, c);
-      case AccessCommand.RevokeKey c -> revoke(transition, envelope, c);
-      case AccessCommand.SetAccessMode c -> setMode(transition, envelope, c);
-      case AccessCommand.ResetRootKey c -> resetRoot(transition, envelope, c);
-      case AccessCommand.FoundAccess c -> found(transition, envelope, c);
-      case AccessCommand.NoteKeyUse c -> noteUse(transition, c);
-      case AccessCommand.TakeAllowance c -> TenantRules.takeAllowance(transition, envelope, c);
-      case AccessCommand.PutTenant c -> TenantRules.put(transition, envelope, c);
-      case AccessCommand.DeleteTenant c -> TenantRules.delete(transition, envelope, c);
-      case TokenCommand c -> TokenRules.decide(transition, envelope, c);
-    };
-  }
-
-  private static Outcome create(
-      Transition transition, Envelope envelope, AccessCommand.CreateKey command) {
+  static Outcome create(Transition transition, Envelope envelope, AccessCommand.CreateKey command) {
     KeyRecord stored = transition.view().table(KeyRecord.TABLE).get(command.id());
     if (stored != null) {
       return stored.isChangeOf(envelope)
@@ -88,8 +71,7 @@ final class AccessRules {
             command.lifeMillis()));
   }
 
-  private static Outcome rotate(
-      Transition transition, Envelope envelope, AccessCommand.RotateKey command) {
+  static Outcome rotate(Transition transition, Envelope envelope, AccessCommand.RotateKey command) {
     KeyRecord stored = ownKey(transition, envelope, command.id());
     if (stored == null) {
       return unknown(command.id());
@@ -124,8 +106,7 @@ final class AccessRules {
     return new AccessOutcome.KeyStored(rotated);
   }
 
-  private static Outcome revoke(
-      Transition transition, Envelope envelope, AccessCommand.RevokeKey command) {
+  static Outcome revoke(Transition transition, Envelope envelope, AccessCommand.RevokeKey command) {
     KeyRecord stored = ownKey(transition, envelope, command.id());
     if (stored == null) {
       return unknown(command.id());
@@ -148,7 +129,7 @@ final class AccessRules {
     return new AccessOutcome.KeyRevoked(command.id());
   }
 
-  private static Outcome setMode(
+  static Outcome setMode(
       Transition transition, Envelope envelope, AccessCommand.SetAccessMode command) {
     Rejected denied = denied(grantsOf(transition, envelope), envelope, Permission.ROOT);
     if (denied != null) {
@@ -165,7 +146,7 @@ final class AccessRules {
   }
 
   /** Ends all keys that may do everything, and makes a new one for whoever can read the disk. */
-  private static Outcome resetRoot(
+  static Outcome resetRoot(
       Transition transition, Envelope envelope, AccessCommand.ResetRootKey command) {
     KeyRecord stored = transition.view().table(KeyRecord.TABLE).get(command.id());
     if (stored != null && stored.isChangeOf(envelope)) {
@@ -184,7 +165,7 @@ final class AccessRules {
   /**
    * Begins a new cluster with enforced access. Does nothing once anything was said about access.
    */
-  private static Outcome found(
+  static Outcome found(
       Transition transition, Envelope envelope, AccessCommand.FoundAccess command) {
     AccessRecord access = transition.view().table(AccessRecord.TABLE).get(OneRow.KEY);
     if (access != null) {
@@ -199,7 +180,7 @@ final class AccessRules {
   }
 
   /** Takes note of which keys were used. Says nothing of those that have ended meanwhile. */
-  private static Outcome noteUse(Transition transition, AccessCommand.NoteKeyUse command) {
+  static Outcome noteUse(Transition transition, AccessCommand.NoteKeyUse command) {
     long hour = transition.replicatedTimeMillis() / USE_MILLIS * USE_MILLIS;
     for (KeyId id : command.ids()) {
       KeyRecord stored = transition.view().table(KeyRecord.TABLE).get(id);
@@ -292,7 +273,7 @@ final class AccessRules {
   private static Outcome store(Transition transition, KeyRecord key) {
     TenantRecord tenant = TenantRecord.of(transition.view(), key.tenant());
     if (tenant == null) {
-      return TenantRules.unknown(key.tenant());
+      return unknownTenant(key.tenant());
     }
     AccessRecord access = AccessRecord.of(transition.view());
     boolean root = key.grants().isRoot();
@@ -359,5 +340,10 @@ final class AccessRules {
         RejectionReason.LAST_ROOT_KEY,
         "no root key without an end would be left, so that nobody could change access any more;"
             + " make another one first");
+  }
+
+  static Rejected unknownTenant(TenantId name) {
+    return Rejected.of(
+        RejectionReason.TENANT_NOT_FOUND, "tenant %s does not exist".formatted(name));
   }
 }

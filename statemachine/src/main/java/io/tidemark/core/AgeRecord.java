@@ -9,7 +9,7 @@ public record AgeRecord(long lostMillis) {
 
   /** Where this record is stored. */
   public static final TableId<OneRow, AgeRecord> TABLE =
-      new TableId<>("age", 24, ReplicatedState.ACCESS_LEVEL, 1);
+      new TableId<>("age", 24, FeatureLevel.ACCESS, 1);
 
   /**
    * The time by which things are forgotten, as {@link Transition#servedMillis} tells it within an

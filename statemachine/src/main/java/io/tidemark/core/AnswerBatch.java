@@ -17,7 +17,7 @@ public record AnswerBatch(long epoch, List<Item> items) {
 
   /** Where these records are stored. */
   public static final TableId<Long, AnswerBatch> TABLE =
-      new TableId<>("answers", 20, ReplicatedState.ACCESS_LEVEL, 15_000_000);
+      new TableId<>("answers", 20, FeatureLevel.ACCESS, 15_000_000);
 
   /**
    * One of the answers.

@@ -5,7 +5,7 @@ public record AnswerCount(long requests) {
 
   /** Where this record is stored. */
   public static final TableId<OneRow, AnswerCount> TABLE =
-      new TableId<>("answer_count", 21, ReplicatedState.ACCESS_LEVEL, 1);
+      new TableId<>("answer_count", 21, FeatureLevel.ACCESS, 1);
 
   /** The number that the view knows. */
   public static long of(View view) {

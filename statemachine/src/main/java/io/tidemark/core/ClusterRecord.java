@@ -92,7 +92,7 @@ public record ClusterRecord(
     return new ClusterRecord(
         clusterId,
         1,
-        ReplicatedState.GENESIS_FEATURE_LEVEL,
+        FeatureLevel.GENESIS,
         LogPosition.NOTHING,
         0,
         1,

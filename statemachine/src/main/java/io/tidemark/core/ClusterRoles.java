@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * Roles that reach the whole cluster belong to the default tenant: in any other, they would show
  * one tenant the data of the rest.
  *
- * <p>The log enforces this from {@link ReplicatedState#REGISTRY_LEVEL} on, and nodes check it
- * before they propose, at every level. Credentials that were created earlier keep working.
+ * <p>The log enforces this from {@link FeatureLevel#REGISTRY} on, and nodes check it before they
+ * propose, at every level. Credentials that were created earlier keep working.
  */
 public final class ClusterRoles {
 
@@ -49,15 +49,13 @@ public final class ClusterRoles {
         : Rejected.of(
             RejectionReason.NOT_ALLOWED,
             ("tenant %s gets no new key, secret or token issuer with a cluster-wide role (%s),"
-                 + " which reaches other tenants; grant that role in tenant default instead")
+                    + " which reaches other tenants; grant that role in tenant default instead")
                 .formatted(tenant, String.join(", ", roles)));
   }
 
   /** The same, as the log decides it at the cluster's current level. */
   static @Nullable Rejected refusal(Transition transition, TenantId tenant, Grants grants) {
-    return transition.featureLevel() < ReplicatedState.REGISTRY_LEVEL
-        ? null
-        : refusal(tenant, grants);
+    return transition.featureLevel() < FeatureLevel.REGISTRY ? null : refusal(tenant, grants);
   }
 
   /** The lowest feature level that knows all of these roles. */
@@ -65,7 +63,7 @@ public final class ClusterRoles {
     return grants.list().stream()
             .map(Grant::role)
             .anyMatch(role -> role == Role.CLUSTER_AUDITOR || role == Role.BACKUP)
-        ? ReplicatedState.REGISTRY_LEVEL
-        : ReplicatedState.ACCESS_LEVEL;
+        ? FeatureLevel.REGISTRY
+        : FeatureLevel.ACCESS;
   }
 }

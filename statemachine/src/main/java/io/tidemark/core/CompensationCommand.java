@@ -8,25 +8,25 @@ public sealed interface CompensationCommand extends Command {
 
   @Override
   default int featureLevel() {
-    return ReplicatedState.ACCESS_LEVEL;
+    return FeatureLevel.ACCESS;
   }
 
   /**
    * Adds a compensation to an open transaction; the same again is the same.
    *
-   * @param attempt of the transaction, or {@link TransactionAttempts#NONE}
+   * @param attempt of the transaction, or 0 for the current one
    */
   record Register(String transaction, Compensation call, long attempt)
       implements CompensationCommand {
 
     /** For whichever attempt is current. */
     public Register(String transaction, Compensation call) {
-      this(transaction, call, TransactionAttempts.NONE);
+      this(transaction, call, 0);
     }
 
     @Override
     public int featureLevel() {
-      return TransactionAttempts.featureLevel(attempt);
+      return attempt == 0 ? FeatureLevel.ACCESS : FeatureLevel.REGISTRY;
     }
   }
 
@@ -57,7 +57,7 @@ public sealed interface CompensationCommand extends Command {
 
     @Override
     public int featureLevel() {
-      return retryAfterMillis == 0 ? ReplicatedState.ACCESS_LEVEL : ReplicatedState.REGISTRY_LEVEL;
+      return retryAfterMillis == 0 ? FeatureLevel.ACCESS : FeatureLevel.REGISTRY;
     }
   }
 

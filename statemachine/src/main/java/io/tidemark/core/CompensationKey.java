@@ -1,7 +1,6 @@
 package io.tidemark.core;
 
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,21 +39,6 @@ public record CompensationKey(TenantId tenant, String saga, int step)
     return id.matches()
         ? Optional.of(new CompensationKey(tenant, id.group(1), Integer.parseInt(id.group(2))))
         : Optional.empty();
-  }
-
-  /**
-   * Names the compensations of a transaction. A transaction that begins anew gets another name, and
-   * so does one of the same id in another cluster that was restored from the same backup.
-   */
-  static String sagaOf(ClusterRecord cluster, TenantId tenant, TransactionRecord transaction) {
-    return RequestHash.of(
-            List.of(
-                cluster.clusterId(),
-                tenant.value(),
-                transaction.id(),
-                Long.toString(transaction.openedMillis())))
-        .hex()
-        .substring(0, SAGA_LENGTH);
   }
 
   /**

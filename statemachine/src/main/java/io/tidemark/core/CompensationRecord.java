@@ -32,11 +32,11 @@ public record CompensationRecord(
 
   /** Where these records are stored. */
   public static final TableId<CompensationKey, CompensationRecord> TABLE =
-      new TableId<>("compensations", 34, ReplicatedState.ACCESS_LEVEL, ROWS_MAX);
+      new TableId<>("compensations", 34, FeatureLevel.ACCESS, ROWS_MAX);
 
   /** Which of them are {@linkplain CompensationState#DEAD dead}. */
   public static final TableId<CompensationKey, OneRow> DEAD =
-      new TableId<>("compensations_dead", 36, ReplicatedState.ACCESS_LEVEL, ROWS_MAX);
+      new TableId<>("compensations_dead", 36, FeatureLevel.ACCESS, ROWS_MAX);
 
   /** How many calls may fail before a person has to decide: they take about a day. */
   public static final int ATTEMPTS_MAX = 30;
@@ -86,9 +86,7 @@ public record CompensationRecord(
     long pause =
         Math.min(Math.max(PAUSE_MILLIS_MIN << doublings, retryAfterMillis), PAUSE_MILLIS_MAX);
     long jitter =
-        featureLevel < ReplicatedState.REGISTRY_LEVEL
-            ? pause / 4
-            : Math.max(pause / 4, JITTER_MILLIS_MIN);
+        featureLevel < FeatureLevel.REGISTRY ? pause / 4 : Math.max(pause / 4, JITTER_MILLIS_MIN);
     return pause + Math.floorMod((key.id() + attempts).hashCode(), jitter);
   }
 

@@ -27,7 +27,7 @@ final class CompensationRestoration {
 
   /** The same for a transaction that had expired in the backup, before anybody noticed. */
   static void expired(Tables tables, TenantId tenant, TransactionRecord transaction) {
-    int last = CompensationRules.callsOf(tables, tenant, transaction).size();
+    int last = CompensationRules.callsOf(tables, tenant, transaction.saga()).size();
     leave(tables, new CompensationKey(tenant, transaction.saga(), last));
   }
 

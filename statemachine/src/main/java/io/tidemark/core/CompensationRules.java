@@ -4,6 +4,7 @@ import io.tidemark.core.Outcome.Rejected;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,52 +24,6 @@ import org.jspecify.annotations.Nullable;
 final class CompensationRules {
 
   private CompensationRules() {}
-
-  static Outcome decide(Transition transition, Envelope envelope, CompensationCommand command) {
-    return switch (command) {
-      case CompensationCommand.Register c -> register(transition, envelope, c);
-      case CompensationCommand.BeginCall c -> begin(transition, envelope, c);
-      case CompensationCommand.EndCall c -> end(transition, envelope, c);
-      case CompensationCommand.Retry c -> retry(transition, envelope, c);
-      case CompensationCommand.Dismiss c -> dismiss(transition, envelope, c);
-      case CompensationCommand.PutDestination c -> DestinationRules.put(transition, envelope, c);
-      case CompensationCommand.DeleteDestination c ->
-          DestinationRules.delete(transition, envelope, c);
-    };
-  }
-
-  private static Outcome register(
-      Transition transition, Envelope envelope, CompensationCommand.Register command) {
-    if (!TransactionKey.isId(command.transaction())) {
-      return TransactionRules.noId(command.transaction());
-    }
-    TransactionKey key = new TransactionKey(envelope.tenant(), command.transaction());
-    TransactionRecord known = TransactionEnds.current(transition, key);
-    if (known == null) {
-      return TransactionRules.unknown(key);
-    }
-    Rejected stale = TransactionAttempts.refusal(known, command.attempt());
-    if (stale != null) {
-      return stale;
-    }
-    if (known.state() != TransactionState.OPEN) {
-      return TransactionRules.ended(known);
-    }
-    List<Compensation> before = callsOf(transition.view(), key.tenant(), known);
-    int step = before.indexOf(command.call()) + 1;
-    boolean again = step > 0;
-    if (!again) {
-      Rejected refusal = refusal(transition, key.tenant(), List.of(command.call()), before.size());
-      if (refusal != null) {
-        return refusal;
-      }
-      known = add(transition, key, known, command.call(), before.size() + 1);
-      TransactionEnds.put(transition, key, known);
-      step = before.size() + 1;
-    }
-    CompensationKey added = new CompensationKey(key.tenant(), known.saga(), step);
-    return new CompensationOutcome.Stands(added, stored(transition, added), again);
-  }
 
   /** Why a transaction can't have these calls as well; null if it can. */
   static @Nullable Rejected refusal(
@@ -103,32 +58,14 @@ final class CompensationRules {
             .formatted(call.url()));
   }
 
-  /** Adds a call that was not refused. The transaction has to be stored by the caller. */
-  static TransactionRecord add(
-      Transition transition,
-      TransactionKey key,
-      TransactionRecord known,
-      Compensation call,
-      int step) {
-    String saga =
-        known.saga().isEmpty()
-            ? CompensationKey.sagaOf(transition.cluster(), key.tenant(), known)
-            : known.saga();
-    transition.put(
-        CompensationRecord.TABLE,
-        new CompensationKey(key.tenant(), saga, step),
-        CompensationRecord.waiting(key.id(), call, transition.replicatedTimeMillis()));
-    return known.with(saga);
-  }
-
   /** The calls of a transaction, in the order in which they were registered. */
-  static List<Compensation> callsOf(View view, TenantId tenant, TransactionRecord transaction) {
+  static List<Compensation> callsOf(View view, TenantId tenant, String saga) {
     List<Compensation> calls = new ArrayList<>();
-    if (!transaction.saga().isEmpty()) {
+    if (!saga.isEmpty()) {
       CompensationRecord.scan(
           view,
           tenant,
-          transaction.saga(),
+          saga,
           (key, compensation) -> {
             calls.add(compensation.call());
             return true;
@@ -138,14 +75,13 @@ final class CompensationRules {
   }
 
   /** Whether something is still to come of a transaction's compensations. */
-  static boolean isUnfinished(
-      Transition transition, TenantId tenant, TransactionRecord transaction) {
+  static boolean isUnfinished(Transition transition, TenantId tenant, String saga) {
     boolean[] unfinished = new boolean[1];
-    if (!transaction.saga().isEmpty()) {
+    if (!saga.isEmpty()) {
       CompensationRecord.scan(
           transition.view(),
           tenant,
-          transaction.saga(),
+          saga,
           (key, compensation) -> {
             unfinished[0] = !compensation.state().isOver();
             return !unfinished[0];
@@ -154,27 +90,11 @@ final class CompensationRules {
     return unfinished[0];
   }
 
-  /** Begins to undo the steps of a transaction, or forgets how. */
-  static void transactionEnded(
-      Transition transition, TenantId tenant, TransactionRecord known, TransactionState as) {
-    if (known.saga().isEmpty() || !known.isUndecided()) {
-      return;
-    }
-    if (as == TransactionState.COMMITTED) {
-      forget(transition, tenant, known);
-    } else {
-      CompensationKey behind =
-          new CompensationKey(tenant, known.saga(), Compensation.COUNT_MAX + 1);
-      passOn(transition, behind, false, Math.max(1, transition.replicatedTimeMillis()));
-    }
-  }
-
   /** Removes what is on record of a transaction's compensations. */
-  static void forget(Transition transition, TenantId tenant, TransactionRecord transaction) {
-    int count = callsOf(transition.view(), tenant, transaction).size();
+  static void forget(Transition transition, TenantId tenant, String saga) {
+    int count = callsOf(transition.view(), tenant, saga).size();
     for (int step = 1; step <= count; step++) {
-      transition.delete(
-          CompensationRecord.TABLE, new CompensationKey(tenant, transaction.saga(), step));
+      transition.delete(CompensationRecord.TABLE, new CompensationKey(tenant, saga, step));
     }
   }
 
@@ -195,7 +115,7 @@ final class CompensationRules {
     }
   }
 
-  private static Outcome begin(
+  static Outcome begin(
       Transition transition, Envelope envelope, CompensationCommand.BeginCall command) {
     CompensationKey key = new CompensationKey(envelope.tenant(), command.saga(), command.step());
     CompensationRecord known = transition.view().table(CompensationRecord.TABLE).get(key);
@@ -224,7 +144,7 @@ final class CompensationRules {
     return known.ended(CompensationState.DEAD, status, detail, nowMillis, known.by());
   }
 
-  private static Outcome end(
+  static Outcome end(
       Transition transition, Envelope envelope, CompensationCommand.EndCall command) {
     CompensationKey key = new CompensationKey(envelope.tenant(), command.saga(), command.step());
     CompensationRecord known = transition.view().table(CompensationRecord.TABLE).get(key);
@@ -263,7 +183,7 @@ final class CompensationRules {
                 now));
   }
 
-  private static Outcome retry(
+  static Outcome retry(
       Transition transition, Envelope envelope, CompensationCommand.Retry command) {
     CompensationKey key = new CompensationKey(envelope.tenant(), command.saga(), command.step());
     CompensationRecord known = transition.view().table(CompensationRecord.TABLE).get(key);
@@ -282,16 +202,23 @@ final class CompensationRules {
     };
   }
 
-  private static Outcome dismiss(
-      Transition transition, Envelope envelope, CompensationCommand.Dismiss command) {
+  /**
+   * Dismisses a compensation.
+   *
+   * @param isUndecided whether the transaction with this id can still be committed; expires it
+   *     first if it is due
+   */
+  static Outcome dismiss(
+      Transition transition,
+      Envelope envelope,
+      CompensationCommand.Dismiss command,
+      Predicate<String> isUndecided) {
     CompensationKey key = new CompensationKey(envelope.tenant(), command.saga(), command.step());
     CompensationRecord stored = transition.view().table(CompensationRecord.TABLE).get(key);
     if (stored == null) {
       return unknown(key);
     }
-    TransactionRecord transaction =
-        TransactionEnds.current(transition, new TransactionKey(key.tenant(), stored.transaction()));
-    boolean undecided = transaction != null && transaction.isUndecided();
+    boolean undecided = isUndecided.test(stored.transaction());
     CompensationRecord known = stored(transition, key); // Its turn may have come just now.
     if (command.reason().length() > CompensationRecord.DETAIL_LENGTH_MAX) {
       return Rejected.of(RejectionReason.BAD_COMMAND, "the reason is too long");
@@ -351,7 +278,7 @@ final class CompensationRules {
     }
   }
 
-  private static CompensationRecord stored(Transition transition, CompensationKey key) {
+  static CompensationRecord stored(Transition transition, CompensationKey key) {
     CompensationRecord stored = transition.view().table(CompensationRecord.TABLE).get(key);
     if (stored == null) {
       throw new BrokenInvariantException("compensation %s is missing".formatted(key));
@@ -376,5 +303,11 @@ final class CompensationRules {
                     ? "is called once transaction %s was voided or has expired, and later steps are undone"
                         .formatted(known.transaction())
                     : "stays so"));
+  }
+
+  /** Makes the last step of a saga due now. */
+  static void start(Transition transition, TenantId tenant, String saga) {
+    CompensationKey behind = new CompensationKey(tenant, saga, Compensation.COUNT_MAX + 1);
+    passOn(transition, behind, false, Math.max(1, transition.replicatedTimeMillis()));
   }
 }

@@ -22,7 +22,7 @@ public record DestinationRecord(
 
   /** Where these records are stored. */
   public static final TableId<NamespaceKey, DestinationRecord> TABLE =
-      new TableId<>("destinations", 37, ReplicatedState.ACCESS_LEVEL, 1_000);
+      new TableId<>("destinations", 37, FeatureLevel.ACCESS, 1_000);
 
   /** How long the secret before signs as well. */
   public static final long OVERLAP_MILLIS = 86_400_000;

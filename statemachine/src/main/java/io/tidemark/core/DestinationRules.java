@@ -24,7 +24,7 @@ final class DestinationRules {
           RejectionReason.BAD_COMMAND, "'%s' can't be a destination".formatted(command.url()));
     }
     if (TenantRecord.of(transition.view(), envelope.tenant()) == null) {
-      return TenantRules.unknown(envelope.tenant());
+      return AccessRules.unknownTenant(envelope.tenant());
     }
     NamespaceKey key = new NamespaceKey(envelope.tenant(), command.name());
     DestinationRecord stored = transition.view().table(DestinationRecord.TABLE).get(key);

@@ -5,7 +5,7 @@ package io.tidemark.core;
  *
  * @param proposer the node
  * @param incarnation the proposing process; {@link IncarnationNumber#NONE} only for {@link
- *     Command.RegisterIncarnation}
+ *     IncarnationCommand.RegisterIncarnation}
  * @param clockMillis the proposer's wall clock, Unix time; feeds replicated time
  * @param nonce rises with every new proposal of the incarnation, so that a late one can be told
  *     from its successors; echoed by the reply; a retry that must not act twice repeats it

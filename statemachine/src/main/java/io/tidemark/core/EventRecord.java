@@ -11,5 +11,5 @@ public record EventRecord(TenantId tenant, long timeMillis, String line) {
 
   /** Where these records are stored, by their numbers. */
   public static final TableId<Long, EventRecord> TABLE =
-      new TableId<>("events", 40, ReplicatedState.ACCESS_LEVEL, 1_000_000);
+      new TableId<>("events", 40, FeatureLevel.ACCESS, 1_000_000);
 }

@@ -5,21 +5,6 @@ final class GapRules {
 
   private GapRules() {}
 
-  /**
-   * Explains the values that a mark passes over, if it does.
-   *
-   * @param by who did it; empty for the cluster itself
-   */
-  static void passOver(
-      Transition transition, LineKey line, long from, long to, GapRecord.Cause cause, String by) {
-    if (from < to && transition.featureLevel() >= GapRecord.TABLE.featureLevel()) {
-      transition.put(
-          GapRecord.TABLE,
-          new RangeKey(line, from),
-          new GapRecord(to, cause, "", transition.replicatedTimeMillis(), by, ""));
-    }
-  }
-
   /** Explains the numbers of a transaction, in place of what was said before. */
   static void explain(
       Transition transition,
@@ -50,7 +35,7 @@ final class GapRules {
     NamespaceRecord namespace =
         transition
             .view()
-            .namespaces()
+            .table(NamespaceRecord.TABLE)
             .get(new NamespaceKey(transaction.tenant(), item.namespace()));
     SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
     RangeKey first = first(transaction, item);

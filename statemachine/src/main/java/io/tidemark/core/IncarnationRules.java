@@ -16,14 +16,14 @@ final class IncarnationRules {
   private IncarnationRules() {}
 
   static Outcome register(
-      Transition transition, Envelope envelope, Command.RegisterIncarnation command) {
+      Transition transition, Envelope envelope, IncarnationCommand.RegisterIncarnation command) {
     String nonce = command.processNonce();
     if (nonce.isEmpty() || nonce.length() > NONCE_LENGTH_MAX) {
       return Rejected.of(RejectionReason.BAD_COMMAND, "a process nonce has 1 to 64 characters");
     }
     NodeName node = envelope.proposer();
     ReadableTable<IncarnationNumber, IncarnationRecord> incarnations =
-        transition.view().incarnations();
+        transition.view().table(IncarnationRecord.TABLE);
     List<IncarnationNumber> known = ofNode(incarnations, node);
     for (IncarnationNumber number : known) {
       IncarnationRecord incarnation = incarnations.get(number);
@@ -53,15 +53,14 @@ final class IncarnationRules {
     transition.makeCurrent(node, number);
     int levelBefore = transition.featureLevel();
     raiseFeatureLevel(transition);
-    if (levelBefore < ReplicatedState.REGISTRY_LEVEL
-        && transition.featureLevel() >= ReplicatedState.REGISTRY_LEVEL) {
+    if (levelBefore < FeatureLevel.REGISTRY && transition.featureLevel() >= FeatureLevel.REGISTRY) {
       transition.reportClock(node, envelope.clockMillis()); // The entry's clocks count now.
       if (levelBefore < EventRecord.TABLE.featureLevel()) {
         recordEarlierStarts(transition, node);
       }
     }
     transition.offerSecret(command.offer());
-    return new Outcome.IncarnationRegistered(number, transition.cluster().epoch());
+    return new IncarnationOutcome.IncarnationRegistered(number, transition.cluster().epoch());
   }
 
   /**
@@ -75,10 +74,11 @@ final class IncarnationRules {
     }
     int level = Integer.MAX_VALUE;
     for (NodeName voter : transition.voters()) {
-      IncarnationRecord current = transition.view().incarnations().get(transition.currentOf(voter));
+      IncarnationRecord current =
+          transition.view().table(IncarnationRecord.TABLE).get(transition.currentOf(voter));
       level = Math.min(level, current == null ? 0 : current.knownLevel());
     }
-    if (level > ReplicatedState.FEATURE_LEVEL) {
+    if (level > FeatureLevel.LATEST) {
       throw new LaterLevelException(level);
     }
     transition.raiseFeatureLevel(level);
@@ -117,7 +117,7 @@ final class IncarnationRules {
   private static Outcome repeated(
       Transition transition, Envelope envelope, IncarnationNumber number) {
     return number.equals(transition.currentOf(envelope.proposer()))
-        ? new Outcome.IncarnationRegistered(number, transition.cluster().epoch())
+        ? new IncarnationOutcome.IncarnationRegistered(number, transition.cluster().epoch())
         : superseded(transition, envelope);
   }
 

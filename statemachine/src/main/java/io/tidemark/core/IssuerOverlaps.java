@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds token issuers that would accept the same tokens. The log refuses new overlaps from {@link
- * ReplicatedState#REGISTRY_LEVEL} on; those that were stored earlier stay.
+ * FeatureLevel#REGISTRY} on; those that were stored earlier stay.
  */
 public final class IssuerOverlaps {
 

@@ -42,7 +42,7 @@ public record KeyRecord(
 
   /** Where these records are stored. */
   public static final TableId<KeyId, KeyRecord> TABLE =
-      new TableId<>("keys", 8, ReplicatedState.ACCESS_LEVEL, 1_000_000);
+      new TableId<>("keys", 8, FeatureLevel.ACCESS, 1_000_000);
 
   /** The most keys of a tenant. */
   public static final long PER_TENANT_MAX = 10_000;

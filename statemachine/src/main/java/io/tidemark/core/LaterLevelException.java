@@ -11,6 +11,6 @@ public final class LaterLevelException extends IllegalStateException {
   LaterLevelException(int level) {
     super(
         "the cluster is at feature level %d, this version knows %d; upgrade this node"
-            .formatted(level, ReplicatedState.FEATURE_LEVEL));
+            .formatted(level, FeatureLevel.LATEST));
   }
 }

@@ -14,7 +14,7 @@ public sealed interface LeaseCommand extends Command {
 
   @Override
   default int featureLevel() {
-    return ReplicatedState.ACCESS_LEVEL;
+    return FeatureLevel.ACCESS;
   }
 
   /**

@@ -10,7 +10,7 @@ public record LeaseRecord(String holder, long token, long endMillis) {
 
   /** Where these records are stored. */
   public static final TableId<NamespaceKey, LeaseRecord> TABLE =
-      new TableId<>("leases", 30, ReplicatedState.ACCESS_LEVEL, 1_000_000);
+      new TableId<>("leases", 30, FeatureLevel.ACCESS, 1_000_000);
 
   /** Whether it is somebody's at a moment of served time. */
   public boolean isHeld(long nowMillis) {

@@ -20,20 +20,21 @@ final class LineRules {
 
   private LineRules() {}
 
-  static Outcome reserve(Transition transition, Envelope envelope, Command.ReserveRange command) {
+  static Outcome reserve(
+      Transition transition, Envelope envelope, LineCommand.ReserveRange command) {
     return reserve(transition, envelope, command, Purpose.HOLDING);
   }
 
   /** Reserves for a single request. What can't be printed again is refused. */
   static Outcome reserveForOne(
-      Transition transition, Envelope envelope, Command.ReserveRange command) {
+      Transition transition, Envelope envelope, LineCommand.ReserveRange command) {
     Rejected refusal = unprintable(transition, envelope.tenant(), command.namespace());
     return refusal == null ? reserve(transition, envelope, command, Purpose.REQUEST) : refusal;
   }
 
   /** Reserves what was promised, and is not counted as such any more. */
   static Outcome reservePromised(
-      Transition transition, Envelope envelope, Command.ReserveRange command) {
+      Transition transition, Envelope envelope, LineCommand.ReserveRange command) {
     return reserve(transition, envelope, command, Purpose.PROMISE);
   }
 
@@ -65,7 +66,7 @@ final class LineRules {
     LineKey present = new LineKey(namespace.tenant(), namespace.number(), label);
     transition
         .view()
-        .lines()
+        .table(LineRecord.TABLE)
         .scanGroup(
             present,
             key ->
@@ -97,7 +98,7 @@ final class LineRules {
   }
 
   private static Outcome reserve(
-      Transition transition, Envelope envelope, Command.ReserveRange command, Purpose purpose) {
+      Transition transition, Envelope envelope, LineCommand.ReserveRange command, Purpose purpose) {
     NamespaceRecord namespace =
         NamespaceRules.live(transition, envelope.tenant(), command.namespace());
     if (namespace == null) {
@@ -146,7 +147,7 @@ final class LineRules {
   private static Outcome reserve(
       Transition transition,
       Envelope envelope,
-      Command.ReserveRange command,
+      LineCommand.ReserveRange command,
       Purpose purpose,
       LineKey key,
       LineRecord line,
@@ -179,12 +180,12 @@ final class LineRules {
     raiseMark(transition, key, line, raised, rule);
     NamespaceRules.markReserved(transition, namespace);
     PeriodRules.shrinkClosedBefore(transition, key, rule);
-    return new Outcome.RangeReserved(
+    return new LineOutcome.RangeReserved(
         namespace.number(), command.label(), range, namespace.generation(), line.period());
   }
 
   static Outcome raise(
-      Transition transition, Envelope envelope, Command.RaiseHighWaterMark command) {
+      Transition transition, Envelope envelope, LineCommand.RaiseHighWaterMark command) {
     NamespaceRecord namespace =
         NamespaceRules.live(transition, envelope.tenant(), command.namespace());
     if (namespace == null) {
@@ -220,7 +221,7 @@ final class LineRules {
     long to = rule.alignUp(command.to());
     if (line.raiseNonce() == envelope.nonce()
         && line.raiseIncarnation().equals(envelope.incarnation())) {
-      return new Outcome.HighWaterMarkRaised(line.highWaterMark(), line.highWaterMark());
+      return new LineOutcome.HighWaterMarkRaised(line.highWaterMark(), line.highWaterMark());
     }
     if (to <= line.highWaterMark()) {
       return Rejected.of(
@@ -235,7 +236,7 @@ final class LineRules {
           "a mark at %d would leave %d values, and open transactions are to get %d; commit or void them first"
               .formatted(command.to(), rule.remainingFrom(to), promised));
     }
-    GapRules.passOver(
+    passOver(
         transition, key, line.highWaterMark(), to, GapRecord.Cause.RAISED, envelope.principal());
     raiseMark(
         transition,
@@ -250,7 +251,7 @@ final class LineRules {
             line.period()),
         rule);
     NamespaceRules.markReserved(transition, namespace);
-    return new Outcome.HighWaterMarkRaised(line.highWaterMark(), to);
+    return new LineOutcome.HighWaterMarkRaised(line.highWaterMark(), to);
   }
 
   /** The one place where a mark moves. */
@@ -261,9 +262,8 @@ final class LineRules {
           "the high-water mark of %s would not rise: %d to %d"
               .formatted(key, from.highWaterMark(), to.highWaterMark()));
     }
-    if (transition.view().lines().get(key) == null) {
-      GapRules.passOver(
-          transition, key, rule.start(), from.highWaterMark(), GapRecord.Cause.RESTORED, "");
+    if (transition.view().table(LineRecord.TABLE).get(key) == null) {
+      passOver(transition, key, rule.start(), from.highWaterMark(), GapRecord.Cause.RESTORED, "");
       if (transition.isNearlyFull()) {
         PeriodRules.forgetOldest(transition, key, rule);
       }
@@ -277,7 +277,7 @@ final class LineRules {
    */
   static @Nullable LineRecord stored(
       Transition transition, LineKey key, NamespaceRecord namespace) {
-    LineRecord line = transition.view().lines().get(key);
+    LineRecord line = transition.view().table(LineRecord.TABLE).get(key);
     boolean begun =
         namespace.reserved() && key.label().equals(PeriodLabel.NONE) && !hasPeriods(namespace);
     if (line == null && (begun || RangeHistory.isKept(transition.view(), key))) {
@@ -333,5 +333,52 @@ final class LineRules {
 
   private static Rejected full() {
     return NamespaceRules.full();
+  }
+
+  /** How many values a rule leaves in the line that has the fewest, of those that are open. */
+  static long leftUnder(Transition transition, NamespaceRecord stored, NamespaceRule next) {
+    SequenceRule rule = next.sequence();
+    if (rule == null) {
+      return 0;
+    }
+    SequenceRule bounded = rule.bounded();
+    if (rule.reset() == Reset.NONE) {
+      LineKey only = new LineKey(stored.tenant(), stored.number(), PeriodLabel.NONE);
+      LineRecord line = stored(transition, only, stored);
+      return bounded.remainingFrom(
+          line == null
+              ? stored.firstValueOf(
+                  transition.cluster().floor(), rule, PeriodLabel.NONE, TimeWindow.EMPTY)
+              : line.highWaterMark());
+    }
+    long[] least = {bounded.remainingFrom(rule.start())};
+    transition
+        .view()
+        .table(LineRecord.TABLE)
+        .scanGroup(
+            new LineKey(stored.tenant(), stored.number(), PeriodLabel.NONE),
+            key -> key.tenant().equals(stored.tenant()) && key.namespaceNumber() == stored.number(),
+            (key, line) -> {
+              if (line.period().endMillis() > transition.replicatedTimeMillis()) {
+                least[0] = Math.min(least[0], bounded.remainingFrom(line.highWaterMark()));
+              }
+              return true;
+            });
+    return least[0];
+  }
+
+  /**
+   * Explains the values that a mark passes over, if it does.
+   *
+   * @param by who did it; empty for the cluster itself
+   */
+  private static void passOver(
+      Transition transition, LineKey line, long from, long to, GapRecord.Cause cause, String by) {
+    if (from < to && transition.featureLevel() >= GapRecord.TABLE.featureLevel()) {
+      transition.put(
+          GapRecord.TABLE,
+          new RangeKey(line, from),
+          new GapRecord(to, cause, "", transition.replicatedTimeMillis(), by, ""));
+    }
   }
 }

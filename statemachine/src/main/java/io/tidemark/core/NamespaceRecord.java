@@ -105,6 +105,6 @@ public record NamespaceRecord(
    */
   public long firstValueOf(
       EpochFloor floor, SequenceRule sequence, PeriodLabel label, TimeWindow period) {
-    return neverIssued ? sequence.start() : floor.firstValueOf(sequence, label, period);
+    return neverIssued ? sequence.start() : LineStarts.firstValueOf(floor, sequence, label, period);
   }
 }

@@ -1,13 +1,26 @@
 package io.tidemark.core;
 
 import io.tidemark.core.Outcome.Rejected;
-import io.tidemark.period.Reset;
+import io.tidemark.period.Period;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Decides what a namespace's rule may become. */
 final class NamespaceRules {
+
+  /** Reads how full the number lines of a namespace are. */
+  @FunctionalInterface
+  interface Capacity {
+    /** Returns how many values the fullest open line would have left under a new rule. */
+    long leftUnder(Transition transition, NamespaceRecord stored, NamespaceRule next);
+  }
+
+  /**
+   * How long after its end a period's line may be forgotten. The stored end may lie as far before
+   * the label's end in UTC, and a claimed one as far after it, as time zones differ.
+   */
+  static final long FORGOTTEN_AFTER_MILLIS = 2 * Period.OFFSET_MILLIS_MAX;
 
   private NamespaceRules() {}
 
@@ -27,7 +40,11 @@ final class NamespaceRules {
     transition.put(NamespaceRecord.TABLE, namespace.key(), namespace);
   }
 
-  static Outcome put(Transition transition, Envelope envelope, Command.PutNamespace command) {
+  static Outcome put(
+      Transition transition,
+      Envelope envelope,
+      NamespaceCommand.PutNamespace command,
+      Capacity capacity) {
     List<FieldFault> faults = command.rule().faults();
     if (!faults.isEmpty()) {
       return new Rejected(
@@ -50,11 +67,11 @@ final class NamespaceRules {
     NamespaceRecord stored =
         transition
             .view()
-            .namespaces()
+            .table(NamespaceRecord.TABLE)
             .get(new NamespaceKey(envelope.tenant(), command.namespace()));
     NamespaceRecord live = stored == null || stored.deleted() ? null : stored;
     if (stored != null && isRepeat(stored, envelope)) {
-      return new Outcome.NamespacePut(stored, stored.generation() == 1);
+      return new NamespaceOutcome.NamespacePut(stored, stored.generation() == 1);
     }
     Rejected unmet = unmet(command.namespace(), command.precondition(), live);
     if (unmet != null) {
@@ -67,7 +84,9 @@ final class NamespaceRules {
         return frozen(command.namespace(), changed);
       }
     }
-    if (stored != null && promised > 0 && promised > left(transition, stored, command.rule())) {
+    if (stored != null
+        && promised > 0
+        && promised > capacity.leftUnder(transition, stored, command.rule())) {
       String detail =
           "leaves fewer values than the %d that open transactions are to get; commit or void them first"
               .formatted(promised);
@@ -83,13 +102,12 @@ final class NamespaceRules {
       return used(command.namespace());
     }
     if (live != null && live.rule().equals(command.rule()) && (known || !vouched)) {
-      return new Outcome.NamespacePut(live, false);
+      return new NamespaceOutcome.NamespacePut(live, false);
     }
     if (stored == null && transition.isNearlyFull()) {
       return full();
     }
-    Rejected beyond =
-        stored == null ? TenantRules.noMoreNamespaces(transition, envelope.tenant()) : null;
+    Rejected beyond = stored == null ? noMoreNamespaces(transition, envelope.tenant()) : null;
     if (beyond != null) {
       return beyond;
     }
@@ -117,28 +135,28 @@ final class NamespaceRules {
             false,
             stored == null
                 ? 0
-                : PeriodRules.closedMillis(
-                    stored, command.rule(), transition.replicatedTimeMillis()),
+                : closedMillis(stored, command.rule(), transition.replicatedTimeMillis()),
             known || vouched);
     transition.put(NamespaceRecord.TABLE, changed.key(), changed);
-    return new Outcome.NamespacePut(changed, live == null);
+    return new NamespaceOutcome.NamespacePut(changed, live == null);
   }
 
-  static Outcome delete(Transition transition, Envelope envelope, Command.DeleteNamespace command) {
+  static Outcome delete(
+      Transition transition, Envelope envelope, NamespaceCommand.DeleteNamespace command) {
     // A tenant can only be deleted once it has no namespaces, so its own default must be deletable.
     boolean ofTenant =
         !envelope.tenant().equals(TenantId.DEFAULT)
-            && transition.featureLevel() >= ReplicatedState.REGISTRY_LEVEL;
+            && transition.featureLevel() >= FeatureLevel.REGISTRY;
     if (command.namespace().equals(NamespaceName.DEFAULT) && !ofTenant) {
       return Rejected.of(RejectionReason.DEFAULT_NAMESPACE, "namespace default can't be deleted");
     }
     NamespaceRecord stored =
         transition
             .view()
-            .namespaces()
+            .table(NamespaceRecord.TABLE)
             .get(new NamespaceKey(envelope.tenant(), command.namespace()));
     if (stored != null && stored.deleted() && isRepeat(stored, envelope)) {
-      return new Outcome.NamespaceDeleted(stored);
+      return new NamespaceOutcome.NamespaceDeleted(stored);
     }
     NamespaceRecord live = stored == null || stored.deleted() ? null : stored;
     if (live == null) {
@@ -168,46 +186,15 @@ final class NamespaceRules {
             live.closedMillis(),
             live.neverIssued());
     transition.put(NamespaceRecord.TABLE, tombstone.key(), tombstone);
-    return new Outcome.NamespaceDeleted(tombstone);
+    return new NamespaceOutcome.NamespaceDeleted(tombstone);
   }
 
   /** The namespace, unless it is unknown or a tombstone. */
   static @Nullable NamespaceRecord live(
       Transition transition, TenantId tenant, NamespaceName name) {
-    NamespaceRecord stored = transition.view().namespaces().get(new NamespaceKey(tenant, name));
+    NamespaceRecord stored =
+        transition.view().table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, name));
     return stored == null || stored.deleted() ? null : stored;
-  }
-
-  /** How many values a rule leaves in the line that has the fewest, of those that are open. */
-  private static long left(Transition transition, NamespaceRecord stored, NamespaceRule next) {
-    SequenceRule rule = next.sequence();
-    if (rule == null) {
-      return 0;
-    }
-    SequenceRule bounded = rule.bounded();
-    if (rule.reset() == Reset.NONE) {
-      LineKey only = new LineKey(stored.tenant(), stored.number(), PeriodLabel.NONE);
-      LineRecord line = LineRules.stored(transition, only, stored);
-      return bounded.remainingFrom(
-          line == null
-              ? stored.firstValueOf(
-                  transition.cluster().floor(), rule, PeriodLabel.NONE, TimeWindow.EMPTY)
-              : line.highWaterMark());
-    }
-    long[] least = {bounded.remainingFrom(rule.start())};
-    transition
-        .view()
-        .lines()
-        .scanGroup(
-            new LineKey(stored.tenant(), stored.number(), PeriodLabel.NONE),
-            key -> key.tenant().equals(stored.tenant()) && key.namespaceNumber() == stored.number(),
-            (key, line) -> {
-              if (line.period().endMillis() > transition.replicatedTimeMillis()) {
-                least[0] = Math.min(least[0], bounded.remainingFrom(line.highWaterMark()));
-              }
-              return true;
-            });
-    return least[0];
   }
 
   /** What keeps a new rule from having IDs at this time. */
@@ -333,5 +320,51 @@ final class NamespaceRules {
         "%s of namespace %s can't change once IDs may have been issued, because an old ID could be printed again; make a new namespace"
             .formatted(String.join(", ", fields), name),
         faults);
+  }
+
+  /**
+   * Until when periods without a line stay closed under a new rule. Under the old one a line may
+   * have been forgotten once its period was no longer open, and the new one may keep it open.
+   */
+  private static long closedMillis(NamespaceRecord stored, NamespaceRule next, long time) {
+    long late = lateMillis(stored.rule());
+    boolean young =
+        stored.generation() == 1 && time < stored.changedMillis() + FORGOTTEN_AFTER_MILLIS;
+    return !stored.reserved() || young || lateMillis(next) <= late
+        ? stored.closedMillis()
+        : Math.max(stored.closedMillis(), time - late);
+  }
+
+  private static long lateMillis(NamespaceRule rule) {
+    SequenceRule sequence = rule.sequence();
+    return sequence == null ? 0 : sequence.lateMillis();
+  }
+
+  /** Why the tenant may have no further namespace; null if it may. */
+  private static @Nullable Rejected noMoreNamespaces(Transition transition, TenantId name) {
+    TenantRecord tenant = TenantRecord.of(transition.view(), name);
+    if (tenant == null) {
+      return AccessRules.unknownTenant(name); // Deleted while the command was on its way.
+    }
+    long most = tenant.limits().namespaces();
+    if (most == 0 || countNamespaces(transition, name, most) < most) {
+      return null;
+    }
+    return Rejected.of(
+        RejectionReason.LIMIT_REACHED,
+        "tenant %s has %d namespaces, deleted ones included, which is its limit"
+            .formatted(name, most));
+  }
+
+  private static long countNamespaces(Transition transition, TenantId tenant, long enough) {
+    long[] count = new long[1];
+    transition
+        .view()
+        .table(NamespaceRecord.TABLE)
+        .scanGroup(
+            NamespaceKey.first(tenant),
+            key -> key.tenant().equals(tenant),
+            (key, namespace) -> ++count[0] < enough);
+    return count[0];
   }
 }

@@ -8,7 +8,7 @@ public sealed interface OnceCommand extends Command {
 
   @Override
   default int featureLevel() {
-    return ReplicatedState.ACCESS_LEVEL;
+    return FeatureLevel.ACCESS;
   }
 
   /**
@@ -16,14 +16,14 @@ public sealed interface OnceCommand extends Command {
    *
    * @param request the hash of whose request it is, and of the name that they gave it
    * @param asked the hash of what is asked for, so that another request of the same name is refused
-   * @param command {@link Command.ReserveRange}, {@link Command.RaiseHighWaterMark} or {@link
-   *     KeepIds}
+   * @param command {@link LineCommand.ReserveRange}, {@link LineCommand.RaiseHighWaterMark} or
+   *     {@link KeepIds}
    */
   record Once(RequestHash request, RequestHash asked, Command command) implements OnceCommand {
 
     @Override
     public int featureLevel() {
-      return Math.max(ReplicatedState.ACCESS_LEVEL, command.featureLevel());
+      return Math.max(FeatureLevel.ACCESS, command.featureLevel());
     }
   }
 
@@ -51,14 +51,14 @@ public sealed interface OnceCommand extends Command {
    * @param ref what the caller calls the document, 1 to {@link #REF_LENGTH_MAX} characters
    * @param reservation of a single value
    */
-  record BindRef(String ref, Command.ReserveRange reservation) implements OnceCommand {
+  record BindRef(String ref, LineCommand.ReserveRange reservation) implements OnceCommand {
 
     /** The most characters of a reference. */
     public static final int REF_LENGTH_MAX = 255;
 
     @Override
     public int featureLevel() {
-      return Math.max(ReplicatedState.ACCESS_LEVEL, reservation.featureLevel());
+      return Math.max(FeatureLevel.ACCESS, reservation.featureLevel());
     }
   }
 

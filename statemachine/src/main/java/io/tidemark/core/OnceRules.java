@@ -90,8 +90,8 @@ final class OnceRules {
 
   private static Outcome done(Transition transition, Envelope envelope, Command command) {
     return switch (command) {
-      case Command.ReserveRange c -> LineRules.reserveForOne(transition, envelope, c);
-      case Command.RaiseHighWaterMark c -> LineRules.raise(transition, envelope, c);
+      case LineCommand.ReserveRange c -> LineRules.reserveForOne(transition, envelope, c);
+      case LineCommand.RaiseHighWaterMark c -> LineRules.raise(transition, envelope, c);
       case OnceCommand.KeepIds c -> keep(transition, envelope, c);
       default ->
           Rejected.of(RejectionReason.BAD_COMMAND, "such a command can't be done for a request");
@@ -124,7 +124,7 @@ final class OnceRules {
 
   private static Outcome bind(
       Transition transition, Envelope envelope, OnceCommand.BindRef command) {
-    Command.ReserveRange reservation = command.reservation();
+    LineCommand.ReserveRange reservation = command.reservation();
     NamespaceRecord namespace =
         NamespaceRules.live(transition, envelope.tenant(), reservation.namespace());
     if (namespace == null) {
@@ -148,7 +148,7 @@ final class OnceRules {
           RejectionReason.LIMIT_REACHED, "the cluster knows as many documents as it can");
     }
     Outcome outcome = LineRules.reserveForOne(transition, envelope, reservation);
-    if (!(outcome instanceof Outcome.RangeReserved reserved)) {
+    if (!(outcome instanceof LineOutcome.RangeReserved reserved)) {
       return outcome;
     }
     RefRecord bound =
@@ -170,7 +170,7 @@ final class OnceRules {
     NamespaceRecord namespace =
         transition
             .view()
-            .namespaces()
+            .table(NamespaceRecord.TABLE)
             .get(new NamespaceKey(envelope.tenant(), command.namespace()));
     if (namespace == null) {
       return NamespaceRules.notFound(command.namespace());

@@ -35,12 +35,6 @@ final class PeriodRules {
   /** How many ranges of closed periods one reservation deletes. */
   static final int SHRUNK_RANGES_MAX = 16;
 
-  /**
-   * How long after its end a period's line may be forgotten. The stored end may lie as far before
-   * the label's end in UTC, and a claimed one as far after it, as time zones differ.
-   */
-  static final long FORGOTTEN_AFTER_MILLIS = 2 * Period.OFFSET_MILLIS_MAX;
-
   private PeriodRules() {}
 
   /**
@@ -93,7 +87,7 @@ final class PeriodRules {
       return overdue(label, window.endMillis(), rule, time, stored == null ? namespace : null);
     }
     long aheadMillisMax =
-        rule.mode() == SequenceMode.RANGE ? ReplicatedState.PERIOD_AHEAD_MILLIS_MAX : 0;
+        rule.mode() == SequenceMode.RANGE ? LineCommand.PERIOD_AHEAD_MILLIS_MAX : 0;
     return untimely(time, label, window, aheadMillisMax);
   }
 
@@ -126,24 +120,6 @@ final class PeriodRules {
     return null;
   }
 
-  /**
-   * Until when periods without a line stay closed under a new rule. Under the old one a line may
-   * have been forgotten once its period was no longer open, and the new one may keep it open.
-   */
-  static long closedMillis(NamespaceRecord stored, NamespaceRule next, long time) {
-    long late = lateMillis(stored.rule());
-    boolean young =
-        stored.generation() == 1 && time < stored.changedMillis() + FORGOTTEN_AFTER_MILLIS;
-    return !stored.reserved() || young || lateMillis(next) <= late
-        ? stored.closedMillis()
-        : Math.max(stored.closedMillis(), time - late);
-  }
-
-  private static long lateMillis(NamespaceRule rule) {
-    SequenceRule sequence = rule.sequence();
-    return sequence == null ? 0 : sequence.lateMillis();
-  }
-
   private static @Nullable Rejected untimely(
       long time, PeriodLabel label, TimeWindow period, long aheadMillisMax) {
     if (period.endMillis() <= time) {
@@ -173,7 +149,7 @@ final class PeriodRules {
     View view = transition.view();
     LineKey first = new LineKey(current.tenant(), current.namespaceNumber(), PeriodLabel.NONE);
     List<RangeKey> oldest = new ArrayList<>();
-    view.ranges()
+    view.table(RangeRecord.TABLE)
         .scan(
             new RangeKey(first, 0),
             (key, range) ->
@@ -181,7 +157,7 @@ final class PeriodRules {
                     && oldest.add(key)
                     && oldest.size() < SHRUNK_RANGES_MAX);
     for (RangeKey key : oldest) {
-      LineRecord line = view.lines().get(key.line());
+      LineRecord line = view.table(LineRecord.TABLE).get(key.line());
       if (line == null) {
         throw new BrokenInvariantException(
             "%s has ranges on record, but its high-water mark is missing".formatted(key.line()));
@@ -206,12 +182,14 @@ final class PeriodRules {
     LineKey[] oldest = new LineKey[1];
     transition
         .view()
-        .lines()
+        .table(LineRecord.TABLE)
         .scan(
             new LineKey(current.tenant(), current.namespaceNumber(), PeriodLabel.NONE),
             (key, line) -> {
               if (key.compareTo(current) < 0
-                  && line.period().endMillis() + rule.lateMillis() + FORGOTTEN_AFTER_MILLIS
+                  && line.period().endMillis()
+                          + rule.lateMillis()
+                          + NamespaceRules.FORGOTTEN_AFTER_MILLIS
                       <= transition.replicatedTimeMillis()) {
                 oldest[0] = key;
               }
@@ -232,7 +210,7 @@ final class PeriodRules {
     List<RangeKey> ranges = new ArrayList<>();
     transition
         .view()
-        .ranges()
+        .table(RangeRecord.TABLE)
         .scanGroup(
             new RangeKey(oldest, 0),
             key -> key.line().equals(oldest),

@@ -12,7 +12,7 @@ public record PersonRecord(String principal) {
 
   /** Where these records are stored, by the names that events use. */
   public static final TableId<String, PersonRecord> TABLE =
-      new TableId<>("persons", 43, ReplicatedState.ACCESS_LEVEL, 1_000_000);
+      new TableId<>("persons", 43, FeatureLevel.ACCESS, 1_000_000);
 
   private static final String OUTSIDER = "token:";
   private static final String NAME = "person:";

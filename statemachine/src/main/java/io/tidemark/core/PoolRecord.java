@@ -10,7 +10,7 @@ public record PoolRecord(int bits, int used) {
 
   /** Where these records are stored. */
   public static final TableId<NamespaceKey, PoolRecord> TABLE =
-      new TableId<>("pools", 32, ReplicatedState.ACCESS_LEVEL, 10_000);
+      new TableId<>("pools", 32, FeatureLevel.ACCESS, 10_000);
 
   /** The most bits of a number: all of a pool are looked through if none is unused. */
   public static final int BITS_MAX = 12;

@@ -68,7 +68,7 @@ final class PoolRules {
       Found found) {
     long floor =
         Math.max(transition.replicatedTimeMillis(), transition.cluster().floor().timeMillis());
-    long latest = floor + ReplicatedState.WINDOW_AHEAD_MILLIS_MAX;
+    long latest = floor + WindowCommand.WINDOW_AHEAD_MILLIS_MAX;
     PoolNumberRecord last = found.last();
     PoolNumberRecord own = last != null && last.holder().equals(command.holder()) ? last : null;
     long lastToken = last == null ? 0 : last.token();
@@ -90,7 +90,7 @@ final class PoolRules {
                 : LeaseRules.tokenToKeep(transition, lastToken));
     transition.put(PoolNumberRecord.TABLE, found.key(), next);
     if (own == null) {
-      EventRules.numbered(transition, envelope, found.key(), next);
+      recordLease(transition, envelope, found.key(), next);
     }
     int used = Math.max(pool.used(), found.key().number() + 1);
     transition.put(PoolRecord.TABLE, found.key().pool(), new PoolRecord(pool.bits(), used));
@@ -158,5 +158,21 @@ final class PoolRules {
   private static Rejected invalid(String detail) {
     return new Rejected(
         RejectionReason.RULE_INVALID, "bits: " + detail, List.of(new FieldFault("bits", detail)));
+  }
+
+  /** Tells that a generator outside the cluster has got a worker number. */
+  private static void recordLease(
+      Transition transition, Envelope envelope, PoolNumberKey number, PoolNumberRecord leased) {
+    EventText facts =
+        new EventText()
+            .put("worker", number.number())
+            .put("token", leased.token())
+            .put("not_before", leased.window().startMillis());
+    EventChain.add(
+        transition,
+        EventRules.actor(transition, envelope),
+        "worker_number.leased",
+        number.pool().name().value(),
+        facts);
   }
 }

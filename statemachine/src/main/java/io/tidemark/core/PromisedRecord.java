@@ -8,7 +8,7 @@ public record PromisedRecord(long count) {
 
   /** Where these records are stored. */
   public static final TableId<NamespaceKey, PromisedRecord> TABLE =
-      new TableId<>("promised", 28, ReplicatedState.ACCESS_LEVEL, 10_000_000);
+      new TableId<>("promised", 28, FeatureLevel.ACCESS, 10_000_000);
 
   static long count(View view, NamespaceKey namespace) {
     PromisedRecord stored = view.table(TABLE).get(namespace);

@@ -21,7 +21,8 @@ final class RangeHistory {
     int kept = line.rangesKept();
     // A nearly full state keeps no longer history of a line than it has.
     if (kept >= RANGES_KEPT_MAX || (kept > 0 && transition.isNearlyFull())) {
-      Map.Entry<RangeKey, RangeRecord> oldest = firstRange(transition.view().ranges(), key);
+      Map.Entry<RangeKey, RangeRecord> oldest =
+          firstRange(transition.view().table(RangeRecord.TABLE), key);
       transition.delete(RangeRecord.TABLE, oldest.getKey(), oldest.getValue());
       kept--;
     }
@@ -36,14 +37,14 @@ final class RangeHistory {
     return kept + 1;
   }
 
-  static Outcome seal(Transition transition, Envelope envelope, Command.SealRange command) {
+  static Outcome seal(Transition transition, Envelope envelope, LineCommand.SealRange command) {
     if (command.namespaceNumber() < 1 || command.first() < 0) {
       return Rejected.of(
           RejectionReason.BAD_COMMAND, "no range can start at %d".formatted(command.first()));
     }
     LineKey line = new LineKey(envelope.tenant(), command.namespaceNumber(), command.label());
     RangeKey key = new RangeKey(line, command.first());
-    ReadableTable<RangeKey, RangeRecord> ranges = transition.view().ranges();
+    ReadableTable<RangeKey, RangeRecord> ranges = transition.view().table(RangeRecord.TABLE);
     RangeRecord range = ranges.get(key);
     if (range == null || !range.incarnation().equals(envelope.incarnation())) {
       return Rejected.of(
@@ -65,12 +66,12 @@ final class RangeHistory {
         RangeRecord.TABLE,
         key,
         new RangeRecord(range.end(), range.incarnation(), range.reservedMillis(), sealedEnd));
-    return new Outcome.RangeSealed();
+    return new LineOutcome.RangeSealed();
   }
 
   /** A range on record at or after the mark was given away by a later mark than the stored one. */
   static void requireNothingFrom(View view, LineKey line, long mark) {
-    view.ranges()
+    view.table(RangeRecord.TABLE)
         .scan(
             new RangeKey(line, mark),
             (key, range) -> {
@@ -86,7 +87,7 @@ final class RangeHistory {
   /** Whether any range of the line is on record. */
   static boolean isKept(View view, LineKey line) {
     boolean[] found = new boolean[1];
-    view.ranges()
+    view.table(RangeRecord.TABLE)
         .scan(
             new RangeKey(line, 0),
             (key, range) -> {

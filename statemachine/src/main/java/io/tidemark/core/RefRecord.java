@@ -16,7 +16,7 @@ public record RefRecord(
 
   /** Where these records are stored. */
   public static final TableId<RefKey, RefRecord> TABLE =
-      new TableId<>("refs", 22, ReplicatedState.ACCESS_LEVEL, 20_000_000);
+      new TableId<>("refs", 22, FeatureLevel.ACCESS, 20_000_000);
 
   /** The same number, of a document that nobody can name by it. */
   RefRecord withoutName() {

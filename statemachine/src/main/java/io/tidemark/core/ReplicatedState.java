@@ -3,7 +3,6 @@ package io.tidemark.core;
 import io.tidemark.core.Outcome.Rejected;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
 
 /**
  * The pure function at the heart of the cluster: {@code apply(tables, entry) -> replies}. What it
@@ -23,33 +22,6 @@ import java.util.SortedSet;
  * </ol>
  */
 public final class ReplicatedState {
-
-  /**
-   * The feature level at which every cluster begins, whatever version forms it: what the first
-   * release knew. It never changes, or two versions would replay one log to different states.
-   */
-  static final int GENESIS_FEATURE_LEVEL = 2;
-
-  /**
-   * The feature level of a restored cluster: a version that doesn't know {@link EpochFloor} must
-   * not apply its log.
-   */
-  static final int FLOOR_LEVEL = 3;
-
-  /** From which on a cluster knows keys and tenants. */
-  public static final int ACCESS_LEVEL = 5;
-
-  /** Enables the rules of the registry. Entries logged below it replay as they were decided. */
-  public static final int REGISTRY_LEVEL = 6;
-
-  /** The highest feature level that this version knows. */
-  public static final int FEATURE_LEVEL = REGISTRY_LEVEL;
-
-  /** How long before a period begins its values may be reserved. */
-  public static final long PERIOD_AHEAD_MILLIS_MAX = 60_000;
-
-  /** How far a window may run ahead of replicated time. */
-  public static final long WINDOW_AHEAD_MILLIS_MAX = 60_000;
 
   /** What becomes of one command. */
   @FunctionalInterface
@@ -82,7 +54,7 @@ public final class ReplicatedState {
    *     rises to one
    */
   public static List<Reply> apply(Tables tables, LogPosition position, Entry entry) {
-    return apply(tables, position, entry, ReplicatedState::decide);
+    return apply(tables, position, entry, Dispatcher::decide);
   }
 
   /** Applies one entry by other rules than its commands' own: by what tests make of those. */
@@ -98,7 +70,7 @@ public final class ReplicatedState {
         transition.takeBack();
       } else {
         if (transition.written() > written) {
-          EventRules.tell(transition, envelope, outcome);
+          CommandEvents.tell(transition, envelope, outcome);
         }
         transition.keep();
       }
@@ -132,19 +104,6 @@ public final class ReplicatedState {
     begin(tables, position).finish(position);
   }
 
-  /**
-   * The latest time that a majority of the voters' reported clocks has reached.
-   *
-   * @return Unix time in milliseconds; 0 if fewer than a majority have reported
-   */
-  static long majorityTimeMillis(SortedSet<NodeName> voters, Iterable<Long> reportedMillis) {
-    List<Long> latestFirst = new ArrayList<>();
-    reportedMillis.forEach(latestFirst::add);
-    latestFirst.sort((a, b) -> Long.compare(b, a));
-    int majority = voters.size() / 2 + 1;
-    return latestFirst.size() < majority ? 0 : latestFirst.get(majority - 1);
-  }
-
   private static Transition begin(Tables tables, LogPosition position) {
     ClusterRecord cluster = tables.cluster();
     if (position.index() <= cluster.applied().index()
@@ -153,52 +112,9 @@ public final class ReplicatedState {
           "log entry %s is not after the last applied one, %s"
               .formatted(position, cluster.applied()));
     }
-    if (cluster.featureLevel() > FEATURE_LEVEL) {
+    if (cluster.featureLevel() > FeatureLevel.LATEST) {
       throw new LaterLevelException(cluster.featureLevel());
     }
     return new Transition(cluster, tables);
-  }
-
-  static Outcome decide(Transition transition, Envelope envelope) {
-    int needed = Math.max(envelope.featureLevel(), envelope.command().featureLevel());
-    if (needed > transition.featureLevel() || envelope.command() instanceof Command.Unrecognized) {
-      return Rejected.of(
-          RejectionReason.UNKNOWN_FEATURE,
-          "the command needs feature level %d, the cluster is at %d; upgrade every member first"
-              .formatted(needed, transition.featureLevel()));
-    }
-    boolean registers = envelope.command() instanceof Command.RegisterIncarnation;
-    if (!transition.admits(envelope.proposer())) {
-      return IncarnationRules.notAMember(transition, envelope);
-    }
-    if (!registers && !transition.isCurrent(envelope)) {
-      return IncarnationRules.superseded(transition, envelope);
-    }
-    transition.reportClock(envelope.proposer(), envelope.clockMillis());
-    return switch (envelope.command()) {
-      case Command.RegisterIncarnation c -> IncarnationRules.register(transition, envelope, c);
-      case Command.ReportClock ignored -> {
-        TransactionEnds.endOver(transition, TransactionEnds.COUNT_BY_CLOCK_MAX);
-        EventRules.endMinutes(transition, EventRules.MINUTES_BY_CLOCK_MAX);
-        EventChain.forgetSome(transition, EventChain.FORGOTTEN_BY_CLOCK_MAX);
-        transition.answers().forget(OnceRules.FORGOTTEN_BY_CLOCK_MIN);
-        yield new Outcome.ClockReported();
-      }
-      case Command.ReserveRange c -> LineRules.reserve(transition, envelope, c);
-      case Command.SealRange c -> RangeHistory.seal(transition, envelope, c);
-      case Command.RaiseHighWaterMark c -> LineRules.raise(transition, envelope, c);
-      case Command.ExtendWindow c -> WindowRules.extend(transition, envelope, c);
-      case Command.ClaimWorker c -> WindowRules.claim(transition, envelope, c);
-      case Command.ReleaseWorker c -> WindowRules.release(transition, envelope, c);
-      case Command.PutNamespace c -> NamespaceRules.put(transition, envelope, c);
-      case Command.DeleteNamespace c -> NamespaceRules.delete(transition, envelope, c);
-      case AccessCommand c -> AccessRules.decide(transition, envelope, c);
-      case OnceCommand c -> OnceRules.decide(transition, envelope, c);
-      case TransactionCommand c -> TransactionRules.decide(transition, envelope, c);
-      case LeaseCommand c -> LeaseRules.decide(transition, envelope, c);
-      case EventCommand c -> EventRules.decide(transition, envelope, c);
-      case CompensationCommand c -> CompensationRules.decide(transition, envelope, c);
-      case Command.Unrecognized c -> throw new BrokenInvariantException("unreachable: " + c);
-    };
   }
 }

@@ -12,5 +12,5 @@ public record ReservedRecord(NamespaceName namespace, long first, long last, lon
 
   /** Where these records are stored. */
   public static final TableId<ReservedKey, ReservedRecord> TABLE =
-      new TableId<>("reserved", 42, ReplicatedState.ACCESS_LEVEL, 10_000_000);
+      new TableId<>("reserved", 42, FeatureLevel.ACCESS, 10_000_000);
 }

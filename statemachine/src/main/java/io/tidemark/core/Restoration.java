@@ -97,9 +97,9 @@ public record Restoration(
 
   /** Why the backup can't be restored within these bounds, with the way out; null if it can. */
   public @Nullable String refusal(ClusterRecord backup) {
-    if (backup.featureLevel() > ReplicatedState.FEATURE_LEVEL) {
+    if (backup.featureLevel() > FeatureLevel.LATEST) {
       return "the backup is at feature level %d, this version knows %d; restore it with a later version"
-          .formatted(backup.featureLevel(), ReplicatedState.FEATURE_LEVEL);
+          .formatted(backup.featureLevel(), FeatureLevel.LATEST);
     }
     if (!canBeRestored(backup)) {
       return "the backup was taken before its cluster had served anything; form a new cluster, or"
@@ -149,7 +149,7 @@ public record Restoration(
     return new ClusterRecord(
         clusterId,
         backup.epoch() + 1,
-        Math.max(backup.featureLevel(), ReplicatedState.FLOOR_LEVEL),
+        Math.max(backup.featureLevel(), FeatureLevel.FLOOR),
         BEGIN,
         backup.replicatedTimeMillis(),
         backup.nextIncarnation() + incarnationsMax,
@@ -173,8 +173,7 @@ public record Restoration(
   public long floorMillis(ClusterRecord backup) {
     return Math.max(restoredMillis, backup.replicatedTimeMillis())
         + clockErrorMillisMax
-        + Math.max(
-            ReplicatedState.WINDOW_AHEAD_MILLIS_MAX, ReplicatedState.PERIOD_AHEAD_MILLIS_MAX);
+        + Math.max(WindowCommand.WINDOW_AHEAD_MILLIS_MAX, LineCommand.PERIOD_AHEAD_MILLIS_MAX);
   }
 
   private void raiseLines(Tables tables) {
@@ -190,7 +189,7 @@ public record Restoration(
         }
         LineRecord raised = raised(line.getValue(), rule);
         explain(tables, last, line.getValue().highWaterMark(), raised.highWaterMark());
-        tables.lines().put(last, raised);
+        tables.table(LineRecord.TABLE).put(last, raised);
       }
       some = linesAfter(tables, last);
     }
@@ -199,7 +198,7 @@ public record Restoration(
   /** The time of what the restore records: from level 6 on, the same as in its event. */
   private long recordedMillis(Tables tables) {
     ClusterRecord backup = tables.cluster();
-    return backup.featureLevel() >= ReplicatedState.REGISTRY_LEVEL
+    return backup.featureLevel() >= FeatureLevel.REGISTRY
         ? Math.max(restoredMillis, EventHead.of(tables).timeMillis())
         : backup.replicatedTimeMillis();
   }
@@ -234,14 +233,16 @@ public record Restoration(
   private long freezeSequences(Tables tables, EpochFloor floor) {
     long begun = 0;
     for (NamespaceRecord namespace : unusedSequences(tables)) {
-      tables.namespaces().put(namespace.key(), namespace.restored());
+      tables.table(NamespaceRecord.TABLE).put(namespace.key(), namespace.restored());
       SequenceRule rule = namespace.rule().sequence();
       LineKey line = new LineKey(namespace.tenant(), namespace.number(), PeriodLabel.NONE);
-      if (rule != null && rule.reset() == Reset.NONE && tables.lines().get(line) == null) {
-        long first = floor.firstValueOf(rule, PeriodLabel.NONE, TimeWindow.EMPTY);
+      if (rule != null
+          && rule.reset() == Reset.NONE
+          && tables.table(LineRecord.TABLE).get(line) == null) {
+        long first = LineStarts.firstValueOf(floor, rule, PeriodLabel.NONE, TimeWindow.EMPTY);
         explain(tables, line, rule.start(), first);
         tables
-            .lines()
+            .table(LineRecord.TABLE)
             .put(line, new LineRecord(first, 0, 0, 0, IncarnationNumber.NONE, TimeWindow.EMPTY));
         begun++;
       }
@@ -253,7 +254,7 @@ public record Restoration(
   private static List<NamespaceRecord> unusedSequences(Tables tables) {
     List<NamespaceRecord> unused = new ArrayList<>();
     tables
-        .namespaces()
+        .table(NamespaceRecord.TABLE)
         .scanAll(
             (key, namespace) ->
                 (namespace.isFrozen() && !namespace.neverIssued()) || unused.add(namespace));
@@ -264,7 +265,7 @@ public record Restoration(
   private static Map<Long, SequenceRule> rules(Tables tables) {
     Map<Long, SequenceRule> rules = new HashMap<>();
     tables
-        .namespaces()
+        .table(NamespaceRecord.TABLE)
         .scanAll(
             (key, namespace) -> {
               SequenceRule rule = namespace.rule().sequence();
@@ -280,7 +281,7 @@ public record Restoration(
   private static Map<LineKey, LineRecord> linesAfter(Tables tables, @Nullable LineKey last) {
     SortedMap<LineKey, LineRecord> lines = new TreeMap<>();
     tables
-        .lines()
+        .table(LineRecord.TABLE)
         .scan(
             last == null ? new LineKey(LOWEST_TENANT, 1, PeriodLabel.NONE) : last,
             (key, line) -> {

@@ -170,7 +170,7 @@ public record SequenceRule(
   /** The lowest feature level of a cluster whose members all know the rule. */
   int featureLevel() {
     if (mode == SequenceMode.GAPLESS) {
-      return ReplicatedState.ACCESS_LEVEL;
+      return FeatureLevel.ACCESS;
     }
     if (reset == Reset.QUARTERLY
         || !yearStart.isJanuary1()

@@ -15,7 +15,7 @@ public record SigningKeyRecord(
 
   /** Where these records are stored. */
   public static final TableId<KeyId, SigningKeyRecord> TABLE =
-      new TableId<>("signing_keys", 10, ReplicatedState.ACCESS_LEVEL, 10_000);
+      new TableId<>("signing_keys", 10, FeatureLevel.ACCESS, 10_000);
 
   /** The longest that a token can be made to count. */
   public static final long TOKEN_MILLIS_MAX = 24 * 3_600_000L;

@@ -13,29 +13,4 @@ public interface Tables extends View {
 
   @Override
   <K extends Comparable<? super K>, V> Table<K, V> table(TableId<K, V> id);
-
-  @Override
-  default Table<NamespaceKey, NamespaceRecord> namespaces() {
-    return table(NamespaceRecord.TABLE);
-  }
-
-  @Override
-  default Table<LineKey, LineRecord> lines() {
-    return table(LineRecord.TABLE);
-  }
-
-  @Override
-  default Table<RangeKey, RangeRecord> ranges() {
-    return table(RangeRecord.TABLE);
-  }
-
-  @Override
-  default Table<IncarnationNumber, IncarnationRecord> incarnations() {
-    return table(IncarnationRecord.TABLE);
-  }
-
-  @Override
-  default Table<WorkerKey, WorkerRecord> workers() {
-    return table(WorkerRecord.TABLE);
-  }
 }

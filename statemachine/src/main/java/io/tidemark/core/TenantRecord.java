@@ -15,7 +15,7 @@ public record TenantRecord(
 
   /** Where these records are stored. */
   public static final TableId<TenantId, TenantRecord> TABLE =
-      new TableId<>("tenants", 9, ReplicatedState.ACCESS_LEVEL, 10_000);
+      new TableId<>("tenants", 9, FeatureLevel.ACCESS, 10_000);
 
   /** The tenant that exists from the start, as long as nothing was changed about it. */
   public static final TenantRecord BEGINNING =

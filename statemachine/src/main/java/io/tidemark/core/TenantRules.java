@@ -54,7 +54,7 @@ final class TenantRules {
     }
     TenantRecord stored = TenantRecord.of(transition.view(), command.tenant());
     if (stored == null) {
-      return unknown(command.tenant());
+      return AccessRules.unknownTenant(command.tenant());
     }
     if (command.tenant().equals(TenantId.DEFAULT)) {
       return inUse("tenant default can't be deleted");
@@ -87,7 +87,7 @@ final class TenantRules {
       Transition transition, Envelope envelope, AccessCommand.TakeAllowance command) {
     TenantRecord tenant = TenantRecord.of(transition.view(), envelope.tenant());
     if (tenant == null) {
-      return unknown(envelope.tenant());
+      return AccessRules.unknownTenant(envelope.tenant());
     }
     if (command.countMin() < 1 || command.countWanted() < command.countMin()) {
       return Rejected.of(RejectionReason.BAD_COMMAND, "a share has at least one ID");
@@ -105,39 +105,6 @@ final class TenantRules {
     long count = Math.min(most - taken, command.countWanted());
     transition.put(TenantRecord.TABLE, tenant.name(), tenant.withTaken(today, taken + count));
     return new AccessOutcome.AllowanceTaken(today, count);
-  }
-
-  /** Why the tenant may have no further namespace; null if it may. */
-  static @Nullable Rejected noMoreNamespaces(Transition transition, TenantId name) {
-    TenantRecord tenant = TenantRecord.of(transition.view(), name);
-    if (tenant == null) {
-      return unknown(name); // Deleted while the command was on its way.
-    }
-    long most = tenant.limits().namespaces();
-    if (most == 0 || countNamespaces(transition, name, most) < most) {
-      return null;
-    }
-    return Rejected.of(
-        RejectionReason.LIMIT_REACHED,
-        "tenant %s has %d namespaces, deleted ones included, which is its limit"
-            .formatted(name, most));
-  }
-
-  static Rejected unknown(TenantId name) {
-    return Rejected.of(
-        RejectionReason.TENANT_NOT_FOUND, "tenant %s does not exist".formatted(name));
-  }
-
-  private static long countNamespaces(Transition transition, TenantId tenant, long enough) {
-    long[] count = new long[1];
-    transition
-        .view()
-        .table(NamespaceRecord.TABLE)
-        .scanGroup(
-            NamespaceKey.first(tenant),
-            key -> key.tenant().equals(tenant),
-            (key, namespace) -> ++count[0] < enough);
-    return count[0];
   }
 
   private static @Nullable NamespaceName anyNamespace(Transition transition, TenantId tenant) {

@@ -20,12 +20,12 @@ public record TokenIssuerRecord(
 
   /** Where these records are stored. */
   public static final TableId<IssuerName, TokenIssuerRecord> TABLE =
-      new TableId<>("token_issuers", 11, ReplicatedState.ACCESS_LEVEL, 100);
+      new TableId<>("token_issuers", 11, FeatureLevel.ACCESS, 100);
 
   /** The most keys of an issuer. */
   public static final int KEYS_MAX = 100;
 
-  /** The most keys of an issuer below {@link ReplicatedState#REGISTRY_LEVEL}. */
+  /** The most keys of an issuer below {@link FeatureLevel#REGISTRY}. */
   private static final int LEVEL_5_KEYS_MAX = 16;
 
   /** The most characters of a key. */
@@ -40,14 +40,12 @@ public record TokenIssuerRecord(
 
   /** The most keys of an issuer in a cluster at this feature level. */
   public static int keysMax(int featureLevel) {
-    return featureLevel < ReplicatedState.REGISTRY_LEVEL ? LEVEL_5_KEYS_MAX : KEYS_MAX;
+    return featureLevel < FeatureLevel.REGISTRY ? LEVEL_5_KEYS_MAX : KEYS_MAX;
   }
 
   /** The lowest feature level that stores so many keys. */
   static int featureLevel(List<String> keys) {
-    return keys.size() > LEVEL_5_KEYS_MAX
-        ? ReplicatedState.REGISTRY_LEVEL
-        : ReplicatedState.ACCESS_LEVEL;
+    return keys.size() > LEVEL_5_KEYS_MAX ? FeatureLevel.REGISTRY : FeatureLevel.ACCESS;
   }
 
   static boolean areValid(List<String> keys) {

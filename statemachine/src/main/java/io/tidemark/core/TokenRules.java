@@ -59,14 +59,14 @@ final class TokenRules {
       return Rejected.of(RejectionReason.BAD_COMMAND, "a field of the issuer is out of bounds");
     }
     if (TenantRecord.of(transition.view(), envelope.tenant()) == null) {
-      return TenantRules.unknown(envelope.tenant());
+      return AccessRules.unknownTenant(envelope.tenant());
     }
     Rejected misplaced =
         ClusterRoles.refusal(transition, envelope.tenant(), command.trusted().grants());
     if (misplaced != null) {
       return misplaced;
     }
-    if (transition.featureLevel() >= ReplicatedState.REGISTRY_LEVEL) {
+    if (transition.featureLevel() >= FeatureLevel.REGISTRY) {
       List<TokenIssuerRecord> all = new ArrayList<>();
       transition.view().table(TokenIssuerRecord.TABLE).scanAll((name, issuer) -> all.add(issuer));
       Rejected overlap = IssuerOverlaps.refusal(command.name(), command.trusted(), all);

@@ -34,13 +34,13 @@ public final class TransactionAttempts {
   static long openedMillis(Transition transition, @Nullable TransactionRecord former) {
     long now = transition.replicatedTimeMillis();
     // Below level 6 that follows from replicated time: the previous attempt had to expire first.
-    return former == null || transition.featureLevel() < ReplicatedState.REGISTRY_LEVEL
+    return former == null || transition.featureLevel() < FeatureLevel.REGISTRY
         ? now
         : Math.max(now, former.attempt() + 1);
   }
 
   /** The feature level of a command that names this attempt. */
   static int featureLevel(long attempt) {
-    return attempt == NONE ? ReplicatedState.ACCESS_LEVEL : ReplicatedState.REGISTRY_LEVEL;
+    return attempt == NONE ? FeatureLevel.ACCESS : FeatureLevel.REGISTRY;
   }
 }

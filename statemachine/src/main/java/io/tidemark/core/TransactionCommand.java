@@ -122,9 +122,7 @@ public sealed interface TransactionCommand extends Command {
 
     @Override
     public int featureLevel() {
-      return scope.isStated()
-          ? ReplicatedState.REGISTRY_LEVEL
-          : TransactionAttempts.featureLevel(attempt);
+      return scope.isStated() ? FeatureLevel.REGISTRY : TransactionAttempts.featureLevel(attempt);
     }
   }
 

@@ -77,14 +77,14 @@ final class TransactionEnds {
   private static TransactionRecord expire(
       Transition transition, TransactionKey key, TransactionRecord known) {
     release(transition, key, known, GapRecord.Cause.EXPIRED, "", "");
-    EventRules.expired(transition, key);
+    recordExpiry(transition, key);
     return replace(transition, key, known, TransactionState.EXPIRED, known.items(), "", known.by());
   }
 
   /** Keeps a transaction whose steps are not undone yet for another while. */
   private static void forgetUnlessNeeded(
       Transition transition, TransactionKey key, TransactionRecord known) {
-    if (CompensationRules.isUnfinished(transition, key.tenant(), known)) {
+    if (CompensationRules.isUnfinished(transition, key.tenant(), known.saga())) {
       transition.delete(TransactionDeadline.TABLE, known.deadline(key.tenant()), OneRow.KEY);
       put(
           transition,
@@ -103,7 +103,7 @@ final class TransactionEnds {
         GapRules.forget(transition, key, item);
       }
     }
-    CompensationRules.forget(transition, key.tenant(), known);
+    CompensationRules.forget(transition, key.tenant(), known.saga());
     transition.delete(TransactionDeadline.TABLE, known.deadline(key.tenant()), OneRow.KEY);
     transition.delete(TransactionRecord.TABLE, key, known);
   }
@@ -134,7 +134,7 @@ final class TransactionEnds {
       List<TransactionItem> items,
       String reason,
       String by) {
-    CompensationRules.transactionEnded(transition, key.tenant(), known, as);
+    TransactionCompensations.transactionEnded(transition, key.tenant(), known, as);
     TransactionRecord next =
         new TransactionRecord(
             known.id(),
@@ -155,5 +155,15 @@ final class TransactionEnds {
   static void put(Transition transition, TransactionKey key, TransactionRecord record) {
     transition.put(TransactionRecord.TABLE, key, record);
     transition.put(TransactionDeadline.TABLE, record.deadline(key.tenant()), OneRow.KEY);
+  }
+
+  /** Tells that nobody ended a transaction in time. */
+  private static void recordExpiry(Transition transition, TransactionKey key) {
+    EventChain.add(
+        transition,
+        EventRules.ofCluster(transition, key.tenant()),
+        "transaction.expired",
+        key.id(),
+        new EventText());
   }
 }

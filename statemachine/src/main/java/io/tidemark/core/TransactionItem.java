@@ -49,7 +49,7 @@ public record TransactionItem(
     return new RangeKey(line(tenant), range.valueAt(count - 1L));
   }
 
-  TransactionItem numbered(Outcome.RangeReserved reserved, long epochNow) {
+  TransactionItem numbered(LineOutcome.RangeReserved reserved, long epochNow) {
     return new TransactionItem(
         namespace,
         namespaceNumber,

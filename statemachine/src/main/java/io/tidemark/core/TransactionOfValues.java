@@ -13,7 +13,7 @@ public record TransactionOfValues(long first, String transaction) {
 
   /** Where these records are stored. */
   public static final TableId<RangeKey, TransactionOfValues> TABLE =
-      new TableId<>("transactions_by_value", 29, ReplicatedState.ACCESS_LEVEL, 20_000_000);
+      new TableId<>("transactions_by_value", 29, FeatureLevel.ACCESS, 20_000_000);
 
   /** The transaction that a value is a number of; null if none is known. */
   public static @Nullable TransactionRecord of(View view, LineKey line, long value) {

@@ -69,7 +69,7 @@ final class TransactionRules {
       TransactionKey key,
       @Nullable TransactionRecord former,
       TransactionCommand.Reserve command) {
-    if (former != null && CompensationRules.isUnfinished(transition, key.tenant(), former)) {
+    if (former != null && CompensationRules.isUnfinished(transition, key.tenant(), former.saga())) {
       return Rejected.of(
           RejectionReason.TRANSACTION_ENDED,
           "the steps of transaction %s are still being undone; ask again once its compensations are done or dismissed, or take another id"
@@ -94,7 +94,7 @@ final class TransactionRules {
         Outcome outcome =
             LineRules.reserveForOne(
                 transition, envelope, reservation(namespace, wanted.count(), wanted.place()));
-        if (!(outcome instanceof Outcome.RangeReserved reserved)) {
+        if (!(outcome instanceof LineOutcome.RangeReserved reserved)) {
           return outcome;
         }
         item = number(transition, key, item, reserved);
@@ -120,7 +120,7 @@ final class TransactionRules {
             envelope.principal());
     int step = 1;
     for (Compensation call : command.compensations()) {
-      opened = CompensationRules.add(transition, key, opened, call, step++);
+      opened = TransactionCompensations.add(transition, key, opened, call, step++);
     }
     TransactionEnds.put(transition, key, opened);
     return new TransactionOutcome.Stands(opened, false);
@@ -148,9 +148,9 @@ final class TransactionRules {
         : CompensationRules.refusal(transition, key.tenant(), command.compensations(), 0);
   }
 
-  private static Command.ReserveRange reservation(
+  private static LineCommand.ReserveRange reservation(
       NamespaceRecord namespace, int count, Place place) {
-    return new Command.ReserveRange(
+    return new LineCommand.ReserveRange(
         namespace.name(), namespace.generation(), place.label(), count, count, place.window());
   }
 
@@ -202,7 +202,7 @@ final class TransactionRules {
         continue;
       }
       Outcome outcome = keep(transition, envelope, known, item, places.get(i));
-      if (!(outcome instanceof Outcome.RangeReserved reserved)) {
+      if (!(outcome instanceof LineOutcome.RangeReserved reserved)) {
         return outcome;
       }
       items.add(number(transition, key, item, reserved));
@@ -233,7 +233,7 @@ final class TransactionRules {
       Transition transition,
       TransactionKey key,
       TransactionItem item,
-      Outcome.RangeReserved reserved) {
+      LineOutcome.RangeReserved reserved) {
     TransactionItem numbered = item.numbered(reserved, transition.cluster().epoch());
     transition.put(
         TransactionOfValues.TABLE,
@@ -315,7 +315,8 @@ final class TransactionRules {
           "transaction %s exists already, with other numbers or another ref".formatted(known.id()));
     }
     // Others may have been added since. How to undo what is committed is forgotten.
-    List<Compensation> calls = CompensationRules.callsOf(transition.view(), key.tenant(), known);
+    List<Compensation> calls =
+        CompensationRules.callsOf(transition.view(), key.tenant(), known.saga());
     return !known.isUndecided() || new HashSet<>(calls).containsAll(command.compensations())
         ? new TransactionOutcome.Stands(known, true)
         : Rejected.of(

@@ -1,7 +1,9 @@
 package io.tidemark.core;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -134,12 +136,10 @@ final class Transition {
 
   /**
    * The time to record for a command in events and compensations. From {@link
-   * ReplicatedState#REGISTRY_LEVEL} on it is replicated time, as in all other records.
+   * FeatureLevel#REGISTRY} on it is replicated time, as in all other records.
    */
   long recordedMillis(Envelope envelope) {
-    return featureLevel >= ReplicatedState.REGISTRY_LEVEL
-        ? replicatedTimeMillis
-        : soonMillis(envelope);
+    return featureLevel >= FeatureLevel.REGISTRY ? replicatedTimeMillis : soonMillis(envelope);
   }
 
   boolean isCurrent(Envelope envelope) {
@@ -235,10 +235,10 @@ final class Transition {
       // The commands of an entry carry the same clock.
       if (!timed || known == null || known != millis) {
         timed = true;
-        reached = ReplicatedState.majorityTimeMillis(voters(), clockMillis.values());
+        reached = majorityTimeMillis(voters(), clockMillis.values());
       }
     }
-    if (!carriedClocks.isEmpty() && featureLevel >= ReplicatedState.REGISTRY_LEVEL) {
+    if (!carriedClocks.isEmpty() && featureLevel >= FeatureLevel.REGISTRY) {
       ClockReadings readings = new ClockReadings(voters(), node, millis, carriedClocks);
       carriedClocks = Map.of();
       reached = Math.max(reached, readings.majorityMillis());
@@ -365,5 +365,19 @@ final class Transition {
             before.lineage(),
             before.floor()),
         servedMillis());
+  }
+
+  /**
+   * The latest time that a majority of the voters' reported clocks has reached.
+   *
+   * @return Unix time in milliseconds; 0 if fewer than a majority have reported
+   */
+  private static long majorityTimeMillis(
+      SortedSet<NodeName> voters, Iterable<Long> reportedMillis) {
+    List<Long> latestFirst = new ArrayList<>();
+    reportedMillis.forEach(latestFirst::add);
+    latestFirst.sort((a, b) -> Long.compare(b, a));
+    int majority = voters.size() / 2 + 1;
+    return latestFirst.size() < majority ? 0 : latestFirst.get(majority - 1);
   }
 }

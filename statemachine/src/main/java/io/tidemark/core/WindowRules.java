@@ -9,7 +9,8 @@ final class WindowRules {
 
   private WindowRules() {}
 
-  static Outcome extend(Transition transition, Envelope envelope, Command.ExtendWindow command) {
+  static Outcome extend(
+      Transition transition, Envelope envelope, WindowCommand.ExtendWindow command) {
     return switch (command.owner()) {
       case WindowOwner.TimeLine(IncarnationNumber incarnation) ->
           extendTimeLine(transition, envelope, command, incarnation);
@@ -21,17 +22,17 @@ final class WindowRules {
   private static Outcome extendTimeLine(
       Transition transition,
       Envelope envelope,
-      Command.ExtendWindow command,
+      WindowCommand.ExtendWindow command,
       IncarnationNumber number) {
     ReadableTable<IncarnationNumber, IncarnationRecord> incarnations =
-        transition.view().incarnations();
+        transition.view().table(IncarnationRecord.TABLE);
     IncarnationRecord incarnation = incarnations.get(number);
     if (incarnation == null || !number.equals(envelope.incarnation())) {
       return notOwner("the time line of incarnation " + number, envelope);
     }
     Outcome outcome =
         grant(transition, envelope, command, incarnation.window(), incarnation.windowNonce());
-    if (outcome instanceof Outcome.WindowExtended(TimeWindow window)) {
+    if (outcome instanceof WindowOutcome.WindowExtended(TimeWindow window)) {
       transition.put(
           IncarnationRecord.TABLE, number, incarnation.withWindow(window, envelope.nonce()));
     }
@@ -39,8 +40,8 @@ final class WindowRules {
   }
 
   private static Outcome extendWorker(
-      Transition transition, Envelope envelope, Command.ExtendWindow command, WorkerKey key) {
-    ReadableTable<WorkerKey, WorkerRecord> workers = transition.view().workers();
+      Transition transition, Envelope envelope, WindowCommand.ExtendWindow command, WorkerKey key) {
+    ReadableTable<WorkerKey, WorkerRecord> workers = transition.view().table(WorkerRecord.TABLE);
     WorkerRecord worker = workers.get(key);
     if (worker == null || !worker.owner().equals(envelope.incarnation())) {
       return notOwner("worker " + key.number(), envelope);
@@ -49,7 +50,7 @@ final class WindowRules {
       return claimedSince(key);
     }
     Outcome outcome = grant(transition, envelope, command, worker.window(), worker.windowNonce());
-    if (outcome instanceof Outcome.WindowExtended(TimeWindow window)) {
+    if (outcome instanceof WindowOutcome.WindowExtended(TimeWindow window)) {
       transition.put(
           WorkerRecord.TABLE,
           key,
@@ -62,11 +63,11 @@ final class WindowRules {
   private static Outcome grant(
       Transition transition,
       Envelope envelope,
-      Command.ExtendWindow command,
+      WindowCommand.ExtendWindow command,
       TimeWindow last,
       long lastNonce) {
     if (lastNonce == envelope.nonce() && last.endMillis() == command.newEndMillis()) {
-      return new Outcome.WindowExtended(last);
+      return new WindowOutcome.WindowExtended(last);
     }
     if (last.endMillis() != command.expectedEndMillis()) {
       return Rejected.of(
@@ -77,14 +78,15 @@ final class WindowRules {
     TimeWindow next = windowOrNull(transition, last.endMillis(), command.newEndMillis(), 1);
     return next == null
         ? clockOutOfBounds(transition, envelope, command.newEndMillis())
-        : new Outcome.WindowExtended(next);
+        : new WindowOutcome.WindowExtended(next);
   }
 
   /**
    * A number passes on only with a window that starts on the coarsest unit at or after the old end.
    */
-  static Outcome claim(Transition transition, Envelope envelope, Command.ClaimWorker command) {
-    ReadableTable<WorkerKey, WorkerRecord> workers = transition.view().workers();
+  static Outcome claim(
+      Transition transition, Envelope envelope, WindowCommand.ClaimWorker command) {
+    ReadableTable<WorkerKey, WorkerRecord> workers = transition.view().table(WorkerRecord.TABLE);
     WorkerClass workerClass = command.workerClass();
     long now = transition.replicatedTimeMillis();
     WorkerChoice choice = new WorkerChoice(envelope, now);
@@ -97,7 +99,7 @@ final class WindowRules {
       WorkerRecord worker = workers.get(owned);
       if (worker != null) {
         transition.put(WorkerRecord.TABLE, owned, worker.claimedAgain(envelope.nonce()));
-        return new Outcome.WorkerClaimed(owned, worker.window());
+        return new WindowOutcome.WorkerClaimed(owned, worker.window());
       }
     }
     WorkerKey key = choice.best(workerClass);
@@ -127,11 +129,12 @@ final class WindowRules {
         WorkerRecord.TABLE,
         key,
         new WorkerRecord(envelope.incarnation(), envelope.proposer(), window, envelope.nonce()));
-    return new Outcome.WorkerClaimed(key, window);
+    return new WindowOutcome.WorkerClaimed(key, window);
   }
 
-  static Outcome release(Transition transition, Envelope envelope, Command.ReleaseWorker command) {
-    ReadableTable<WorkerKey, WorkerRecord> workers = transition.view().workers();
+  static Outcome release(
+      Transition transition, Envelope envelope, WindowCommand.ReleaseWorker command) {
+    ReadableTable<WorkerKey, WorkerRecord> workers = transition.view().table(WorkerRecord.TABLE);
     WorkerRecord worker = workers.get(command.worker());
     if (worker == null || !worker.owner().equals(envelope.incarnation())) {
       return notOwner("worker " + command.worker().number(), envelope);
@@ -152,7 +155,7 @@ final class WindowRules {
         WorkerRecord.TABLE,
         command.worker(),
         new WorkerRecord(IncarnationNumber.NONE, worker.node(), used, 0));
-    return new Outcome.WorkerReleased();
+    return new WindowOutcome.WorkerReleased();
   }
 
   /**
@@ -165,7 +168,7 @@ final class WindowRules {
       Transition transition, long lastEndMillis, long endMillis, int unitMillis) {
     long now = transition.replicatedTimeMillis();
     long start = roundUp(Math.max(lastEndMillis, now), unitMillis);
-    long latest = now + ReplicatedState.WINDOW_AHEAD_MILLIS_MAX;
+    long latest = now + WindowCommand.WINDOW_AHEAD_MILLIS_MAX;
     return now == 0 || endMillis > latest || endMillis <= start
         ? null
         : new TimeWindow(start, endMillis);
@@ -218,7 +221,7 @@ final class WindowRules {
                 .formatted(
                     envelope.proposer(),
                     at(endMillis),
-                    ReplicatedState.WINDOW_AHEAD_MILLIS_MAX / 1_000,
+                    WindowCommand.WINDOW_AHEAD_MILLIS_MAX / 1_000,
                     at(now),
                     at(envelope.clockMillis()));
     return Rejected.of(RejectionReason.CLOCK_OUT_OF_BOUNDS, detail);

@@ -5,11 +5,15 @@ import io.tidemark.core.ClusterSecret;
 import io.tidemark.core.Command;
 import io.tidemark.core.CompensationCommand;
 import io.tidemark.core.EventCommand;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.LeaseCommand;
+import io.tidemark.core.LineCommand;
+import io.tidemark.core.NamespaceCommand;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.OnceCommand;
 import io.tidemark.core.PeriodLabel;
 import io.tidemark.core.TransactionCommand;
+import io.tidemark.core.WindowCommand;
 
 /** Encodes a command as an array of its type name and its fields, in fixed order. */
 final class CommandEncoding {
@@ -18,7 +22,7 @@ final class CommandEncoding {
 
   static void write(CborWriter out, Command command) {
     switch (command) {
-      case Command.RegisterIncarnation c -> {
+      case IncarnationCommand.RegisterIncarnation c -> {
         ClusterSecret offer = c.offer();
         boolean appended = offer != null || c.knownLevel() > 1;
         out.array(appended ? 4 : 2).text("register").text(c.processNonce());
@@ -26,8 +30,8 @@ final class CommandEncoding {
           (offer == null ? out.nothing() : out.text(offer.hex())).number(c.knownLevel());
         }
       }
-      case Command.ReportClock ignored -> out.array(1).text("clock");
-      case Command.ReserveRange c ->
+      case IncarnationCommand.ReportClock ignored -> out.array(1).text("clock");
+      case LineCommand.ReserveRange c ->
           out.array(6 + (c.late() ? 2 : ValueEncoding.periodItems(c.period())))
               .text("reserve")
               .text(c.namespace().value())
@@ -36,23 +40,23 @@ final class CommandEncoding {
               .number(c.countMin())
               .number(c.countWanted())
               .item(c, CommandEncoding::writePeriod);
-      case Command.ExtendWindow c ->
+      case WindowCommand.ExtendWindow c ->
           out.array(4)
               .text("extend")
               .item(c.owner(), ValueEncoding::writeOwner)
               .number(c.expectedEndMillis())
               .number(c.newEndMillis());
-      case Command.ClaimWorker c ->
+      case WindowCommand.ClaimWorker c ->
           out.array(3)
               .text("claim")
               .item(c.workerClass(), ValueEncoding::writeWorkerClass)
               .number(c.windowEndMillis());
-      case Command.ReleaseWorker c ->
+      case WindowCommand.ReleaseWorker c ->
           out.array(3)
               .text("release")
               .item(c.worker(), ValueEncoding::writeWorker)
               .number(c.usedUntilMillis());
-      case Command.PutNamespace c -> {
+      case NamespaceCommand.PutNamespace c -> {
         out.array(c.neverIssued() ? 5 : 4)
             .text("put")
             .text(c.namespace().value())
@@ -62,19 +66,19 @@ final class CommandEncoding {
           out.flag(true);
         }
       }
-      case Command.DeleteNamespace c ->
+      case NamespaceCommand.DeleteNamespace c ->
           out.array(3)
               .text("delete")
               .text(c.namespace().value())
               .item(c.precondition(), ValueEncoding::writePrecondition);
-      case Command.SealRange c ->
+      case LineCommand.SealRange c ->
           out.array(5)
               .text("seal")
               .number(c.namespaceNumber())
               .text(c.label().value())
               .number(c.first())
               .number(c.usedEnd());
-      case Command.RaiseHighWaterMark c ->
+      case LineCommand.RaiseHighWaterMark c ->
           out.array(4 + ValueEncoding.periodItems(c.period()))
               .text("raise")
               .text(c.namespace().value())
@@ -90,12 +94,14 @@ final class CommandEncoding {
       case Command.Unrecognized c ->
           throw new IllegalArgumentException(
               "a command of the unknown type '%s' can't be written".formatted(c.type()));
+      default ->
+          throw new IllegalArgumentException("no encoding for " + command.getClass().getName());
     }
     out.end();
   }
 
   /** Appends a flag after the period only for a late reservation, so others keep their encoding. */
-  private static void writePeriod(CborWriter out, Command.ReserveRange command) {
+  private static void writePeriod(CborWriter out, LineCommand.ReserveRange command) {
     if (command.late()) {
       ValueEncoding.writeWindow(out, command.period());
       out.flag(true);
@@ -110,13 +116,13 @@ final class CommandEncoding {
     Command command =
         switch (type) {
           case "register" ->
-              new Command.RegisterIncarnation(
+              new IncarnationCommand.RegisterIncarnation(
                   in.text(),
                   in.hasMore() ? in.optional(s -> new ClusterSecret(s.text())) : null,
                   in.hasMore() ? in.smallNumber() : 1);
-          case "clock" -> new Command.ReportClock();
+          case "clock" -> new IncarnationCommand.ReportClock();
           case "reserve" ->
-              new Command.ReserveRange(
+              new LineCommand.ReserveRange(
                   readNamespace(in),
                   in.number(),
                   readLabel(in),
@@ -125,21 +131,24 @@ final class CommandEncoding {
                   ValueEncoding.readPeriod(in),
                   in.hasMore() && in.flag());
           case "extend" ->
-              new Command.ExtendWindow(ValueEncoding.readOwner(in), in.number(), in.number());
-          case "claim" -> new Command.ClaimWorker(ValueEncoding.readWorkerClass(in), in.number());
-          case "release" -> new Command.ReleaseWorker(ValueEncoding.readWorker(in), in.number());
+              new WindowCommand.ExtendWindow(ValueEncoding.readOwner(in), in.number(), in.number());
+          case "claim" ->
+              new WindowCommand.ClaimWorker(ValueEncoding.readWorkerClass(in), in.number());
+          case "release" ->
+              new WindowCommand.ReleaseWorker(ValueEncoding.readWorker(in), in.number());
           case "put" ->
-              new Command.PutNamespace(
+              new NamespaceCommand.PutNamespace(
                   readNamespace(in),
                   ValueEncoding.readRule(in),
                   ValueEncoding.readPrecondition(in),
                   in.hasMore() && in.flag());
           case "delete" ->
-              new Command.DeleteNamespace(readNamespace(in), ValueEncoding.readPrecondition(in));
+              new NamespaceCommand.DeleteNamespace(
+                  readNamespace(in), ValueEncoding.readPrecondition(in));
           case "seal" ->
-              new Command.SealRange(in.number(), readLabel(in), in.number(), in.number());
+              new LineCommand.SealRange(in.number(), readLabel(in), in.number(), in.number());
           case "raise" ->
-              new Command.RaiseHighWaterMark(
+              new LineCommand.RaiseHighWaterMark(
                   readNamespace(in), readLabel(in), in.number(), ValueEncoding.readPeriod(in));
           case "once", "keep_ids", "bind_ref", "erase_ref" -> OnceEncoding.readCommand(type, in);
           case "tx_reserve", "tx_commit", "tx_void", "tx_cancel" ->

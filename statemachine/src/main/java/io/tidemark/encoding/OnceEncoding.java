@@ -6,6 +6,7 @@ import io.tidemark.core.AnswerCount;
 import io.tidemark.core.AnswerKey;
 import io.tidemark.core.AnswerRecord;
 import io.tidemark.core.Command;
+import io.tidemark.core.LineCommand;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.OnceCommand;
 import io.tidemark.core.OnceOutcome;
@@ -135,7 +136,7 @@ final class OnceEncoding {
               in.list(CborReader::text));
       case "bind_ref" -> {
         String ref = in.text();
-        if (!(CommandEncoding.read(in) instanceof Command.ReserveRange reservation)) {
+        if (!(CommandEncoding.read(in) instanceof LineCommand.ReserveRange reservation)) {
           throw in.malformed("a document gets its number by a reservation");
         }
         yield new OnceCommand.BindRef(ref, reservation);

@@ -2,10 +2,15 @@ package io.tidemark.encoding;
 
 import io.tidemark.core.AccessOutcome;
 import io.tidemark.core.CompensationOutcome;
+import io.tidemark.core.EventOutcome;
+import io.tidemark.core.IncarnationOutcome;
 import io.tidemark.core.LeaseOutcome;
+import io.tidemark.core.LineOutcome;
+import io.tidemark.core.NamespaceOutcome;
 import io.tidemark.core.OnceOutcome;
 import io.tidemark.core.Outcome;
 import io.tidemark.core.TransactionOutcome;
+import io.tidemark.core.WindowOutcome;
 
 /** Encodes an outcome as an array of its type name and its fields, in fixed order. */
 final class OutcomeEncoding {
@@ -14,10 +19,10 @@ final class OutcomeEncoding {
 
   static void write(CborWriter out, Outcome outcome) {
     switch (outcome) {
-      case Outcome.IncarnationRegistered o ->
+      case IncarnationOutcome.IncarnationRegistered o ->
           out.array(3).text("registered").number(o.number().value()).number(o.epoch());
-      case Outcome.ClockReported ignored -> out.array(1).text("clock");
-      case Outcome.RangeReserved o ->
+      case IncarnationOutcome.ClockReported ignored -> out.array(1).text("clock");
+      case LineOutcome.RangeReserved o ->
           out.array(5 + ValueEncoding.periodItems(o.period()))
               .text("reserved")
               .number(o.namespaceNumber())
@@ -25,24 +30,24 @@ final class OutcomeEncoding {
               .item(o.range(), ValueEncoding::writeRange)
               .number(o.generation())
               .item(o.period(), ValueEncoding::writePeriod);
-      case Outcome.WindowExtended o ->
+      case WindowOutcome.WindowExtended o ->
           out.array(2).text("extended").item(o.window(), ValueEncoding::writeWindow);
-      case Outcome.WorkerClaimed o ->
+      case WindowOutcome.WorkerClaimed o ->
           out.array(3)
               .text("claimed")
               .item(o.worker(), ValueEncoding::writeWorker)
               .item(o.window(), ValueEncoding::writeWindow);
-      case Outcome.WorkerReleased ignored -> out.array(1).text("released");
-      case Outcome.Told ignored -> out.array(1).text("told");
-      case Outcome.NamespacePut o ->
+      case WindowOutcome.WorkerReleased ignored -> out.array(1).text("released");
+      case EventOutcome.Told ignored -> out.array(1).text("told");
+      case NamespaceOutcome.NamespacePut o ->
           out.array(3)
               .text("put")
               .item(o.namespace(), RecordEncoding::writeNamespace)
               .flag(o.created());
-      case Outcome.NamespaceDeleted o ->
+      case NamespaceOutcome.NamespaceDeleted o ->
           out.array(2).text("deleted").item(o.tombstone(), RecordEncoding::writeNamespace);
-      case Outcome.RangeSealed ignored -> out.array(1).text("sealed");
-      case Outcome.HighWaterMarkRaised o ->
+      case LineOutcome.RangeSealed ignored -> out.array(1).text("sealed");
+      case LineOutcome.HighWaterMarkRaised o ->
           out.array(3).text("raised").number(o.from()).number(o.to());
       case AccessOutcome o -> AccessEncoding.writeOutcome(out, o);
       case OnceOutcome o -> OnceEncoding.writeOutcome(out, o);
@@ -55,6 +60,8 @@ final class OutcomeEncoding {
               .item(o.reason(), Words.REASON::write)
               .text(o.detail())
               .list(o.faults(), ValueEncoding::writeFault);
+      default ->
+          throw new IllegalArgumentException("no encoding for " + outcome.getClass().getName());
     }
     out.end();
   }
@@ -65,24 +72,27 @@ final class OutcomeEncoding {
     Outcome outcome =
         switch (type) {
           case "registered" ->
-              new Outcome.IncarnationRegistered(ValueEncoding.readIncarnation(in), in.number());
-          case "clock" -> new Outcome.ClockReported();
+              new IncarnationOutcome.IncarnationRegistered(
+                  ValueEncoding.readIncarnation(in), in.number());
+          case "clock" -> new IncarnationOutcome.ClockReported();
           case "reserved" ->
-              new Outcome.RangeReserved(
+              new LineOutcome.RangeReserved(
                   in.number(),
                   CommandEncoding.readLabel(in),
                   ValueEncoding.readRange(in),
                   in.number(),
                   ValueEncoding.readPeriod(in));
-          case "extended" -> new Outcome.WindowExtended(ValueEncoding.readWindow(in));
+          case "extended" -> new WindowOutcome.WindowExtended(ValueEncoding.readWindow(in));
           case "claimed" ->
-              new Outcome.WorkerClaimed(ValueEncoding.readWorker(in), ValueEncoding.readWindow(in));
-          case "released" -> new Outcome.WorkerReleased();
-          case "told" -> new Outcome.Told();
-          case "put" -> new Outcome.NamespacePut(RecordEncoding.readNamespace(in), in.flag());
-          case "deleted" -> new Outcome.NamespaceDeleted(RecordEncoding.readNamespace(in));
-          case "sealed" -> new Outcome.RangeSealed();
-          case "raised" -> new Outcome.HighWaterMarkRaised(in.number(), in.number());
+              new WindowOutcome.WorkerClaimed(
+                  ValueEncoding.readWorker(in), ValueEncoding.readWindow(in));
+          case "released" -> new WindowOutcome.WorkerReleased();
+          case "told" -> new EventOutcome.Told();
+          case "put" ->
+              new NamespaceOutcome.NamespacePut(RecordEncoding.readNamespace(in), in.flag());
+          case "deleted" -> new NamespaceOutcome.NamespaceDeleted(RecordEncoding.readNamespace(in));
+          case "sealed" -> new LineOutcome.RangeSealed();
+          case "raised" -> new LineOutcome.HighWaterMarkRaised(in.number(), in.number());
           case "rejected" ->
               new Outcome.Rejected(
                   Words.REASON.read(in), in.text(), in.list(ValueEncoding::readFault));

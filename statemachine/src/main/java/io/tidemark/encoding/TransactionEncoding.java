@@ -2,6 +2,7 @@ package io.tidemark.encoding;
 
 import io.tidemark.access.NamePattern;
 import io.tidemark.core.Command;
+import io.tidemark.core.FeatureLevel;
 import io.tidemark.core.GapRecord;
 import io.tidemark.core.IssueScope;
 import io.tidemark.core.NamespaceKey;
@@ -10,7 +11,6 @@ import io.tidemark.core.OneRow;
 import io.tidemark.core.Outcome;
 import io.tidemark.core.PromisedRecord;
 import io.tidemark.core.RangeKey;
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TenantId;
 import io.tidemark.core.TransactionAttempts;
 import io.tidemark.core.TransactionCommand;
@@ -132,7 +132,7 @@ final class TransactionEncoding {
         }
       }
       case TransactionCommand.Annul c -> {
-        boolean extended = c.featureLevel() >= ReplicatedState.REGISTRY_LEVEL;
+        boolean extended = c.featureLevel() >= FeatureLevel.REGISTRY;
         out.array(extended ? 5 : 3).text("tx_void").text(c.id()).text(c.reason());
         if (extended) {
           out.number(c.attempt()).item(c.scope(), TransactionEncoding::writeScope);

@@ -280,13 +280,13 @@ final class AccessRulesTest {
             new IssuerName("ci"),
             new TokenIssuer("i", "a", List.of("ES256"), List.of(), "", operator),
             List.of("k"));
-    cluster.changeFeatureLevel(ReplicatedState.ACCESS_LEVEL);
+    cluster.changeFeatureLevel(FeatureLevel.ACCESS);
     propose(Principal.of(root), ACME, create("old", operator));
     assertInstanceOf(AccessOutcome.KeyStored.class, propose(old, ACME, rotation));
     assertInstanceOf(
         TokenOutcome.TokenIssuerStored.class, propose(Principal.of(root), ACME, trust));
 
-    cluster.changeFeatureLevel(ReplicatedState.REGISTRY_LEVEL);
+    cluster.changeFeatureLevel(FeatureLevel.REGISTRY);
     assertRejected(RejectionReason.NOT_ALLOWED, propose(old, ACME, create("copy", operator)));
     assertRejected(RejectionReason.NOT_ALLOWED, propose(old, ACME, rotation));
     assertRejected(RejectionReason.NOT_ALLOWED, propose(Principal.of(root), ACME, trust));

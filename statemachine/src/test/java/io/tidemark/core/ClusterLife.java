@@ -110,7 +110,8 @@ final class ClusterLife {
     switch (random.nextInt(12)) {
       case 0 -> register(node);
       case 1 -> passTime();
-      case 2 -> propose(node, new Command.DeleteNamespace(oneOf(names), Precondition.none()));
+      case 2 ->
+          propose(node, new NamespaceCommand.DeleteNamespace(oneOf(names), Precondition.none()));
       case 3, 4 -> put(node, oneOf(names));
       case 5 -> claim(node);
       case 6 -> raise(node, oneOf(names));
@@ -120,7 +121,7 @@ final class ClusterLife {
 
   private void passTime() {
     nowMillis += random.nextInt(4) == 0 ? random.nextLong(8 * HOUR) : random.nextLong(30_000);
-    NODES.forEach(node -> propose(node, new Command.ReportClock()));
+    NODES.forEach(node -> propose(node, new IncarnationCommand.ReportClock()));
   }
 
   private void register(NodeName node) {
@@ -131,15 +132,16 @@ final class ClusterLife {
     // Any two nodes' tables of time zones may differ by the bound.
     timeShift.put(
         node,
-        random.nextLong(EpochFloor.TABLES_DIFFER_MILLIS_MAX)
-            - EpochFloor.TABLES_DIFFER_MILLIS_MAX / 2);
+        random.nextLong(LineStarts.TABLES_DIFFER_MILLIS_MAX)
+            - LineStarts.TABLES_DIFFER_MILLIS_MAX / 2);
     Outcome outcome =
         apply(
             node,
             IncarnationNumber.NONE,
-            new Command.RegisterIncarnation(
+            new IncarnationCommand.RegisterIncarnation(
                 "process-" + random.nextLong(), ClusterSecret.of(new byte[ClusterSecret.BYTES])));
-    if (outcome instanceof Outcome.IncarnationRegistered(IncarnationNumber number, long epoch)) {
+    if (outcome
+        instanceof IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, long epoch)) {
       book.incarnation(number);
     }
   }
@@ -150,12 +152,12 @@ final class ClusterLife {
     Outcome outcome =
         propose(
             node,
-            new Command.PutNamespace(
+            new NamespaceCommand.PutNamespace(
                 name,
                 NamespaceRule.of(Objects.requireNonNull(RULES.get(name))),
                 Precondition.none(),
                 neverIssued));
-    if (outcome instanceof Outcome.NamespacePut(NamespaceRecord namespace, boolean created)
+    if (outcome instanceof NamespaceOutcome.NamespacePut(NamespaceRecord namespace, boolean created)
         && namespace.generation() == 1
         && created) {
       book.namespaceNumber(namespace.number());
@@ -165,13 +167,13 @@ final class ClusterLife {
   private void claim(NodeName node) {
     WorkerClass workerClass = oneOf(CLASSES);
     long end = nowMillis + random.nextLong(70_000);
-    if (propose(node, new Command.ClaimWorker(workerClass, end))
-        instanceof Outcome.WorkerClaimed(WorkerKey worker, TimeWindow window)) {
+    if (propose(node, new WindowCommand.ClaimWorker(workerClass, end))
+        instanceof WindowOutcome.WorkerClaimed(WorkerKey worker, TimeWindow window)) {
       book.window(worker, window, current(node));
       Command extend =
-          new Command.ExtendWindow(
+          new WindowCommand.ExtendWindow(
               new WindowOwner.Worker(worker), window.endMillis(), end + random.nextLong(20_000));
-      if (propose(node, extend) instanceof Outcome.WindowExtended(TimeWindow next)) {
+      if (propose(node, extend) instanceof WindowOutcome.WindowExtended(TimeWindow next)) {
         book.window(worker, next, current(node));
       }
     }
@@ -187,8 +189,8 @@ final class ClusterLife {
     if (left < 1) {
       return;
     }
-    Command.ReserveRange command =
-        new Command.ReserveRange(
+    LineCommand.ReserveRange command =
+        new LineCommand.ReserveRange(
             name,
             namespace.generation(),
             line.label(),
@@ -198,7 +200,7 @@ final class ClusterLife {
             line.late());
     if (propose(node, command)
         instanceof
-        Outcome.RangeReserved(
+        LineOutcome.RangeReserved(
             long number,
             PeriodLabel label,
             IdRange range,
@@ -217,7 +219,8 @@ final class ClusterLife {
     SequenceRule rule = Objects.requireNonNull(RULES.get(name));
     Line line = line(node, name);
     LineKey key = new LineKey(namespace.tenant(), namespace.number(), line.label());
-    LineRecord stored = store.read(view -> Optional.ofNullable(view.lines().get(key))).orElse(null);
+    LineRecord stored =
+        store.read(view -> Optional.ofNullable(view.table(LineRecord.TABLE).get(key))).orElse(null);
     long mark =
         stored == null
             ? namespace.firstValueOf(
@@ -226,9 +229,10 @@ final class ClusterLife {
     long left = bounds.valuesMax() - risen.getOrDefault(line.key(), 0L);
     long by = Math.min(left, random.nextInt(20));
     Command command =
-        new Command.RaiseHighWaterMark(name, line.label(), mark + by * rule.step(), line.period());
+        new LineCommand.RaiseHighWaterMark(
+            name, line.label(), mark + by * rule.step(), line.period());
     if (mark <= SequenceRule.VALUE_MAX - by * rule.step()
-        && propose(node, command) instanceof Outcome.HighWaterMarkRaised(long from, long to)) {
+        && propose(node, command) instanceof LineOutcome.HighWaterMarkRaised(long from, long to)) {
       risen.merge(line.key(), (to - from) / rule.step(), Long::sum);
     }
   }
@@ -263,7 +267,8 @@ final class ClusterLife {
         .read(
             view ->
                 Optional.ofNullable(
-                    view.namespaces().get(new NamespaceKey(TenantId.DEFAULT, name))))
+                    view.table(NamespaceRecord.TABLE)
+                        .get(new NamespaceKey(TenantId.DEFAULT, name))))
         .filter(namespace -> !namespace.deleted())
         .orElse(null);
   }

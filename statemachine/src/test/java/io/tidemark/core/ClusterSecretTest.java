@@ -24,12 +24,12 @@ class ClusterSecretTest {
                 IncarnationNumber.NONE,
                 cluster.nowMillis(),
                 cluster.nextNonce(),
-                new Command.RegisterIncarnation("process of " + node, offer)))
+                new IncarnationCommand.RegisterIncarnation("process of " + node, offer)))
         .outcome();
   }
 
-  private Command.PutNamespace opaque() {
-    return new Command.PutNamespace(
+  private NamespaceCommand.PutNamespace opaque() {
+    return new NamespaceCommand.PutNamespace(
         new NamespaceName("vouchers"),
         NamespaceRule.of(SequenceRule.DEFAULT.withTemplate("{opaque:10}", Reset.NONE, "UTC")),
         Precondition.none());
@@ -52,7 +52,7 @@ class ClusterSecretTest {
       assertEquals("template", faults.getFirst().field());
     }
     register("n2", ONE);
-    n1.granted(Outcome.NamespacePut.class, opaque());
+    n1.granted(NamespaceOutcome.NamespacePut.class, opaque());
   }
 
   @Test
@@ -66,7 +66,7 @@ class ClusterSecretTest {
   void nothingThatIsLoggedShowsIt() {
     register("n1", ONE);
     assertFalse(cluster.cluster().toString().contains("0101"));
-    assertFalse(new Command.RegisterIncarnation("p", ONE).toString().contains("0101"));
+    assertFalse(new IncarnationCommand.RegisterIncarnation("p", ONE).toString().contains("0101"));
     IllegalArgumentException thrown =
         assertThrows(IllegalArgumentException.class, () -> new ClusterSecret("0101"));
     assertFalse(String.valueOf(thrown.getMessage()).contains("0101"));

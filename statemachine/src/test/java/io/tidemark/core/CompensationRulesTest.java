@@ -352,7 +352,7 @@ final class CompensationRulesTest {
             IncarnationNumber.NONE,
             cluster.nowMillis(),
             cluster.nextNonce(),
-            new Command.RegisterIncarnation(
+            new IncarnationCommand.RegisterIncarnation(
                 "with-a-secret", ClusterSecret.of(new byte[ClusterSecret.BYTES]))));
     open("over", REFUND, RESTOCK);
     for (int minute = 0; minute < 14; minute++) {
@@ -460,7 +460,7 @@ final class CompensationRulesTest {
 
   @Test
   void atLevelFivePausesStayAsTheyWereAndRetryAfterIsRefused() {
-    cluster.changeFeatureLevel(ReplicatedState.ACCESS_LEVEL);
+    cluster.changeFeatureLevel(FeatureLevel.ACCESS);
     String saga = open("a", REFUND);
     annul("a");
     stands(n1, new BeginCall(saga, 1, 1));

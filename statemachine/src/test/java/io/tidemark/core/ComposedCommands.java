@@ -21,7 +21,7 @@ public final class ComposedCommands {
 
   /** Whether the reservation takes from two namespaces. */
   public static boolean isComposed(Envelope envelope) {
-    return envelope.command() instanceof Command.ReserveRange
+    return envelope.command() instanceof LineCommand.ReserveRange
         && envelope.requestId().startsWith(AND);
   }
 
@@ -46,10 +46,10 @@ public final class ComposedCommands {
   }
 
   private static Outcome decide(Transition transition, Envelope envelope) {
-    Outcome first = ReplicatedState.decide(transition, envelope);
+    Outcome first = Dispatcher.decide(transition, envelope);
     if (first instanceof Rejected
         || !isComposed(envelope)
-        || !(envelope.command() instanceof Command.ReserveRange command)) {
+        || !(envelope.command() instanceof LineCommand.ReserveRange command)) {
       return first;
     }
     NamespaceName name = new NamespaceName(envelope.requestId().substring(AND.length()));
@@ -58,7 +58,7 @@ public final class ComposedCommands {
         LineRules.reserve(
             transition,
             envelope,
-            new Command.ReserveRange(
+            new LineCommand.ReserveRange(
                 name,
                 second == null ? 1 : second.generation(),
                 command.label(),

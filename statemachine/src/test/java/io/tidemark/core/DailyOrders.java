@@ -1,6 +1,6 @@
 package io.tidemark.core;
 
-import io.tidemark.core.Outcome.RangeReserved;
+import io.tidemark.core.LineOutcome.RangeReserved;
 import io.tidemark.period.Reset;
 import java.time.LocalDate;
 
@@ -31,8 +31,8 @@ abstract class DailyOrders {
     return new TimeWindow(begin, begin + DAY);
   }
 
-  Command.ReserveRange reserve(String label, TimeWindow period, long count) {
-    return new Command.ReserveRange(
+  LineCommand.ReserveRange reserve(String label, TimeWindow period, long count) {
+    return new LineCommand.ReserveRange(
         orders.name(), orders.generation(), new PeriodLabel(label), 1, count, period);
   }
 

@@ -48,8 +48,9 @@ final class EventRulesTest {
     assertEquals("namespace.created orders", actionAndObject(last()));
     int before = events().size();
     n1.put("orders", orders.rule());
-    n1.propose(new Command.ReportClock());
-    n1.propose(new Command.DeleteNamespace(new NamespaceName("nothing"), Precondition.none()));
+    n1.propose(new IncarnationCommand.ReportClock());
+    n1.propose(
+        new NamespaceCommand.DeleteNamespace(new NamespaceName("nothing"), Precondition.none()));
     assertEquals(before, events().size());
   }
 
@@ -92,7 +93,7 @@ final class EventRulesTest {
             "key:3fa9",
             "fünf \"5\"\n",
             1,
-            new Command.DeleteNamespace(
+            new NamespaceCommand.DeleteNamespace(
                 n1.put("orders", SequenceRule.DEFAULT).name(), Precondition.none()));
     EventRecord created = last();
     cluster.apply(deletion);
@@ -120,7 +121,7 @@ final class EventRulesTest {
     Envelope put =
         n1.envelope(
             cluster.nextNonce(),
-            new Command.PutNamespace(
+            new NamespaceCommand.PutNamespace(
                 new NamespaceName("orders"),
                 NamespaceRule.of(SequenceRule.DEFAULT),
                 Precondition.none()));
@@ -177,7 +178,7 @@ final class EventRulesTest {
             IncarnationNumber.NONE,
             cluster.nowMillis(),
             cluster.nextNonce(),
-            new Command.RegisterIncarnation(
+            new IncarnationCommand.RegisterIncarnation(
                 "with a secret", ClusterSecret.of(new byte[ClusterSecret.BYTES]))));
     EventRecord last = last();
     String id = "00000000-0000-4000-8000-000000000001";

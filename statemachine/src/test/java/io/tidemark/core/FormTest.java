@@ -53,7 +53,7 @@ final class FormTest {
   }
 
   private Outcome put(NamespaceRule rule) {
-    return n1.propose(new Command.PutNamespace(ORDERS, rule, Precondition.none()));
+    return n1.propose(new NamespaceCommand.PutNamespace(ORDERS, rule, Precondition.none()));
   }
 
   @ParameterizedTest
@@ -231,7 +231,7 @@ final class FormTest {
         RejectionReason.RULE_FROZEN,
         () ->
             n1.propose(
-                new Command.PutNamespace(
+                new NamespaceCommand.PutNamespace(
                     NamespaceName.DEFAULT,
                     NamespaceRule.of(Kind.UUID7, new Form.Rendered(UuidRendering.BASE58)),
                     Precondition.none())));
@@ -297,7 +297,7 @@ final class FormTest {
                     c.secret(),
                     c.lineage())));
     TestCluster.assertRejected(RejectionReason.UNKNOWN_FEATURE, putAtLevel1(Kind.KSUID));
-    assertInstanceOf(Outcome.NamespacePut.class, putAtLevel1(Kind.ULID));
+    assertInstanceOf(NamespaceOutcome.NamespacePut.class, putAtLevel1(Kind.ULID));
   }
 
   private Outcome putAtLevel1(Kind kind) {
@@ -312,7 +312,8 @@ final class FormTest {
                 "",
                 "",
                 1,
-                new Command.PutNamespace(ORDERS, NamespaceRule.of(kind), Precondition.none())))
+                new NamespaceCommand.PutNamespace(
+                    ORDERS, NamespaceRule.of(kind), Precondition.none())))
         .outcome();
   }
 }

@@ -30,7 +30,7 @@ final class IncarnationRulesTest {
     assertEquals(
         Optional.of(
             new IncarnationRecord(
-                process.node(), 0, "p", TimeWindow.EMPTY, 0, ReplicatedState.FEATURE_LEVEL)),
+                process.node(), 0, "p", TimeWindow.EMPTY, 0, FeatureLevel.LATEST)),
         stored(process));
   }
 
@@ -38,7 +38,8 @@ final class IncarnationRulesTest {
   void aRegistrationWhoseReplyWasLostGivesTheSameNumber() {
     TestProcess process = cluster.start("n1", "p");
     assertEquals(
-        new Outcome.IncarnationRegistered(process.incarnation(), 1), cluster.register(N1, "p"));
+        new IncarnationOutcome.IncarnationRegistered(process.incarnation(), 1),
+        cluster.register(N1, "p"));
     assertEquals(2, cluster.cluster().nextIncarnation());
   }
 
@@ -48,8 +49,11 @@ final class IncarnationRulesTest {
     TestProcess other = cluster.start("n2");
     cluster.start("n1");
     cluster.assertRejectedWithoutTrace(
-        RejectionReason.SUPERSEDED_INCARNATION, () -> old.propose(new Command.ReportClock()));
-    assertEquals(new Outcome.ClockReported(), other.propose(new Command.ReportClock()));
+        RejectionReason.SUPERSEDED_INCARNATION,
+        () -> old.propose(new IncarnationCommand.ReportClock()));
+    assertEquals(
+        new IncarnationOutcome.ClockReported(),
+        other.propose(new IncarnationCommand.ReportClock()));
   }
 
   @Test
@@ -61,14 +65,14 @@ final class IncarnationRulesTest {
     List<Command> commands =
         List.of(
             TestProcess.reserveCommand(orders, 1, 1),
-            new Command.SealRange(orders.number(), PeriodLabel.NONE, 1, 5),
-            new Command.RaiseHighWaterMark(orders.name(), PeriodLabel.NONE, 50),
-            new Command.ExtendWindow(new WindowOwner.TimeLine(old.incarnation()), 0, 1),
-            new Command.ClaimWorker(WorkerClass.DEFAULT, 1),
-            new Command.ReleaseWorker(new WorkerKey(WorkerClass.DEFAULT, 0), 1),
-            new Command.PutNamespace(orders.name(), orders.rule(), Precondition.none()),
-            new Command.DeleteNamespace(orders.name(), Precondition.none()),
-            new Command.ReportClock());
+            new LineCommand.SealRange(orders.number(), PeriodLabel.NONE, 1, 5),
+            new LineCommand.RaiseHighWaterMark(orders.name(), PeriodLabel.NONE, 50),
+            new WindowCommand.ExtendWindow(new WindowOwner.TimeLine(old.incarnation()), 0, 1),
+            new WindowCommand.ClaimWorker(WorkerClass.DEFAULT, 1),
+            new WindowCommand.ReleaseWorker(new WorkerKey(WorkerClass.DEFAULT, 0), 1),
+            new NamespaceCommand.PutNamespace(orders.name(), orders.rule(), Precondition.none()),
+            new NamespaceCommand.DeleteNamespace(orders.name(), Precondition.none()),
+            new IncarnationCommand.ReportClock());
     for (Command command : commands) {
       cluster.assertRejectedWithoutTrace(
           RejectionReason.SUPERSEDED_INCARNATION, () -> old.propose(command));
@@ -80,14 +84,14 @@ final class IncarnationRulesTest {
     TestProcess old = cluster.start("n1");
     Envelope register =
         cluster.envelope(
-            N1, IncarnationNumber.NONE, 0, 50, new Command.RegisterIncarnation("newer"));
+            N1, IncarnationNumber.NONE, 0, 50, new IncarnationCommand.RegisterIncarnation("newer"));
     List<Reply> replies =
         cluster.apply(
             List.of(
-                old.envelope(1, new Command.ReportClock()),
+                old.envelope(1, new IncarnationCommand.ReportClock()),
                 register,
-                old.envelope(2, new Command.ReportClock())));
-    assertInstanceOf(Outcome.ClockReported.class, replies.get(0).outcome());
+                old.envelope(2, new IncarnationCommand.ReportClock())));
+    assertInstanceOf(IncarnationOutcome.ClockReported.class, replies.get(0).outcome());
     assertRejected(RejectionReason.SUPERSEDED_INCARNATION, replies.get(2).outcome());
   }
 
@@ -96,8 +100,11 @@ final class IncarnationRulesTest {
     TestProcess old = cluster.start("n1", "old");
     TestProcess current = cluster.start("n1", "current");
     assertRejected(RejectionReason.SUPERSEDED_INCARNATION, cluster.register(N1, "old"));
-    assertRejected(RejectionReason.SUPERSEDED_INCARNATION, old.propose(new Command.ReportClock()));
-    assertEquals(new Outcome.ClockReported(), current.propose(new Command.ReportClock()));
+    assertRejected(
+        RejectionReason.SUPERSEDED_INCARNATION, old.propose(new IncarnationCommand.ReportClock()));
+    assertEquals(
+        new IncarnationOutcome.ClockReported(),
+        current.propose(new IncarnationCommand.ReportClock()));
   }
 
   @Test
@@ -111,10 +118,12 @@ final class IncarnationRulesTest {
   void aNumberThatWasNeverGivenIsRefused() {
     TestProcess invented = new TestProcess(cluster, N1, new IncarnationNumber(99));
     assertRejected(
-        RejectionReason.SUPERSEDED_INCARNATION, invented.propose(new Command.ReportClock()));
+        RejectionReason.SUPERSEDED_INCARNATION,
+        invented.propose(new IncarnationCommand.ReportClock()));
     TestProcess unregistered = new TestProcess(cluster, N1, IncarnationNumber.NONE);
     assertRejected(
-        RejectionReason.SUPERSEDED_INCARNATION, unregistered.propose(new Command.ReportClock()));
+        RejectionReason.SUPERSEDED_INCARNATION,
+        unregistered.propose(new IncarnationCommand.ReportClock()));
   }
 
   @Test
@@ -123,14 +132,16 @@ final class IncarnationRulesTest {
     TestProcess n2 = cluster.start("n2");
     TestProcess disguised = new TestProcess(cluster, N1, n2.incarnation());
     assertRejected(
-        RejectionReason.SUPERSEDED_INCARNATION, disguised.propose(new Command.ReportClock()));
+        RejectionReason.SUPERSEDED_INCARNATION,
+        disguised.propose(new IncarnationCommand.ReportClock()));
   }
 
   @Test
   void aNonceWithoutBoundsIsRefused() {
     assertRejected(RejectionReason.BAD_COMMAND, cluster.register(N1, ""));
     assertRejected(RejectionReason.BAD_COMMAND, cluster.register(N1, "x".repeat(65)));
-    assertInstanceOf(Outcome.IncarnationRegistered.class, cluster.register(N1, "x".repeat(64)));
+    assertInstanceOf(
+        IncarnationOutcome.IncarnationRegistered.class, cluster.register(N1, "x".repeat(64)));
   }
 
   @Test
@@ -156,7 +167,7 @@ final class IncarnationRulesTest {
   }
 
   private Optional<IncarnationRecord> stored(TestProcess process) {
-    return cluster.find(view -> view.incarnations().get(process.incarnation()));
+    return cluster.find(view -> view.table(IncarnationRecord.TABLE).get(process.incarnation()));
   }
 
   @Test
@@ -178,13 +189,13 @@ final class IncarnationRulesTest {
   @Test
   void aVersionHaltsWhereAllVotersKnowMoreThanItDoes() {
     TestCluster cluster = new TestCluster();
-    int later = ReplicatedState.FEATURE_LEVEL + 1;
+    int later = FeatureLevel.LATEST + 1;
     registerAt(cluster, "n1", "p", later);
     registerAt(cluster, "n2", "p", later);
-    registerAt(cluster, "n3", "p", ReplicatedState.FEATURE_LEVEL);
+    registerAt(cluster, "n3", "p", FeatureLevel.LATEST);
 
     assertThrows(LaterLevelException.class, () -> registerAt(cluster, "n3", "upgraded", later));
-    assertEquals(ReplicatedState.FEATURE_LEVEL, cluster.cluster().featureLevel());
+    assertEquals(FeatureLevel.LATEST, cluster.cluster().featureLevel());
   }
 
   private static void registerAt(TestCluster cluster, String node, String process, int level) {
@@ -196,8 +207,8 @@ final class IncarnationRulesTest {
                     IncarnationNumber.NONE,
                     cluster.nowMillis(),
                     cluster.nextNonce(),
-                    new Command.RegisterIncarnation(process + node, null, level)))
+                    new IncarnationCommand.RegisterIncarnation(process + node, null, level)))
             .outcome();
-    assertInstanceOf(Outcome.IncarnationRegistered.class, outcome);
+    assertInstanceOf(IncarnationOutcome.IncarnationRegistered.class, outcome);
   }
 }

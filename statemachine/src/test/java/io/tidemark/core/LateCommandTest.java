@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Outcome.WorkerClaimed;
-import io.tidemark.core.Outcome.WorkerReleased;
+import io.tidemark.core.WindowOutcome.WorkerClaimed;
+import io.tidemark.core.WindowOutcome.WorkerReleased;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,7 +23,8 @@ class LateCommandTest {
   void aReleaseAppliedAgainDoesNotTakeAwayANumberClaimedSince() {
     WorkerClaimed first = process.granted(WorkerClaimed.class, claim());
     long releaseNonce = cluster.nextNonce();
-    Command release = new Command.ReleaseWorker(first.worker(), first.window().startMillis() + 1);
+    Command release =
+        new WindowCommand.ReleaseWorker(first.worker(), first.window().startMillis() + 1);
     assertInstanceOf(WorkerReleased.class, process.propose(releaseNonce, release));
     cluster.passMillis(5_000);
     WorkerClaimed second = process.granted(WorkerClaimed.class, claim());
@@ -48,7 +49,7 @@ class LateCommandTest {
         RejectionReason.WINDOW_CONFLICT,
         process.propose(
             releaseNonce,
-            new Command.ReleaseWorker(first.worker(), first.window().startMillis() + 1)));
+            new WindowCommand.ReleaseWorker(first.worker(), first.window().startMillis() + 1)));
   }
 
   @Test
@@ -62,7 +63,7 @@ class LateCommandTest {
         RejectionReason.WINDOW_CONFLICT,
         process.propose(
             extendNonce,
-            new Command.ExtendWindow(
+            new WindowCommand.ExtendWindow(
                 new WindowOwner.Worker(first.worker()),
                 first.window().endMillis(),
                 first.window().endMillis() + 5_000)));
@@ -70,7 +71,7 @@ class LateCommandTest {
         RejectionReason.WINDOW_CONFLICT,
         process.propose(
             releaseNonce,
-            new Command.ReleaseWorker(first.worker(), first.window().startMillis() + 1)));
+            new WindowCommand.ReleaseWorker(first.worker(), first.window().startMillis() + 1)));
   }
 
   @Test
@@ -86,10 +87,10 @@ class LateCommandTest {
         RejectionReason.WINDOW_CONFLICT,
         process.propose(
             releaseNonce,
-            new Command.ReleaseWorker(first.worker(), first.window().startMillis() + 1)));
+            new WindowCommand.ReleaseWorker(first.worker(), first.window().startMillis() + 1)));
   }
 
   private Command claim() {
-    return new Command.ClaimWorker(WorkerClass.DEFAULT, cluster.nowMillis() + 10_000);
+    return new WindowCommand.ClaimWorker(WorkerClass.DEFAULT, cluster.nowMillis() + 10_000);
   }
 }

@@ -3,7 +3,7 @@ package io.tidemark.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Outcome.RangeReserved;
+import io.tidemark.core.LineOutcome.RangeReserved;
 import io.tidemark.period.Reset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,8 +20,8 @@ final class LatePeriodTest extends DailyOrders {
     return n1.put(name, rule.withLate(lateMillis));
   }
 
-  private Command.ReserveRange late(NamespaceRecord namespace, int after) {
-    return new Command.ReserveRange(
+  private LineCommand.ReserveRange late(NamespaceRecord namespace, int after) {
+    return new LineCommand.ReserveRange(
         namespace.name(),
         namespace.generation(),
         new PeriodLabel(day(after)),
@@ -55,7 +55,7 @@ final class LatePeriodTest extends DailyOrders {
     passUntil(berlin(0).endMillis());
     refused(
         RejectionReason.CLOCK_OUT_OF_BOUNDS,
-        new Command.ReserveRange(
+        new LineCommand.ReserveRange(
             open.name(), open.generation(), new PeriodLabel(day(0)), 1, 1, berlin(0)));
   }
 
@@ -73,8 +73,8 @@ final class LatePeriodTest extends DailyOrders {
     NamespaceRecord open = putLate("late", KEPT_OPEN);
     passUntil(berlin(0).endMillis());
     n1.granted(
-        Outcome.HighWaterMarkRaised.class,
-        new Command.RaiseHighWaterMark(open.name(), new PeriodLabel(day(0)), 500, berlin(0)));
+        LineOutcome.HighWaterMarkRaised.class,
+        new LineCommand.RaiseHighWaterMark(open.name(), new PeriodLabel(day(0)), 500, berlin(0)));
     assertEquals(500, issuedLate(open, 0));
   }
 
@@ -89,11 +89,12 @@ final class LatePeriodTest extends DailyOrders {
   @Test
   void aForgottenLineIsNeverBegunAgain() {
     reserved(0, 10);
-    passUntil(berlin(0).endMillis() + PeriodRules.FORGOTTEN_AFTER_MILLIS);
+    passUntil(berlin(0).endMillis() + NamespaceRules.FORGOTTEN_AFTER_MILLIS);
     cluster.fillUp();
     int today = (int) ((cluster.nowMillis() - berlin(0).startMillis()) / DAY);
     reserved(today, 1);
-    assertTrue(cluster.find(view -> view.lines().get(keyOf(0))).isEmpty(), "forgotten");
+    assertTrue(
+        cluster.find(view -> view.table(LineRecord.TABLE).get(keyOf(0))).isEmpty(), "forgotten");
     cluster.makeRoom();
     NamespaceRecord open = putLate("orders", 30 * DAY);
     refused(RejectionReason.CLOCK_OUT_OF_BOUNDS, late(open, 0));
@@ -118,7 +119,7 @@ final class LatePeriodTest extends DailyOrders {
     NamespaceRecord young = putLate("young", 0);
     n1.granted(
         RangeReserved.class,
-        new Command.ReserveRange(young.name(), 1, new PeriodLabel(day(0)), 1, 1, berlin(0)));
+        new LineCommand.ReserveRange(young.name(), 1, new PeriodLabel(day(0)), 1, 1, berlin(0)));
     assertEquals(1, issuedLate(putLate("young", 3 * DAY), -1));
   }
 
@@ -127,7 +128,7 @@ final class LatePeriodTest extends DailyOrders {
     cluster.changeFeatureLevel(3);
     refused(
         RejectionReason.UNKNOWN_FEATURE,
-        new Command.PutNamespace(
+        new NamespaceCommand.PutNamespace(
             orders.name(), NamespaceRule.of(rule.withLate(1)), Precondition.none()));
     refused(RejectionReason.UNKNOWN_FEATURE, late(orders, 0));
   }

@@ -36,10 +36,11 @@ final class LineRulesTest {
     @Test
     void aReservationMadeAgainReservesAgain() {
       Command again = reserveCommand(orders, 1, 10);
-      assertInstanceOf(Outcome.RangeReserved.class, n1.propose(5, again));
+      assertInstanceOf(LineOutcome.RangeReserved.class, n1.propose(5, again));
       Outcome second = n1.propose(5, again);
       assertEquals(
-          new IdRange(11, 21, 1), assertInstanceOf(Outcome.RangeReserved.class, second).range());
+          new IdRange(11, 21, 1),
+          assertInstanceOf(LineOutcome.RangeReserved.class, second).range());
     }
 
     @Test
@@ -58,7 +59,7 @@ final class LineRulesTest {
       n2.reserve(orders, 10);
       assertEquals(
           Optional.of(new RangeRecord(11, n2.incarnation(), cluster.nowMillis(), RangeRecord.OPEN)),
-          cluster.find(view -> view.ranges().get(new RangeKey(line, 1))));
+          cluster.find(view -> view.table(RangeRecord.TABLE).get(new RangeKey(line, 1))));
     }
 
     @Test
@@ -75,14 +76,18 @@ final class LineRulesTest {
       }
       assertEquals(RangeHistory.RANGES_KEPT_MAX, line().rangesKept());
       assertEquals(
-          Optional.empty(), cluster.find(view -> view.ranges().get(new RangeKey(line, 3))));
-      assertTrue(cluster.find(view -> view.ranges().get(new RangeKey(line, 4))).isPresent());
+          Optional.empty(),
+          cluster.find(view -> view.table(RangeRecord.TABLE).get(new RangeKey(line, 3))));
+      assertTrue(
+          cluster
+              .find(view -> view.table(RangeRecord.TABLE).get(new RangeKey(line, 4)))
+              .isPresent());
     }
 
     @Test
     void anUnknownNamespaceIsRefused() {
       Command unknown =
-          new Command.ReserveRange(new NamespaceName("nobody"), 1, PeriodLabel.NONE, 1, 1);
+          new LineCommand.ReserveRange(new NamespaceName("nobody"), 1, PeriodLabel.NONE, 1, 1);
       refused(RejectionReason.NAMESPACE_NOT_FOUND, unknown);
     }
 
@@ -104,7 +109,7 @@ final class LineRulesTest {
 
     @Test
     void aDeletedNamespaceIsUnknown() {
-      n1.propose(new Command.DeleteNamespace(orders.name(), Precondition.none()));
+      n1.propose(new NamespaceCommand.DeleteNamespace(orders.name(), Precondition.none()));
       refused(RejectionReason.NAMESPACE_NOT_FOUND, reserveCommand(orders, 1, 1));
     }
 
@@ -121,7 +126,7 @@ final class LineRulesTest {
     void aNamespaceWithoutALineIsRefused() {
       refused(
           RejectionReason.WRONG_KIND,
-          new Command.ReserveRange(NamespaceName.DEFAULT, 1, PeriodLabel.NONE, 1, 1));
+          new LineCommand.ReserveRange(NamespaceName.DEFAULT, 1, PeriodLabel.NONE, 1, 1));
     }
 
     @Test
@@ -138,7 +143,7 @@ final class LineRulesTest {
     void aPeriodIsRefusedWhereThereIsNone() {
       refused(
           RejectionReason.BAD_COMMAND,
-          new Command.ReserveRange(orders.name(), 1, new PeriodLabel("2026"), 1, 1));
+          new LineCommand.ReserveRange(orders.name(), 1, new PeriodLabel("2026"), 1, 1));
     }
   }
 
@@ -178,7 +183,7 @@ final class LineRulesTest {
     void theLargestStepsDoNotOverflow() {
       NamespaceRecord wide = n1.put("wide", rule(0, STEP_MAX, VALUE_MAX));
       n1.propose(
-          new Command.RaiseHighWaterMark(
+          new LineCommand.RaiseHighWaterMark(
               wide.name(), PeriodLabel.NONE, VALUE_MAX - RANGE_SIZE_MAX * STEP_MAX));
       IdRange last = n1.reserve(wide, RANGE_SIZE_MAX);
       assertEquals(RANGE_SIZE_MAX, last.count());
@@ -209,7 +214,7 @@ final class LineRulesTest {
     @Test
     void theHolderSaysWhereItStopped() {
       n1.reserve(orders, 10);
-      n1.granted(Outcome.RangeSealed.class, seal(1, 4));
+      n1.granted(LineOutcome.RangeSealed.class, seal(1, 4));
       assertEquals(4, sealedEnd(1));
     }
 
@@ -224,7 +229,7 @@ final class LineRulesTest {
     void aSealMadeAgainChangesNothing() {
       n1.reserve(orders, 10);
       n1.propose(5, seal(1, 4));
-      assertInstanceOf(Outcome.RangeSealed.class, n1.propose(5, seal(1, 4)));
+      assertInstanceOf(LineOutcome.RangeSealed.class, n1.propose(5, seal(1, 4)));
       assertEquals(4, sealedEnd(1));
     }
 
@@ -246,23 +251,23 @@ final class LineRulesTest {
       n1.reserve(orders, 10);
       refused(RejectionReason.BAD_COMMAND, seal(1, 0));
       refused(RejectionReason.BAD_COMMAND, seal(1, 12));
-      n1.granted(Outcome.RangeSealed.class, seal(1, 11));
+      n1.granted(LineOutcome.RangeSealed.class, seal(1, 11));
     }
 
     @Test
     void valuesThatNoKeyCanHaveAreRefused() {
       refused(RejectionReason.BAD_COMMAND, seal(-1, 4));
-      refused(RejectionReason.BAD_COMMAND, new Command.SealRange(0, PeriodLabel.NONE, 1, 1));
-      refused(RejectionReason.BAD_COMMAND, new Command.SealRange(-7, PeriodLabel.NONE, 1, 1));
+      refused(RejectionReason.BAD_COMMAND, new LineCommand.SealRange(0, PeriodLabel.NONE, 1, 1));
+      refused(RejectionReason.BAD_COMMAND, new LineCommand.SealRange(-7, PeriodLabel.NONE, 1, 1));
     }
 
-    private Command.SealRange seal(long first, long usedEnd) {
-      return new Command.SealRange(orders.number(), PeriodLabel.NONE, first, usedEnd);
+    private LineCommand.SealRange seal(long first, long usedEnd) {
+      return new LineCommand.SealRange(orders.number(), PeriodLabel.NONE, first, usedEnd);
     }
 
     private long sealedEnd(long first) {
       return cluster
-          .find(view -> view.ranges().get(new RangeKey(line, first)))
+          .find(view -> view.table(RangeRecord.TABLE).get(new RangeKey(line, first)))
           .orElseThrow()
           .sealedEnd();
     }
@@ -274,21 +279,21 @@ final class LineRulesTest {
     @Test
     void theLineGoesOnAtTheRaisedMark() {
       n1.reserve(orders, 10);
-      assertEquals(new Outcome.HighWaterMarkRaised(11, 500), n1.propose(raise(orders, 500)));
+      assertEquals(new LineOutcome.HighWaterMarkRaised(11, 500), n1.propose(raise(orders, 500)));
       assertEquals(new IdRange(500, 501, 1), n1.reserve(orders, 1));
       assertEquals(11, line().reservedTotal());
     }
 
     @Test
     void aLineCanBeRaisedBeforeItsFirstValue() {
-      assertEquals(new Outcome.HighWaterMarkRaised(1, 500), n1.propose(raise(orders, 500)));
+      assertEquals(new LineOutcome.HighWaterMarkRaised(1, 500), n1.propose(raise(orders, 500)));
       assertEquals(new IdRange(500, 501, 1), n1.reserve(orders, 1));
     }
 
     @Test
     void aMarkBetweenTwoValuesBecomesTheNextOne() {
       NamespaceRecord tens = n1.put("tens", rule(5, 10, VALUE_MAX));
-      assertEquals(new Outcome.HighWaterMarkRaised(5, 25), n1.propose(raise(tens, 16)));
+      assertEquals(new LineOutcome.HighWaterMarkRaised(5, 25), n1.propose(raise(tens, 16)));
       assertEquals(new IdRange(25, 35, 10), n1.reserve(tens, 1));
     }
 
@@ -309,48 +314,49 @@ final class LineRulesTest {
       refused(RejectionReason.RULE_INVALID, raise(orders, Long.MIN_VALUE));
       refused(
           RejectionReason.RULE_INVALID,
-          new Command.RaiseHighWaterMark(orders.name(), new PeriodLabel("2026"), 5));
+          new LineCommand.RaiseHighWaterMark(orders.name(), new PeriodLabel("2026"), 5));
     }
 
     @Test
     void theLargestMarkEndsTheLineWithoutAnOverflow() {
       NamespaceRecord wide = n1.put("wide", rule(1, STEP_MAX, VALUE_MAX));
       Outcome raised = n1.propose(raise(wide, VALUE_MAX));
-      long to = assertInstanceOf(Outcome.HighWaterMarkRaised.class, raised).to();
+      long to = assertInstanceOf(LineOutcome.HighWaterMarkRaised.class, raised).to();
       assertTrue(to >= VALUE_MAX && (to - 1) % STEP_MAX == 0, "raised to " + to);
       refused(RejectionReason.SEQUENCE_EXHAUSTED, reserveCommand(wide, 1, 1));
     }
 
     @Test
     void aRaiseWhoseReplyWasLostMayBeMadeAgain() {
-      assertEquals(new Outcome.HighWaterMarkRaised(1, 500), n1.propose(7, raise(orders, 500)));
+      assertEquals(new LineOutcome.HighWaterMarkRaised(1, 500), n1.propose(7, raise(orders, 500)));
       Outcome again = n1.propose(7, raise(orders, 500));
-      assertEquals(500, assertInstanceOf(Outcome.HighWaterMarkRaised.class, again).to());
+      assertEquals(500, assertInstanceOf(LineOutcome.HighWaterMarkRaised.class, again).to());
     }
 
     @Test
     void theSameNonceOfAnotherProcessIsAnotherRaise() {
       n1.propose(7, raise(orders, 500));
-      assertEquals(new Outcome.HighWaterMarkRaised(500, 900), n2.propose(7, raise(orders, 900)));
+      assertEquals(
+          new LineOutcome.HighWaterMarkRaised(500, 900), n2.propose(7, raise(orders, 900)));
     }
 
     @Test
     void unknownNamespacesAndOtherKindsAreRefused() {
       refused(
           RejectionReason.NAMESPACE_NOT_FOUND,
-          new Command.RaiseHighWaterMark(new NamespaceName("nobody"), PeriodLabel.NONE, 5));
+          new LineCommand.RaiseHighWaterMark(new NamespaceName("nobody"), PeriodLabel.NONE, 5));
       refused(
           RejectionReason.WRONG_KIND,
-          new Command.RaiseHighWaterMark(NamespaceName.DEFAULT, PeriodLabel.NONE, 5));
+          new LineCommand.RaiseHighWaterMark(NamespaceName.DEFAULT, PeriodLabel.NONE, 5));
     }
 
-    private Command.RaiseHighWaterMark raise(NamespaceRecord namespace, long to) {
-      return new Command.RaiseHighWaterMark(namespace.name(), PeriodLabel.NONE, to);
+    private LineCommand.RaiseHighWaterMark raise(NamespaceRecord namespace, long to) {
+      return new LineCommand.RaiseHighWaterMark(namespace.name(), PeriodLabel.NONE, to);
     }
   }
 
   private LineRecord line() {
-    return cluster.find(view -> view.lines().get(line)).orElseThrow();
+    return cluster.find(view -> view.table(LineRecord.TABLE).get(line)).orElseThrow();
   }
 
   private void refused(RejectionReason reason, Command command) {
@@ -358,7 +364,7 @@ final class LineRulesTest {
   }
 
   private static IdRange rangeOf(Reply reply) {
-    return assertInstanceOf(Outcome.RangeReserved.class, reply.outcome()).range();
+    return assertInstanceOf(LineOutcome.RangeReserved.class, reply.outcome()).range();
   }
 
   private static SequenceRule rule(long start, long step, long max) {

@@ -28,7 +28,7 @@ final class LineTroubleTest {
       refused(RejectionReason.STATE_FULL, reserveCommand(fresh, 1, 1));
       refused(
           RejectionReason.STATE_FULL,
-          new Command.RaiseHighWaterMark(fresh.name(), PeriodLabel.NONE, 50));
+          new LineCommand.RaiseHighWaterMark(fresh.name(), PeriodLabel.NONE, 50));
       assertEquals(new IdRange(11, 21, 1), n1.reserve(orders, 10));
     }
 
@@ -65,8 +65,8 @@ final class LineTroubleTest {
       n1.reserve(orders, 10);
       cluster.corrupt(
           tables -> {
-            tables.lines().delete(line);
-            tables.namespaces().put(orders.key(), orders);
+            tables.table(LineRecord.TABLE).delete(line);
+            tables.table(NamespaceRecord.TABLE).put(orders.key(), orders);
           });
       assertHalts(n1.envelope(1, reserveCommand(orders, 1, 1)));
     }
@@ -76,12 +76,12 @@ final class LineTroubleTest {
       n1.reserve(orders, 10);
       cluster.corrupt(
           tables -> {
-            tables.lines().delete(line);
-            tables.ranges().delete(new RangeKey(line, 1));
+            tables.table(LineRecord.TABLE).delete(line);
+            tables.table(RangeRecord.TABLE).delete(new RangeKey(line, 1));
           });
       assertHalts(n1.envelope(1, reserveCommand(orders, 1, 1)));
       assertHalts(
-          n1.envelope(1, new Command.RaiseHighWaterMark(orders.name(), PeriodLabel.NONE, 50)));
+          n1.envelope(1, new LineCommand.RaiseHighWaterMark(orders.name(), PeriodLabel.NONE, 50)));
     }
 
     @Test
@@ -90,11 +90,11 @@ final class LineTroubleTest {
       cluster.corrupt(
           tables -> {
             tables
-                .lines()
+                .table(LineRecord.TABLE)
                 .put(
                     line,
                     new LineRecord(11, 10, RangeHistory.RANGES_KEPT_MAX, 0, n1.incarnation()));
-            tables.ranges().delete(new RangeKey(line, 1));
+            tables.table(RangeRecord.TABLE).delete(new RangeKey(line, 1));
           });
       assertHalts(n1.envelope(1, reserveCommand(orders, 1, 1)));
     }
@@ -109,7 +109,7 @@ final class LineTroubleTest {
   }
 
   private LineRecord line() {
-    return cluster.find(view -> view.lines().get(line)).orElseThrow();
+    return cluster.find(view -> view.table(LineRecord.TABLE).get(line)).orElseThrow();
   }
 
   private void refused(RejectionReason reason, Command command) {

@@ -31,7 +31,8 @@ class MembershipTest {
     cluster.changeVoters("n1", "n2");
     Outcome outcome =
         cluster.assertRejectedWithoutTrace(
-            RejectionReason.NOT_A_MEMBER, () -> removed.propose(new Command.ReportClock()));
+            RejectionReason.NOT_A_MEMBER,
+            () -> removed.propose(new IncarnationCommand.ReportClock()));
     assertTrue(outcome.toString().contains("n3"), outcome.toString());
     cluster.assertRejectedWithoutTrace(
         RejectionReason.NOT_A_MEMBER, () -> cluster.register(N3, "another process"));
@@ -43,18 +44,18 @@ class MembershipTest {
     cluster.changeVoters("n1", "n2");
     cluster.changeVoters("n1", "n2", "n3");
     TestCluster.assertRejected(
-        RejectionReason.SUPERSEDED_INCARNATION, old.propose(new Command.ReportClock()));
+        RejectionReason.SUPERSEDED_INCARNATION, old.propose(new IncarnationCommand.ReportClock()));
     TestProcess next = cluster.start("n3");
     assertTrue(next.incarnation().value() > old.incarnation().value());
     TestCluster.assertRejected(
-        RejectionReason.SUPERSEDED_INCARNATION, old.propose(new Command.ReportClock()));
+        RejectionReason.SUPERSEDED_INCARNATION, old.propose(new IncarnationCommand.ReportClock()));
   }
 
   @Test
   void aListenerProposesAndItsClockMovesNothing() {
     cluster.changeMembers(Membership.of(Set.of(N1), Set.of(N4), Map.of()));
     TestProcess listener = cluster.start("n4");
-    listener.granted(Outcome.ClockReported.class, new Command.ReportClock());
+    listener.granted(IncarnationOutcome.ClockReported.class, new IncarnationCommand.ReportClock());
     assertFalse(cluster.cluster().clockMillis().containsKey(N4));
   }
 

@@ -24,7 +24,7 @@ final class NamespaceRulesTest {
 
     @Test
     void aNewNamespaceGetsANumberAndTheFirstGeneration() {
-      Outcome.NamespacePut put = put(RULE);
+      NamespaceOutcome.NamespacePut put = put(RULE);
       assertTrue(put.created());
       assertEquals(
           new NamespaceRecord(
@@ -45,7 +45,7 @@ final class NamespaceRulesTest {
     @Test
     void aChangeRaisesTheGenerationAndKeepsTheNumber() {
       NamespaceRecord first = put(RULE).namespace();
-      Outcome.NamespacePut second = put(RULE.withMode(SequenceMode.MONOTONIC));
+      NamespaceOutcome.NamespacePut second = put(RULE.withMode(SequenceMode.MONOTONIC));
       assertFalse(second.created());
       assertEquals(first.number(), second.namespace().number());
       assertEquals(2, second.namespace().generation());
@@ -54,13 +54,13 @@ final class NamespaceRulesTest {
     @Test
     void theSameRuleAgainChangesNothing() {
       NamespaceRecord first = put(RULE).namespace();
-      assertEquals(new Outcome.NamespacePut(first, false), put(RULE));
+      assertEquals(new NamespaceOutcome.NamespacePut(first, false), put(RULE));
       assertEquals(first, stored());
     }
 
     @Test
     void aPutWhoseReplyWasLostGivesTheSameAnswer() {
-      Command put = new Command.PutNamespace(ORDERS, NamespaceRule.of(RULE), absent());
+      Command put = new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(RULE), absent());
       Outcome first = n1.propose(7, put);
       assertEquals(first, n1.propose(7, put));
       assertEquals(1, stored().generation());
@@ -68,11 +68,12 @@ final class NamespaceRulesTest {
 
     @Test
     void theSameNonceOfAnotherProcessIsAnotherPut() {
-      n1.propose(7, new Command.PutNamespace(ORDERS, NamespaceRule.of(RULE), none()));
+      n1.propose(7, new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(RULE), none()));
       Outcome other =
           cluster
               .start("n2")
-              .propose(7, new Command.PutNamespace(ORDERS, NamespaceRule.of(RULE), absent()));
+              .propose(
+                  7, new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(RULE), absent()));
       TestCluster.assertRejected(RejectionReason.PRECONDITION_FAILED, other);
     }
 
@@ -90,15 +91,15 @@ final class NamespaceRulesTest {
               "",
               "",
               1,
-              new Command.PutNamespace(ORDERS, NamespaceRule.of(Kind.ULID), absent()));
+              new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(Kind.ULID), absent()));
       TestCluster.assertRejected(RejectionReason.TENANT_NOT_FOUND, cluster.apply(theirs).outcome());
       cluster.store.writeOnly(
           tables ->
               tables
                   .table(TenantRecord.TABLE)
                   .put(acme, new TenantRecord(acme, TenantLimits.NONE, 0, 0, 0, 0)));
-      Outcome.NamespacePut put =
-          assertInstanceOf(Outcome.NamespacePut.class, cluster.apply(theirs).outcome());
+      NamespaceOutcome.NamespacePut put =
+          assertInstanceOf(NamespaceOutcome.NamespacePut.class, cluster.apply(theirs).outcome());
       assertTrue(put.created());
       assertEquals(mine.number() + 1, put.namespace().number());
       assertEquals(mine, stored());
@@ -110,7 +111,9 @@ final class NamespaceRulesTest {
       Outcome outcome =
           cluster.assertRejectedWithoutTrace(
               RejectionReason.RULE_INVALID,
-              () -> n1.propose(new Command.PutNamespace(ORDERS, NamespaceRule.of(wrong), none())));
+              () ->
+                  n1.propose(
+                      new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(wrong), none())));
       assertEquals(
           List.of("start", "step", "max", "range_size_min", "range_size_max"),
           assertInstanceOf(Outcome.Rejected.class, outcome).faults().stream()
@@ -122,10 +125,10 @@ final class NamespaceRulesTest {
     void aRuleThatContradictsItsKindIsRefused() {
       refused(
           RejectionReason.RULE_INVALID,
-          new Command.PutNamespace(ORDERS, NamespaceRule.of(Kind.SEQUENCE), none()));
+          new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(Kind.SEQUENCE), none()));
       refused(
           RejectionReason.RULE_INVALID,
-          new Command.PutNamespace(
+          new NamespaceCommand.PutNamespace(
               ORDERS, new NamespaceRule(Kind.ULID, RULE, "", new TreeMap<>()), none()));
     }
 
@@ -143,7 +146,8 @@ final class NamespaceRulesTest {
               new NamespaceRule(Kind.ULID, null, "", new TreeMap<>(Map.of("", "x"))),
               new NamespaceRule(Kind.ULID, null, "", new TreeMap<>(Map.of("x", long1))),
               new NamespaceRule(Kind.ULID, null, "", new TreeMap<>(many)))) {
-        refused(RejectionReason.RULE_INVALID, new Command.PutNamespace(ORDERS, rule, none()));
+        refused(
+            RejectionReason.RULE_INVALID, new NamespaceCommand.PutNamespace(ORDERS, rule, none()));
       }
     }
 
@@ -153,9 +157,12 @@ final class NamespaceRulesTest {
       cluster.fillUp();
       refused(
           RejectionReason.STATE_FULL,
-          new Command.PutNamespace(new NamespaceName("more"), NamespaceRule.of(RULE), none()));
+          new NamespaceCommand.PutNamespace(
+              new NamespaceName("more"), NamespaceRule.of(RULE), none()));
       assertEquals(2, put(RULE.withMode(SequenceMode.MONOTONIC)).namespace().generation());
-      n1.granted(Outcome.NamespaceDeleted.class, new Command.DeleteNamespace(ORDERS, none()));
+      n1.granted(
+          NamespaceOutcome.NamespaceDeleted.class,
+          new NamespaceCommand.DeleteNamespace(ORDERS, none()));
       assertTrue(put(RULE).created());
     }
   }
@@ -165,21 +172,22 @@ final class NamespaceRulesTest {
 
     @Test
     void absentMeansNoLiveNamespace() {
-      Command put = new Command.PutNamespace(ORDERS, NamespaceRule.of(RULE), absent());
-      n1.granted(Outcome.NamespacePut.class, put);
+      Command put = new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(RULE), absent());
+      n1.granted(NamespaceOutcome.NamespacePut.class, put);
       refused(RejectionReason.PRECONDITION_FAILED, put);
-      n1.propose(new Command.DeleteNamespace(ORDERS, none()));
-      assertTrue(n1.granted(Outcome.NamespacePut.class, put).created());
+      n1.propose(new NamespaceCommand.DeleteNamespace(ORDERS, none()));
+      assertTrue(n1.granted(NamespaceOutcome.NamespacePut.class, put).created());
     }
 
     @Test
     void presentMeansALiveNamespace() {
       Command put =
-          new Command.PutNamespace(ORDERS, NamespaceRule.of(RULE), new Precondition.Present());
+          new NamespaceCommand.PutNamespace(
+              ORDERS, NamespaceRule.of(RULE), new Precondition.Present());
       refused(RejectionReason.PRECONDITION_FAILED, put);
       put(RULE.withMode(SequenceMode.MONOTONIC));
-      n1.granted(Outcome.NamespacePut.class, put);
-      n1.propose(new Command.DeleteNamespace(ORDERS, none()));
+      n1.granted(NamespaceOutcome.NamespacePut.class, put);
+      n1.propose(new NamespaceCommand.DeleteNamespace(ORDERS, none()));
       refused(RejectionReason.PRECONDITION_FAILED, put);
     }
 
@@ -188,16 +196,20 @@ final class NamespaceRulesTest {
       Precondition first = new Precondition.AtGeneration(1);
       NamespaceRule changed = NamespaceRule.of(RULE.withMode(SequenceMode.MONOTONIC));
       refused(
-          RejectionReason.PRECONDITION_FAILED, new Command.PutNamespace(ORDERS, changed, first));
+          RejectionReason.PRECONDITION_FAILED,
+          new NamespaceCommand.PutNamespace(ORDERS, changed, first));
       put(RULE);
-      n1.granted(Outcome.NamespacePut.class, new Command.PutNamespace(ORDERS, changed, first));
+      n1.granted(
+          NamespaceOutcome.NamespacePut.class,
+          new NamespaceCommand.PutNamespace(ORDERS, changed, first));
       refused(
           RejectionReason.PRECONDITION_FAILED,
-          new Command.PutNamespace(ORDERS, NamespaceRule.of(RULE), first));
-      refused(RejectionReason.PRECONDITION_FAILED, new Command.DeleteNamespace(ORDERS, first));
+          new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(RULE), first));
+      refused(
+          RejectionReason.PRECONDITION_FAILED, new NamespaceCommand.DeleteNamespace(ORDERS, first));
       n1.granted(
-          Outcome.NamespaceDeleted.class,
-          new Command.DeleteNamespace(ORDERS, new Precondition.AtGeneration(2)));
+          NamespaceOutcome.NamespaceDeleted.class,
+          new NamespaceCommand.DeleteNamespace(ORDERS, new Precondition.AtGeneration(2)));
     }
   }
 
@@ -223,7 +235,7 @@ final class NamespaceRulesTest {
     @Test
     void aRaisedMarkFreezesTheRuleToo() {
       put(RULE);
-      n1.propose(new Command.RaiseHighWaterMark(ORDERS, PeriodLabel.NONE, 50));
+      n1.propose(new LineCommand.RaiseHighWaterMark(ORDERS, PeriodLabel.NONE, 50));
       assertFrozen("start", NamespaceRule.of(rule(2, 1)));
     }
 
@@ -253,7 +265,7 @@ final class NamespaceRulesTest {
       Outcome outcome =
           cluster.assertRejectedWithoutTrace(
               RejectionReason.RULE_FROZEN,
-              () -> n1.propose(new Command.PutNamespace(ORDERS, rule, none())));
+              () -> n1.propose(new NamespaceCommand.PutNamespace(ORDERS, rule, none())));
       assertEquals(
           List.of(field),
           assertInstanceOf(Outcome.Rejected.class, outcome).faults().stream()
@@ -270,22 +282,24 @@ final class NamespaceRulesTest {
       NamespaceRecord orders = put(RULE).namespace();
       n1.reserve(orders, 10);
       NamespaceRecord tombstone =
-          n1.granted(Outcome.NamespaceDeleted.class, new Command.DeleteNamespace(ORDERS, none()))
+          n1.granted(
+                  NamespaceOutcome.NamespaceDeleted.class,
+                  new NamespaceCommand.DeleteNamespace(ORDERS, none()))
               .tombstone();
       assertTrue(tombstone.deleted() && tombstone.reserved());
       assertEquals(2, tombstone.generation());
       assertEquals(orders.rule(), tombstone.rule());
       assertEquals(tombstone, stored());
       LineKey line = new LineKey(TenantId.DEFAULT, orders.number(), PeriodLabel.NONE);
-      assertTrue(cluster.find(view -> view.lines().get(line)).isPresent());
+      assertTrue(cluster.find(view -> view.table(LineRecord.TABLE).get(line)).isPresent());
     }
 
     @Test
     void aNameCreatedAgainGoesOnAboveItsMarks() {
       NamespaceRecord orders = put(RULE).namespace();
       n1.reserve(orders, 10);
-      n1.propose(new Command.DeleteNamespace(ORDERS, none()));
-      Outcome.NamespacePut again = put(RULE);
+      n1.propose(new NamespaceCommand.DeleteNamespace(ORDERS, none()));
+      NamespaceOutcome.NamespacePut again = put(RULE);
       assertTrue(again.created());
       assertEquals(3, again.namespace().generation());
       assertEquals(orders.number(), again.namespace().number());
@@ -295,23 +309,23 @@ final class NamespaceRulesTest {
     @Test
     void aNameCreatedAgainMustMatchItsFrozenRule() {
       n1.reserve(put(RULE).namespace(), 10);
-      n1.propose(new Command.DeleteNamespace(ORDERS, none()));
+      n1.propose(new NamespaceCommand.DeleteNamespace(ORDERS, none()));
       refused(
           RejectionReason.RULE_FROZEN,
-          new Command.PutNamespace(ORDERS, NamespaceRule.of(rule(2, 1)), absent()));
+          new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(rule(2, 1)), absent()));
     }
 
     @Test
     void aNameThatNeverGaveAnythingAwayMayComeBackAsSomethingElse() {
       put(RULE);
-      n1.propose(new Command.DeleteNamespace(ORDERS, none()));
+      n1.propose(new NamespaceCommand.DeleteNamespace(ORDERS, none()));
       assertTrue(put(rule(50, 5)).created());
     }
 
     @Test
     void aReservationByTheGenerationBeforeTheDeletionIsRefused() {
       NamespaceRecord before = put(RULE).namespace();
-      n1.propose(new Command.DeleteNamespace(ORDERS, none()));
+      n1.propose(new NamespaceCommand.DeleteNamespace(ORDERS, none()));
       put(RULE);
       refused(RejectionReason.STALE_GENERATION, TestProcess.reserveCommand(before, 1, 1));
     }
@@ -319,7 +333,8 @@ final class NamespaceRulesTest {
     @Test
     void aDeletionWhoseReplyWasLostGivesTheSameAnswer() {
       put(RULE);
-      Command delete = new Command.DeleteNamespace(ORDERS, new Precondition.AtGeneration(1));
+      Command delete =
+          new NamespaceCommand.DeleteNamespace(ORDERS, new Precondition.AtGeneration(1));
       Outcome first = n1.propose(7, delete);
       assertEquals(first, n1.propose(7, delete));
       refused(RejectionReason.NAMESPACE_NOT_FOUND, delete);
@@ -327,29 +342,34 @@ final class NamespaceRulesTest {
 
     @Test
     void anUnknownNamespaceCannotBeDeleted() {
-      refused(RejectionReason.NAMESPACE_NOT_FOUND, new Command.DeleteNamespace(ORDERS, none()));
+      refused(
+          RejectionReason.NAMESPACE_NOT_FOUND,
+          new NamespaceCommand.DeleteNamespace(ORDERS, none()));
     }
 
     @Test
     void theDefaultNamespaceExistsAndCannotBeDeleted() {
       NamespaceKey key = new NamespaceKey(TenantId.DEFAULT, NamespaceName.DEFAULT);
-      NamespaceRecord stored = cluster.find(view -> view.namespaces().get(key)).orElseThrow();
+      NamespaceRecord stored =
+          cluster.find(view -> view.table(NamespaceRecord.TABLE).get(key)).orElseThrow();
       assertEquals(NamespaceRule.of(Kind.UUID7), stored.rule());
       refused(
           RejectionReason.DEFAULT_NAMESPACE,
-          new Command.DeleteNamespace(NamespaceName.DEFAULT, none()));
+          new NamespaceCommand.DeleteNamespace(NamespaceName.DEFAULT, none()));
     }
   }
 
-  private Outcome.NamespacePut put(SequenceRule rule) {
+  private NamespaceOutcome.NamespacePut put(SequenceRule rule) {
     return n1.granted(
-        Outcome.NamespacePut.class,
-        new Command.PutNamespace(ORDERS, NamespaceRule.of(rule), none()));
+        NamespaceOutcome.NamespacePut.class,
+        new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(rule), none()));
   }
 
   private NamespaceRecord stored() {
     return cluster
-        .find(view -> view.namespaces().get(new NamespaceKey(TenantId.DEFAULT, ORDERS)))
+        .find(
+            view ->
+                view.table(NamespaceRecord.TABLE).get(new NamespaceKey(TenantId.DEFAULT, ORDERS)))
         .orElseThrow();
   }
 

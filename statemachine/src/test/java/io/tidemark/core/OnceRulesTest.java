@@ -34,7 +34,7 @@ final class OnceRulesTest {
   }
 
   private static IdRange range(OnceOutcome.Answered answered) {
-    return assertInstanceOf(Outcome.RangeReserved.class, answered.answer().outcome()).range();
+    return assertInstanceOf(LineOutcome.RangeReserved.class, answered.answer().outcome()).range();
   }
 
   private OnceOutcome.RefBound bind(TestProcess node, String ref) {
@@ -64,7 +64,7 @@ final class OnceRulesTest {
     cluster.assertRejectedWithoutTrace(RejectionReason.SEQUENCE_EXHAUSTED, () -> n1.propose(three));
     n1.put("small", new SequenceRule(SequenceMode.RANGE, 1, 1, 5, 1, 10));
     Command later =
-        once("k", "3", new Command.ReserveRange(small.name(), 2, PeriodLabel.NONE, 3, 3));
+        once("k", "3", new LineCommand.ReserveRange(small.name(), 2, PeriodLabel.NONE, 3, 3));
     assertEquals(new IdRange(1, 4, 1), range(n1.granted(OnceOutcome.Answered.class, later)));
   }
 
@@ -175,8 +175,8 @@ final class OnceRulesTest {
   void theNameOfADocumentCanBeErasedWhenItsNamespaceIsGone() {
     var _ = bind(n1, "ann@example.com");
     n1.granted(
-        Outcome.NamespaceDeleted.class,
-        new Command.DeleteNamespace(invoices.name(), Precondition.none()));
+        NamespaceOutcome.NamespaceDeleted.class,
+        new NamespaceCommand.DeleteNamespace(invoices.name(), Precondition.none()));
     OnceCommand erase = new OnceCommand.EraseRef(invoices.name(), hash("ann@example.com"));
     assertEquals("", n1.granted(OnceOutcome.RefBound.class, erase).ref().ref());
   }
@@ -197,9 +197,9 @@ final class OnceRulesTest {
   @Test
   void aMarkIsRaisedOnceForARequest() {
     OnceCommand raise =
-        once("k", "50", new Command.RaiseHighWaterMark(invoices.name(), PeriodLabel.NONE, 50));
+        once("k", "50", new LineCommand.RaiseHighWaterMark(invoices.name(), PeriodLabel.NONE, 50));
     OnceOutcome.Answered first = n1.granted(OnceOutcome.Answered.class, raise);
-    assertEquals(new Outcome.HighWaterMarkRaised(1, 50), first.answer().outcome());
+    assertEquals(new LineOutcome.HighWaterMarkRaised(1, 50), first.answer().outcome());
     assertEquals(first.answer(), n2.granted(OnceOutcome.Answered.class, raise).answer());
   }
 }

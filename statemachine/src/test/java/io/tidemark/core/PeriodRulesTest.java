@@ -3,7 +3,7 @@ package io.tidemark.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Outcome.RangeReserved;
+import io.tidemark.core.LineOutcome.RangeReserved;
 import io.tidemark.period.Period;
 import io.tidemark.period.Reset;
 import io.tidemark.period.YearStart;
@@ -48,10 +48,10 @@ class PeriodRulesTest extends DailyOrders {
             .withTemplate("{date:yyyyMMdd}-{seq}", Reset.DAILY, "Europe/Berlin");
     NamespaceName name = new NamespaceName("rising");
     n1.granted(
-        Outcome.NamespacePut.class,
-        new Command.PutNamespace(name, NamespaceRule.of(rule), Precondition.none()));
-    Command.ReserveRange next =
-        new Command.ReserveRange(name, 1, new PeriodLabel(day(1)), 1, 1, berlin(1));
+        NamespaceOutcome.NamespacePut.class,
+        new NamespaceCommand.PutNamespace(name, NamespaceRule.of(rule), Precondition.none()));
+    LineCommand.ReserveRange next =
+        new LineCommand.ReserveRange(name, 1, new PeriodLabel(day(1)), 1, 1, berlin(1));
     passUntil(berlin(1).startMillis() - 1);
     refused(RejectionReason.CLOCK_OUT_OF_BOUNDS, next);
     cluster.passMillis(1);
@@ -97,8 +97,8 @@ class PeriodRulesTest extends DailyOrders {
     // Summer time ends on 2027-10-31 at 01:00Z: 02:00 local comes at 00:00Z and again at 01:00Z.
     long begin = LocalDate.of(2027, 10, 31).toEpochDay() * DAY;
     TimeWindow twoHours = new TimeWindow(begin, begin + 2 * HOUR);
-    Command.ReserveRange command =
-        new Command.ReserveRange(
+    LineCommand.ReserveRange command =
+        new LineCommand.ReserveRange(
             hourly.name(), 1, new PeriodLabel("2027-10-31T02"), 1, 5, twoHours);
     passUntil(begin + HOUR / 2);
     assertEquals(1, n1.granted(RangeReserved.class, command).range().first());
@@ -108,7 +108,7 @@ class PeriodRulesTest extends DailyOrders {
 
   @Test
   void theTemplateSWidthEndsAPeriodSValues() {
-    Command.ReserveRange all = reserve(day(0), berlin(0), 50_000);
+    LineCommand.ReserveRange all = reserve(day(0), berlin(0), 50_000);
     assertEquals(9_999, n1.granted(RangeReserved.class, all).range().count());
     refused(RejectionReason.SEQUENCE_EXHAUSTED, reserve(day(0), berlin(0), 1));
     passUntil(berlin(1).startMillis());
@@ -158,25 +158,28 @@ class PeriodRulesTest extends DailyOrders {
     reserved(0, 10);
     passUntil(berlin(1).startMillis());
     reserved(1, 10);
-    passUntil(berlin(0).endMillis() + PeriodRules.FORGOTTEN_AFTER_MILLIS - 1);
+    passUntil(berlin(0).endMillis() + NamespaceRules.FORGOTTEN_AFTER_MILLIS - 1);
     cluster.fillUp();
     long rows = cluster.cluster().rows();
     refused(RejectionReason.STATE_FULL, reserve(day(2), berlin(2), 1));
     cluster.passMillis(1);
     assertEquals(new IdRange(1, 11, 1), reserved(2, 10).range());
-    assertTrue(cluster.find(view -> view.lines().get(keyOf(0))).isEmpty(), "forgotten");
-    assertTrue(cluster.find(view -> view.lines().get(keyOf(1))).isPresent(), "too young");
+    assertTrue(
+        cluster.find(view -> view.table(LineRecord.TABLE).get(keyOf(0))).isEmpty(), "forgotten");
+    assertTrue(
+        cluster.find(view -> view.table(LineRecord.TABLE).get(keyOf(1))).isPresent(), "too young");
     assertTrue(cluster.cluster().rows() <= rows, "takes no more room");
   }
 
   @Test
   void aForgottenPeriodOpensForNoEndThatCouldBeClaimed() {
     reserved(0, 10);
-    passUntil(berlin(0).endMillis() + PeriodRules.FORGOTTEN_AFTER_MILLIS);
+    passUntil(berlin(0).endMillis() + NamespaceRules.FORGOTTEN_AFTER_MILLIS);
     cluster.fillUp();
     int after = (int) ((cluster.nowMillis() - berlin(0).startMillis()) / DAY);
     reserved(after, 1);
-    assertTrue(cluster.find(view -> view.lines().get(keyOf(0))).isEmpty(), "forgotten");
+    assertTrue(
+        cluster.find(view -> view.table(LineRecord.TABLE).get(keyOf(0))).isEmpty(), "forgotten");
     long latestEnd = TODAY.plusDays(1).toEpochDay() * DAY + Period.OFFSET_MILLIS_MAX;
     TimeWindow latest = new TimeWindow(latestEnd - DAY, latestEnd);
     refused(RejectionReason.CLOCK_OUT_OF_BOUNDS, reserve(day(0), latest, 1));
@@ -191,8 +194,8 @@ class PeriodRulesTest extends DailyOrders {
     NamespaceRecord invoices = n1.put("invoices", rule);
     long begin = LocalDate.of(2027, 1, 1).toEpochDay() * DAY - 5 * HOUR - HOUR / 2;
     long end = LocalDate.of(2027, 4, 1).toEpochDay() * DAY - 5 * HOUR - HOUR / 2;
-    Command.ReserveRange command =
-        new Command.ReserveRange(
+    LineCommand.ReserveRange command =
+        new LineCommand.ReserveRange(
             invoices.name(), 1, new PeriodLabel("2026-27-Q4"), 1, 5, new TimeWindow(begin, end));
     assertEquals(1, n1.granted(RangeReserved.class, command).range().first());
     passUntil(end - 1);
@@ -201,7 +204,7 @@ class PeriodRulesTest extends DailyOrders {
     refused(RejectionReason.CLOCK_OUT_OF_BOUNDS, command);
     refused(
         RejectionReason.BAD_COMMAND,
-        new Command.ReserveRange(
+        new LineCommand.ReserveRange(
             invoices.name(), 1, new PeriodLabel("2027-Q2"), 1, 5, new TimeWindow(end, end + DAY)));
   }
 
@@ -214,19 +217,19 @@ class PeriodRulesTest extends DailyOrders {
     passUntil(begin);
     refused(
         RejectionReason.SEQUENCE_EXHAUSTED,
-        new Command.ReserveRange(yearly.name(), 1, new PeriodLabel("2100"), 1, 5, year));
+        new LineCommand.ReserveRange(yearly.name(), 1, new PeriodLabel("2100"), 1, 5, year));
   }
 
   @Nested
   class Raising {
 
-    private Command.RaiseHighWaterMark raise(String label, TimeWindow period, long to) {
-      return new Command.RaiseHighWaterMark(orders.name(), new PeriodLabel(label), to, period);
+    private LineCommand.RaiseHighWaterMark raise(String label, TimeWindow period, long to) {
+      return new LineCommand.RaiseHighWaterMark(orders.name(), new PeriodLabel(label), to, period);
     }
 
     @Test
     void raisesTheMarkOfOnePeriod() {
-      n1.granted(Outcome.HighWaterMarkRaised.class, raise(day(0), berlin(0), 500));
+      n1.granted(LineOutcome.HighWaterMarkRaised.class, raise(day(0), berlin(0), 500));
       assertEquals(500, reserved(0, 1).range().first());
       passUntil(berlin(1).startMillis());
       assertEquals(1, reserved(1, 1).range().first());
@@ -259,7 +262,7 @@ class PeriodRulesTest extends DailyOrders {
                   .withYearStart(new YearStart(4, 1)))) {
         Outcome outcome =
             n1.propose(
-                new Command.PutNamespace(
+                new NamespaceCommand.PutNamespace(
                     orders.name(), NamespaceRule.of(changed), Precondition.none()));
         assertTrue(outcome instanceof Outcome.Rejected, outcome::toString);
       }
@@ -270,7 +273,7 @@ class PeriodRulesTest extends DailyOrders {
       cluster.changeFeatureLevel(1);
       refused(
           RejectionReason.UNKNOWN_FEATURE,
-          new Command.PutNamespace(
+          new NamespaceCommand.PutNamespace(
               new NamespaceName("new"),
               NamespaceRule.of(SequenceRule.DEFAULT.withTemplate("{seq:8}", Reset.NONE, "UTC")),
               Precondition.none()));
@@ -301,12 +304,12 @@ class PeriodRulesTest extends DailyOrders {
       cluster.changeFeatureLevel(3);
       boolean valid = rule.faults().isEmpty();
       Command put =
-          new Command.PutNamespace(
+          new NamespaceCommand.PutNamespace(
               new NamespaceName("new"), NamespaceRule.of(rule), Precondition.none());
       if (level > 3 || !valid) {
         refused(valid ? RejectionReason.UNKNOWN_FEATURE : RejectionReason.RULE_INVALID, put);
       } else {
-        n1.granted(Outcome.NamespacePut.class, put);
+        n1.granted(NamespaceOutcome.NamespacePut.class, put);
       }
     }
 
@@ -323,7 +326,7 @@ class PeriodRulesTest extends DailyOrders {
 
   private LineRecord line(int after) {
     LineKey key = new LineKey(TenantId.DEFAULT, orders.number(), new PeriodLabel(day(after)));
-    return cluster.find(view -> view.lines().get(key)).orElseThrow();
+    return cluster.find(view -> view.table(LineRecord.TABLE).get(key)).orElseThrow();
   }
 
   private int ranges() {
@@ -331,7 +334,8 @@ class PeriodRulesTest extends DailyOrders {
     LineKey first = new LineKey(new TenantId("0"), 1, PeriodLabel.NONE);
     cluster.find(
         view -> {
-          view.ranges().scan(new RangeKey(first, 0), (key, range) -> count.incrementAndGet() > 0);
+          view.table(RangeRecord.TABLE)
+              .scan(new RangeKey(first, 0), (key, range) -> count.incrementAndGet() > 0);
           return null;
         });
     return count.get();

@@ -39,7 +39,7 @@ public final class RandomTraffic {
   private final Map<NamespaceKey, Long> generations = new HashMap<>();
   private final Map<IncarnationNumber, Long> windowEnds = new HashMap<>();
   private final Map<NodeName, WorkerKey> workers = new HashMap<>();
-  private final List<Command.SealRange> ranges = new ArrayList<>();
+  private final List<LineCommand.SealRange> ranges = new ArrayList<>();
 
   /** How often those that are known were called. */
   private final Map<CompensationKey, Integer> compensations = new TreeMap<>();
@@ -95,38 +95,39 @@ public final class RandomTraffic {
 
   private void learn(Envelope envelope, Outcome outcome) {
     switch (outcome) {
-      case Outcome.IncarnationRegistered(IncarnationNumber number, long epoch) ->
+      case IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, long epoch) ->
           current.put(envelope.proposer(), number);
-      case Outcome.NamespacePut(NamespaceRecord namespace, boolean created) ->
+      case NamespaceOutcome.NamespacePut(NamespaceRecord namespace, boolean created) ->
           generations.put(namespace.key(), namespace.generation());
-      case Outcome.RangeReserved(
+      case LineOutcome.RangeReserved(
               long number,
               PeriodLabel label,
               IdRange range,
               long generation,
               TimeWindow period) ->
-          ranges.add(new Command.SealRange(number, label, range.first(), range.valueAt(1)));
-      case Outcome.WindowExtended(TimeWindow window) ->
+          ranges.add(new LineCommand.SealRange(number, label, range.first(), range.valueAt(1)));
+      case WindowOutcome.WindowExtended(TimeWindow window) ->
           windowEnds.put(envelope.incarnation(), window.endMillis());
-      case Outcome.WorkerClaimed(WorkerKey worker, TimeWindow window) ->
+      case WindowOutcome.WorkerClaimed(WorkerKey worker, TimeWindow window) ->
           workers.put(envelope.proposer(), worker);
-      case Outcome.ClockReported ignored -> {}
+      case IncarnationOutcome.ClockReported ignored -> {}
       case AccessOutcome ignored -> {}
       case OnceOutcome ignored -> {}
       case TransactionOutcome ignored -> {}
       case LeaseOutcome ignored -> {}
-      case Outcome.Told ignored -> {}
+      case EventOutcome.Told ignored -> {}
       case CompensationOutcome.Stands(
               CompensationKey key,
               CompensationRecord known,
               boolean again) ->
           compensations.put(key, known.attempts());
       case CompensationOutcome ignored -> {}
-      case Outcome.WorkerReleased ignored -> {}
-      case Outcome.NamespaceDeleted ignored -> {}
-      case Outcome.RangeSealed ignored -> {}
-      case Outcome.HighWaterMarkRaised ignored -> {}
+      case WindowOutcome.WorkerReleased ignored -> {}
+      case NamespaceOutcome.NamespaceDeleted ignored -> {}
+      case LineOutcome.RangeSealed ignored -> {}
+      case LineOutcome.HighWaterMarkRaised ignored -> {}
       case Outcome.Rejected ignored -> {}
+      default -> throw new AssertionError("unknown outcome " + outcome);
     }
   }
 
@@ -143,15 +144,15 @@ public final class RandomTraffic {
         tenant,
         "",
         "",
-        random.nextInt(40) == 0 ? ReplicatedState.FEATURE_LEVEL + 1 : 1,
+        random.nextInt(40) == 0 ? FeatureLevel.LATEST + 1 : 1,
         registers
-            ? new Command.RegisterIncarnation("p" + random.nextInt(1_000))
+            ? new IncarnationCommand.RegisterIncarnation("p" + random.nextInt(1_000))
             : nextCommand(node, incarnation, tenant));
   }
 
   private Command nextDocument(NamespaceName name, TenantId tenant) {
     int document = random.nextInt(9);
-    Command.ReserveRange reservation = nextReservation(name, tenant);
+    LineCommand.ReserveRange reservation = nextReservation(name, tenant);
     return document == 0
         ? new OnceCommand.EraseRef(name, RequestHash.of(List.of("INV-1")))
         : new OnceCommand.BindRef("INV-" + document, reservation);
@@ -168,31 +169,32 @@ public final class RandomTraffic {
       case 12 -> new AccessCommand.TakeAllowance(1, 1 + random.nextInt(9));
       case 13 -> new OnceCommand.Once(nextHash(), nextHash(), nextReservation(name, tenant));
       case 14 -> nextDocument(name, tenant);
-      case 0 -> new Command.ReportClock();
+      case 0 -> new IncarnationCommand.ReportClock();
       case 1 ->
-          new Command.ExtendWindow(
+          new WindowCommand.ExtendWindow(
               new WindowOwner.TimeLine(incarnation),
               windowEnds.getOrDefault(incarnation, 0L),
               windowEnd);
-      case 2 -> new Command.ClaimWorker(oneOf(List.of(WorkerClass.DEFAULT, tiny())), windowEnd);
+      case 2 ->
+          new WindowCommand.ClaimWorker(oneOf(List.of(WorkerClass.DEFAULT, tiny())), windowEnd);
       case 3 ->
-          new Command.ExtendWindow(
+          new WindowCommand.ExtendWindow(
               new WindowOwner.Worker(workers.getOrDefault(node, new WorkerKey(tiny(), 0))),
               windowEnds.getOrDefault(incarnation, 0L),
               windowEnd);
       case 4 ->
-          new Command.ReleaseWorker(
+          new WindowCommand.ReleaseWorker(
               workers.getOrDefault(node, new WorkerKey(tiny(), 0)), clockMillis);
-      case 5, 6 -> new Command.PutNamespace(name, nextRule(), nextPrecondition());
-      case 7 -> new Command.DeleteNamespace(name, nextPrecondition());
-      case 8 -> ranges.isEmpty() ? new Command.ReportClock() : oneOf(ranges);
-      case 9 -> new Command.RaiseHighWaterMark(name, PeriodLabel.NONE, random.nextInt(6_000));
+      case 5, 6 -> new NamespaceCommand.PutNamespace(name, nextRule(), nextPrecondition());
+      case 7 -> new NamespaceCommand.DeleteNamespace(name, nextPrecondition());
+      case 8 -> ranges.isEmpty() ? new IncarnationCommand.ReportClock() : oneOf(ranges);
+      case 9 -> new LineCommand.RaiseHighWaterMark(name, PeriodLabel.NONE, random.nextInt(6_000));
       default -> nextReservation(name, tenant);
     };
   }
 
-  private Command.ReserveRange nextReservation(NamespaceName name, TenantId tenant) {
-    return new Command.ReserveRange(
+  private LineCommand.ReserveRange nextReservation(NamespaceName name, TenantId tenant) {
+    return new LineCommand.ReserveRange(
         name,
         generations.getOrDefault(new NamespaceKey(tenant, name), 1L),
         PeriodLabel.NONE,

@@ -144,14 +144,14 @@ final class RecordedTimeTest {
   void anUpgradeFromLevelFiveKeepsItsEventsAndRepeatsNoStart() {
     TestCluster old = new TestCluster();
     for (NodeName node : List.of(N1, N2, N3)) {
-      Command register = new Command.RegisterIncarnation("old", null, 5);
+      Command register = new IncarnationCommand.RegisterIncarnation("old", null, 5);
       old.apply(old.envelope(node, IncarnationNumber.NONE, NOW, old.nextNonce(), register));
     }
     assertEquals(1, rows(old, EventRecord.TABLE).size());
 
     List.of("n1", "n2", "n3").forEach(old::start);
 
-    assertEquals(ReplicatedState.REGISTRY_LEVEL, old.cluster().featureLevel());
+    assertEquals(FeatureLevel.REGISTRY, old.cluster().featureLevel());
     assertEquals(4, rows(old, EventRecord.TABLE).size());
   }
 }

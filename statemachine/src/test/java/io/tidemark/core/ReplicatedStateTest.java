@@ -36,9 +36,9 @@ final class ReplicatedStateTest {
     List<Reply> replies =
         cluster.apply(
             List.of(
-                n1.envelope(-5, new Command.ReportClock()),
+                n1.envelope(-5, new IncarnationCommand.ReportClock()),
                 n1.envelope(9, new Command.Unrecognized("teleport")),
-                n1.envelope(Long.MIN_VALUE, new Command.ReportClock())));
+                n1.envelope(Long.MIN_VALUE, new IncarnationCommand.ReportClock())));
     assertEquals(List.of(-5L, 9L, Long.MIN_VALUE), replies.stream().map(Reply::nonce).toList());
     assertTrue(replies.stream().allMatch(reply -> reply.incarnation().equals(n1.incarnation())));
   }
@@ -64,8 +64,8 @@ final class ReplicatedStateTest {
             TenantId.DEFAULT,
             "",
             "",
-            ReplicatedState.FEATURE_LEVEL + 1,
-            new Command.ClaimWorker(WorkerClass.DEFAULT, cluster.nowMillis() + 1_000));
+            FeatureLevel.LATEST + 1,
+            new WindowCommand.ClaimWorker(WorkerClass.DEFAULT, cluster.nowMillis() + 1_000));
     cluster.assertRejectedWithoutTrace(
         RejectionReason.UNKNOWN_FEATURE, () -> cluster.apply(later).outcome());
   }
@@ -121,14 +121,15 @@ final class ReplicatedStateTest {
           Reply reply = replies.get(e);
           assertTrue(reply.replicatedTimeMillis() >= time, "replicated time went back");
           time = reply.replicatedTimeMillis();
-          if (reply.outcome() instanceof Outcome.RangeReserved reserved) {
+          if (reply.outcome() instanceof LineOutcome.RangeReserved reserved) {
             Object tenant = entry.envelopes().get(e).tenant();
             addDisjoint(
                 ranges.computeIfAbsent(
                     List.of(tenant, reserved.namespaceNumber()), key -> new ArrayList<>()),
                 reserved.range());
           }
-          if (reply.outcome() instanceof Outcome.WorkerClaimed(WorkerKey worker, TimeWindow w)) {
+          if (reply.outcome()
+              instanceof WindowOutcome.WorkerClaimed(WorkerKey worker, TimeWindow w)) {
             Map<IncarnationNumber, TimeWindow> held =
                 workers.computeIfAbsent(worker, key -> new TreeMap<>());
             held.forEach(
@@ -140,9 +141,9 @@ final class ReplicatedStateTest {
                         worker + ": " + window + " of " + other + " and " + w));
             held.put(reply.incarnation(), w);
           }
-          if (reply.outcome() instanceof Outcome.WorkerReleased) {
+          if (reply.outcome() instanceof WindowOutcome.WorkerReleased) {
             WorkerKey worker =
-                ((Command.ReleaseWorker) entry.envelopes().get(e).command()).worker();
+                ((WindowCommand.ReleaseWorker) entry.envelopes().get(e).command()).worker();
             workers.getOrDefault(worker, new HashMap<>()).remove(reply.incarnation());
           }
         }

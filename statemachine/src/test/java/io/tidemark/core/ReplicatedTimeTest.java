@@ -136,7 +136,8 @@ final class ReplicatedTimeTest {
     report(n1, T);
     Reply reply =
         cluster.apply(
-            cluster.envelope(n2.node(), n2.incarnation(), T + 7, 1, new Command.ReportClock()));
+            cluster.envelope(
+                n2.node(), n2.incarnation(), T + 7, 1, new IncarnationCommand.ReportClock()));
     assertEquals(T, reply.replicatedTimeMillis());
   }
 
@@ -150,13 +151,13 @@ final class ReplicatedTimeTest {
                 IncarnationNumber.NONE,
                 -1,
                 cluster.nextNonce(),
-                new Command.RegisterIncarnation("p" + cluster.nextNonce())));
+                new IncarnationCommand.RegisterIncarnation("p" + cluster.nextNonce())));
     return new TestProcess(
-        cluster, name, ((Outcome.IncarnationRegistered) reply.outcome()).number());
+        cluster, name, ((IncarnationOutcome.IncarnationRegistered) reply.outcome()).number());
   }
 
   private void report(TestProcess process, long clockMillis) {
-    process.proposeAt(clockMillis, new Command.ReportClock());
+    process.proposeAt(clockMillis, new IncarnationCommand.ReportClock());
   }
 
   private long time() {

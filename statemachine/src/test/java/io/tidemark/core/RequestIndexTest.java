@@ -32,7 +32,9 @@ final class RequestIndexTest {
   private void put(long end) {
     List<AnswerBatch.Item> items = new ArrayList<>();
     for (int i = random.nextInt(40); i >= 0; i--) {
-      items.add(new AnswerBatch.Item(request(), RequestHash.LOWEST, new Outcome.ClockReported()));
+      items.add(
+          new AnswerBatch.Item(
+              request(), RequestHash.LOWEST, new IncarnationOutcome.ClockReported()));
     }
     AnswerBatch batch = new AnswerBatch(1, items);
     index.changed(end, batches.put(end, batch), batch);
@@ -75,7 +77,7 @@ final class RequestIndexTest {
   @Test
   void anotherRequestIsRarelyFound() {
     AnswerBatch.Item item =
-        new AnswerBatch.Item(request(), RequestHash.LOWEST, new Outcome.ClockReported());
+        new AnswerBatch.Item(request(), RequestHash.LOWEST, new IncarnationOutcome.ClockReported());
     index.changed(FIRST, null, new AnswerBatch(1, List.of(item)));
     List<Long> found = new ArrayList<>();
     index.find(new AnswerKey(ACME, RequestHash.of(List.of("another"))), found::add);

@@ -28,7 +28,7 @@ class RestorationTest {
             IncarnationNumber.NONE,
             cluster.nowMillis(),
             cluster.nextNonce(),
-            new Command.RegisterIncarnation("with-a-secret", secret)));
+            new IncarnationCommand.RegisterIncarnation("with-a-secret", secret)));
     return cluster.start("n1");
   }
 
@@ -52,7 +52,7 @@ class RestorationTest {
     assertEquals(before.nextIncarnation() + (1 << 16), after.nextIncarnation());
     assertEquals(Restoration.BEGIN, after.applied());
     assertEquals(before.featureLevel(), after.featureLevel());
-    assertTrue(after.featureLevel() >= ReplicatedState.FLOOR_LEVEL);
+    assertTrue(after.featureLevel() >= FeatureLevel.FLOOR);
     assertTrue(after.current().isEmpty() && after.voters().isEmpty(), "nobody is known yet");
   }
 
@@ -90,9 +90,11 @@ class RestorationTest {
       String day, String zone, long startMillis, long floorMillis, boolean exact) {
     SequenceRule daily =
         SequenceRule.DEFAULT.withTemplate("{date:yyyyMMdd}-{seq}", Reset.DAILY, zone);
-    return new EpochFloor(100, floorMillis, exact)
-        .firstValueOf(
-            daily, new PeriodLabel(day), new TimeWindow(startMillis, startMillis + DAY_MILLIS));
+    return LineStarts.firstValueOf(
+        new EpochFloor(100, floorMillis, exact),
+        daily,
+        new PeriodLabel(day),
+        new TimeWindow(startMillis, startMillis + DAY_MILLIS));
   }
 
   @Test
@@ -105,14 +107,17 @@ class RestorationTest {
     assertEquals(101, firstOf("2027-01-16", "UTC", midnight, midnight, true));
     assertEquals(
         101,
-        new EpochFloor(100, BEGIN_MILLIS, true)
-            .firstValueOf(SequenceRule.DEFAULT, PeriodLabel.NONE, TimeWindow.EMPTY));
+        LineStarts.firstValueOf(
+            new EpochFloor(100, BEGIN_MILLIS, true),
+            SequenceRule.DEFAULT,
+            PeriodLabel.NONE,
+            TimeWindow.EMPTY));
   }
 
   @Test
   void ofOtherZonesTheOldNodesMayHaveHadOtherTables() {
     long midnight = BEGIN_MILLIS + 15 * 3_600_000;
-    long sure = midnight - EpochFloor.TABLES_DIFFER_MILLIS_MAX;
+    long sure = midnight - LineStarts.TABLES_DIFFER_MILLIS_MAX;
     assertEquals(1, firstOf("2027-01-16", "Europe/Berlin", midnight, BEGIN_MILLIS, true));
     assertEquals(1, firstOf("2027-01-16", "Europe/Berlin", midnight, sure - 1, true));
     assertEquals(101, firstOf("2027-01-16", "Europe/Berlin", midnight, sure, true));
@@ -132,11 +137,13 @@ class RestorationTest {
 
   private static Outcome vouch(TestProcess process, String name, NamespaceRule rule) {
     return process.propose(
-        new Command.PutNamespace(new NamespaceName(name), rule, Precondition.none(), true));
+        new NamespaceCommand.PutNamespace(
+            new NamespaceName(name), rule, Precondition.none(), true));
   }
 
   private static NamespaceRecord put(Outcome outcome) {
-    return assertInstanceOf(Outcome.NamespacePut.class, outcome, outcome::toString).namespace();
+    return assertInstanceOf(NamespaceOutcome.NamespacePut.class, outcome, outcome::toString)
+        .namespace();
   }
 
   @Test
@@ -148,7 +155,7 @@ class RestorationTest {
     TestCluster.assertRejected(
         RejectionReason.SEQUENCE_EXHAUSTED,
         next.propose(
-            new Command.ReserveRange(late.name(), late.generation(), PeriodLabel.NONE, 1, 10)));
+            new LineCommand.ReserveRange(late.name(), late.generation(), PeriodLabel.NONE, 1, 10)));
     NamespaceRecord vouched = put(vouch(next, "vouchers", VOUCHERS));
     assertEquals(late.generation() + 1, vouched.generation());
     assertEquals(new IdRange(1, 11, 1), next.reserve(vouched, 10));
@@ -186,7 +193,7 @@ class RestorationTest {
     NamespaceRecord kept =
         put(
             third.propose(
-                new Command.PutNamespace(
+                new NamespaceCommand.PutNamespace(
                     new NamespaceName("vouchers"), VOUCHERS, Precondition.none())));
     assertFalse(kept.neverIssued());
     assertEquals(201, third.reserve(kept, 1).first());
@@ -218,7 +225,7 @@ class RestorationTest {
       TestCluster.assertRejected(
           RejectionReason.RULE_FROZEN,
           next.propose(
-              new Command.PutNamespace(
+              new NamespaceCommand.PutNamespace(
                   namespace.name(), NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none())));
     }
     assertEquals(1_001, next.reserve(unused, 3).first());
@@ -231,8 +238,11 @@ class RestorationTest {
     assertEquals(new EpochFloor(Long.MAX_VALUE, 9, true), first.raised(Long.MAX_VALUE, 7));
     assertEquals(
         SequenceRule.VALUE_MAX + 1,
-        new EpochFloor(Long.MAX_VALUE, 0, true)
-            .firstValueOf(SequenceRule.DEFAULT, PeriodLabel.NONE, TimeWindow.EMPTY));
+        LineStarts.firstValueOf(
+            new EpochFloor(Long.MAX_VALUE, 0, true),
+            SequenceRule.DEFAULT,
+            PeriodLabel.NONE,
+            TimeWindow.EMPTY));
   }
 
   @Test

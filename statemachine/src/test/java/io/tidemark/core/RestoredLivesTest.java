@@ -127,7 +127,9 @@ class RestoredLivesTest {
     switch (mistake) {
       case NONE -> {}
       case MARKS_NOT_RAISED ->
-          store.writeOnly(tables -> marks.forEach((key, line) -> tables.lines().put(key, line)));
+          store.writeOnly(
+              tables ->
+                  marks.forEach((key, line) -> tables.table(LineRecord.TABLE).put(key, line)));
       case NO_FLOOR_FOR_UNSEEN_LINES ->
           put(store, right, new EpochFloor(0, floor.timeMillis(), true));
       case FLOOR_OF_THE_LAST_RESTORE_ONLY ->
@@ -179,7 +181,7 @@ class RestoredLivesTest {
     return store.read(
         view -> {
           Map<LineKey, LineRecord> lines = new TreeMap<>();
-          view.lines()
+          view.table(LineRecord.TABLE)
               .scan(
                   new LineKey(new TenantId("0"), 1, PeriodLabel.NONE),
                   (key, line) -> lines.put(key, line) == null);

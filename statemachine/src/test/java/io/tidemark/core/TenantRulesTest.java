@@ -54,7 +54,7 @@ final class TenantRulesTest {
     return propose(
         Principal.ANONYMOUS,
         tenant,
-        new Command.PutNamespace(
+        new NamespaceCommand.PutNamespace(
             new NamespaceName(namespace),
             NamespaceRule.of(SequenceRule.DEFAULT),
             Precondition.none()));
@@ -84,10 +84,10 @@ final class TenantRulesTest {
     put(ACME, "a");
     put(ACME, "b");
     assertRejected(RejectionReason.LIMIT_REACHED, put(ACME, "c"));
-    assertInstanceOf(Outcome.NamespacePut.class, put(ACME, "b"));
-    assertInstanceOf(Outcome.NamespacePut.class, put(TenantId.DEFAULT, "c"));
+    assertInstanceOf(NamespaceOutcome.NamespacePut.class, put(ACME, "b"));
+    assertInstanceOf(NamespaceOutcome.NamespacePut.class, put(TenantId.DEFAULT, "c"));
     limit(0, 3);
-    assertInstanceOf(Outcome.NamespacePut.class, put(ACME, "c"));
+    assertInstanceOf(NamespaceOutcome.NamespacePut.class, put(ACME, "c"));
   }
 
   @Test
@@ -120,18 +120,18 @@ final class TenantRulesTest {
   @Test
   void aTenantThatHadNumbersIsNotMadeAnew() {
     limit(0, 0);
-    assertInstanceOf(Outcome.NamespacePut.class, put(ACME, "orders"));
+    assertInstanceOf(NamespaceOutcome.NamespacePut.class, put(ACME, "orders"));
     assertInstanceOf(
-        Outcome.RangeReserved.class,
+        LineOutcome.RangeReserved.class,
         propose(
             Principal.ANONYMOUS,
             ACME,
-            new Command.ReserveRange(
+            new LineCommand.ReserveRange(
                 new NamespaceName("orders"), 1, PeriodLabel.NONE, 1, 1, TimeWindow.EMPTY)));
     propose(
         Principal.ANONYMOUS,
         ACME,
-        new Command.DeleteNamespace(new NamespaceName("orders"), Precondition.none()));
+        new NamespaceCommand.DeleteNamespace(new NamespaceName("orders"), Precondition.none()));
     byRoot(TenantId.DEFAULT, new AccessCommand.DeleteTenant(ACME));
     assertRejected(
         RejectionReason.TENANT_IN_USE,
@@ -154,7 +154,7 @@ final class TenantRulesTest {
     propose(
         Principal.ANONYMOUS,
         ACME,
-        new Command.DeleteNamespace(new NamespaceName("orders"), Precondition.none()));
+        new NamespaceCommand.DeleteNamespace(new NamespaceName("orders"), Precondition.none()));
     assertEquals(new AccessOutcome.TenantDeleted(ACME), byRoot(TenantId.DEFAULT, deletion));
     assertRejected(RejectionReason.TENANT_NOT_FOUND, byRoot(TenantId.DEFAULT, deletion));
     assertRejected(
@@ -187,7 +187,7 @@ final class TenantRulesTest {
             .transaction()
             .saga();
     byRoot(ACME, new TransactionCommand.Annul("a", ""));
-    byRoot(ACME, new Command.DeleteNamespace(name, Precondition.none()));
+    byRoot(ACME, new NamespaceCommand.DeleteNamespace(name, Precondition.none()));
     AccessCommand deletion = new AccessCommand.DeleteTenant(ACME);
 
     assertRejected(RejectionReason.TENANT_IN_USE, byRoot(TenantId.DEFAULT, deletion));
@@ -223,12 +223,13 @@ final class TenantRulesTest {
   void aTenantThatStoredItsOwnDefaultNamespaceCanBeDeletedFromLevel6On() {
     limit(0, 0);
     put(ACME, "default");
-    Command deletion = new Command.DeleteNamespace(NamespaceName.DEFAULT, Precondition.none());
-    cluster.changeFeatureLevel(ReplicatedState.ACCESS_LEVEL);
+    Command deletion =
+        new NamespaceCommand.DeleteNamespace(NamespaceName.DEFAULT, Precondition.none());
+    cluster.changeFeatureLevel(FeatureLevel.ACCESS);
     assertRejected(RejectionReason.DEFAULT_NAMESPACE, byRoot(ACME, deletion));
-    cluster.changeFeatureLevel(ReplicatedState.REGISTRY_LEVEL);
+    cluster.changeFeatureLevel(FeatureLevel.REGISTRY);
     assertRejected(RejectionReason.DEFAULT_NAMESPACE, byRoot(TenantId.DEFAULT, deletion));
-    assertInstanceOf(Outcome.NamespaceDeleted.class, byRoot(ACME, deletion));
+    assertInstanceOf(NamespaceOutcome.NamespaceDeleted.class, byRoot(ACME, deletion));
     assertEquals(
         new AccessOutcome.TenantDeleted(ACME),
         byRoot(TenantId.DEFAULT, new AccessCommand.DeleteTenant(ACME)));

@@ -58,7 +58,7 @@ final class TestCluster {
               cluster().current().getOrDefault(voter, IncarnationNumber.NONE),
               nowMillis,
               ++lastNonce,
-              new Command.ReportClock()));
+              new IncarnationCommand.ReportClock()));
     }
     assertEquals(nowMillis, cluster().replicatedTimeMillis());
   }
@@ -72,7 +72,9 @@ final class TestCluster {
     NodeName name = new NodeName(node);
     Outcome outcome = register(name, processNonce);
     return new TestProcess(
-        this, name, assertInstanceOf(Outcome.IncarnationRegistered.class, outcome).number());
+        this,
+        name,
+        assertInstanceOf(IncarnationOutcome.IncarnationRegistered.class, outcome).number());
   }
 
   Outcome register(NodeName node, String processNonce) {
@@ -82,7 +84,7 @@ final class TestCluster {
                 IncarnationNumber.NONE,
                 nowMillis,
                 ++lastNonce,
-                new Command.RegisterIncarnation(processNonce)))
+                new IncarnationCommand.RegisterIncarnation(processNonce)))
         .outcome();
   }
 

@@ -31,8 +31,9 @@ record TestProcess(TestCluster cluster, NodeName node, IncarnationNumber incarna
 
   NamespaceRecord put(String namespace, NamespaceRule rule) {
     return granted(
-            Outcome.NamespacePut.class,
-            new Command.PutNamespace(new NamespaceName(namespace), rule, Precondition.none()))
+            NamespaceOutcome.NamespacePut.class,
+            new NamespaceCommand.PutNamespace(
+                new NamespaceName(namespace), rule, Precondition.none()))
         .namespace();
   }
 
@@ -41,11 +42,11 @@ record TestProcess(TestCluster cluster, NodeName node, IncarnationNumber incarna
   }
 
   IdRange reserve(NamespaceRecord namespace, long count) {
-    return granted(Outcome.RangeReserved.class, reserveCommand(namespace, 1, count)).range();
+    return granted(LineOutcome.RangeReserved.class, reserveCommand(namespace, 1, count)).range();
   }
 
-  static Command.ReserveRange reserveCommand(NamespaceRecord namespace, long min, long wanted) {
-    return new Command.ReserveRange(
+  static LineCommand.ReserveRange reserveCommand(NamespaceRecord namespace, long min, long wanted) {
+    return new LineCommand.ReserveRange(
         namespace.name(), namespace.generation(), PeriodLabel.NONE, min, wanted);
   }
 }

@@ -152,7 +152,7 @@ final class TokenRulesTest {
     Command put = put("ES256", READER, Collections.nCopies(TokenIssuerRecord.KEYS_MAX, "k"));
     Command renew = new TokenCommand.RenewIssuerKeys(CORP, 1, Collections.nCopies(17, "k"));
     assertStored(by(Principal.of(ROOT), put));
-    cluster.changeFeatureLevel(ReplicatedState.ACCESS_LEVEL);
+    cluster.changeFeatureLevel(FeatureLevel.ACCESS);
     assertRejected(RejectionReason.UNKNOWN_FEATURE, by(Principal.of(ROOT), put));
     assertRejected(RejectionReason.UNKNOWN_FEATURE, n1.propose(renew));
     assertStored(by(Principal.of(ROOT), put("ES256", READER, Collections.nCopies(16, "k"))));

@@ -115,14 +115,14 @@ final class TransactionAttemptsTest {
 
   @Test
   void anAttemptOpenedAtLevel5IsCheckedAfterTheUpgrade() {
-    cluster.changeFeatureLevel(ReplicatedState.ACCESS_LEVEL);
+    cluster.changeFeatureLevel(FeatureLevel.ACCESS);
     long attempt = granted(open("invoices")).attempt();
     for (Command command : commandsOf(attempt)) {
       assertRejected(RejectionReason.UNKNOWN_FEATURE, node.propose(command));
     }
     assertRejected(RejectionReason.UNKNOWN_FEATURE, node.propose(voidIn("*")));
 
-    cluster.changeFeatureLevel(ReplicatedState.REGISTRY_LEVEL);
+    cluster.changeFeatureLevel(FeatureLevel.REGISTRY);
     assertStale(attempt - 1);
     assertEquals(
         TransactionState.COMMITTED, granted(new Commit("a", List.of(PLACE), attempt)).state());

@@ -162,17 +162,18 @@ final class TransactionRulesTest {
     stands(n1, reserve("b", wanted(few, 2, true)));
     for (Command breaking :
         List.of(
-            new Command.DeleteNamespace(few.name(), Precondition.none()),
-            new Command.PutNamespace(few.name(), NamespaceRule.of(rule(4)), Precondition.none()),
-            new Command.RaiseHighWaterMark(few.name(), PeriodLabel.NONE, 4))) {
+            new NamespaceCommand.DeleteNamespace(few.name(), Precondition.none()),
+            new NamespaceCommand.PutNamespace(
+                few.name(), NamespaceRule.of(rule(4)), Precondition.none()),
+            new LineCommand.RaiseHighWaterMark(few.name(), PeriodLabel.NONE, 4))) {
       cluster.assertRejectedWithoutTrace(
           RejectionReason.NUMBERS_PROMISED, () -> n1.propose(breaking));
     }
     cluster.fillUp();
     assertEquals(new IdRange(3, 6, 1), stands(n1, commit("a", 1)).items().getFirst().range());
     n1.granted(
-        Outcome.NamespaceDeleted.class,
-        new Command.DeleteNamespace(few.name(), Precondition.none()));
+        NamespaceOutcome.NamespaceDeleted.class,
+        new NamespaceCommand.DeleteNamespace(few.name(), Precondition.none()));
   }
 
   @Test
@@ -196,7 +197,7 @@ final class TransactionRulesTest {
             TenantId.DEFAULT,
             "key:other",
             "r-1",
-            ReplicatedState.ACCESS_LEVEL,
+            FeatureLevel.ACCESS,
             reserve("a", wanted(invoices, 1, false)));
     TransactionOutcome.Stands stands =
         assertInstanceOf(TransactionOutcome.Stands.class, cluster.apply(byAnother).outcome());
@@ -262,7 +263,7 @@ final class TransactionRulesTest {
             IncarnationNumber.NONE,
             cluster.nowMillis(),
             cluster.nextNonce(),
-            new Command.RegisterIncarnation(
+            new IncarnationCommand.RegisterIncarnation(
                 "with-a-secret", ClusterSecret.of(new byte[ClusterSecret.BYTES]))));
     stands(n1, reserve("early", wanted(invoices, 2, true)));
     stands(n1, reserve("late", wanted(invoices, 1, false)));

@@ -49,7 +49,7 @@ final class TransitionTest {
 
   /** Writes all that the command writes, and then thinks better of it. */
   private static Outcome refuseInTheEnd(Transition transition, Envelope envelope) {
-    ReplicatedState.decide(transition, envelope);
+    Dispatcher.decide(transition, envelope);
     return Rejected.of(RejectionReason.BAD_COMMAND, "on purpose");
   }
 
@@ -63,7 +63,7 @@ final class TransitionTest {
     assertEquals(before, State.of(cluster.store));
     n1.propose(put(INVOICES));
     Outcome both = reserveBoth(cluster, n1);
-    assertEquals(1, assertInstanceOf(Outcome.RangeReserved.class, both).range().first());
+    assertEquals(1, assertInstanceOf(LineOutcome.RangeReserved.class, both).range().first());
     assertEquals(11, markOf(cluster, 2));
     assertEquals(11, markOf(cluster, 3));
   }
@@ -77,11 +77,15 @@ final class TransitionTest {
             List.of(
                 n1.envelope(1_001, put(ORDERS)),
                 n1.envelope(1_002, put(NamespaceName.DEFAULT)),
-                n1.envelope(1_003, new Command.DeleteNamespace(INVOICES, Precondition.none()))));
+                n1.envelope(
+                    1_003, new NamespaceCommand.DeleteNamespace(INVOICES, Precondition.none()))));
     assertInstanceOf(Rejected.class, replies.getLast().outcome());
     assertTrue(
         cluster
-            .find(view -> view.namespaces().get(new NamespaceKey(TenantId.DEFAULT, ORDERS)))
+            .find(
+                view ->
+                    view.table(NamespaceRecord.TABLE)
+                        .get(new NamespaceKey(TenantId.DEFAULT, ORDERS)))
             .isPresent());
   }
 
@@ -120,17 +124,20 @@ final class TransitionTest {
   }
 
   private static Command put(NamespaceName name) {
-    return new Command.PutNamespace(
+    return new NamespaceCommand.PutNamespace(
         name, NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none());
   }
 
   private static long markOf(TestCluster cluster, long namespaceNumber) {
     LineKey line = new LineKey(TenantId.DEFAULT, namespaceNumber, PeriodLabel.NONE);
-    return cluster.find(view -> view.lines().get(line)).orElseThrow().highWaterMark();
+    return cluster
+        .find(view -> view.table(LineRecord.TABLE).get(line))
+        .orElseThrow()
+        .highWaterMark();
   }
 
   private static Outcome reserveBoth(TestCluster cluster, TestProcess process) {
-    Command command = new Command.ReserveRange(ORDERS, 1, PeriodLabel.NONE, 10, 10);
+    Command command = new LineCommand.ReserveRange(ORDERS, 1, PeriodLabel.NONE, 10, 10);
     Envelope envelope =
         new Envelope(
             process.node(),

@@ -1,8 +1,8 @@
 package io.tidemark.core;
 
-import static io.tidemark.core.ReplicatedState.WINDOW_AHEAD_MILLIS_MAX;
 import static io.tidemark.core.TestCluster.BEGIN_MILLIS;
 import static io.tidemark.core.TestCluster.assertRejected;
+import static io.tidemark.core.WindowCommand.WINDOW_AHEAD_MILLIS_MAX;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -89,7 +89,7 @@ final class WindowRulesTest {
       refused(
           n1,
           RejectionReason.NOT_OWNER,
-          new Command.ExtendWindow(
+          new WindowCommand.ExtendWindow(
               new WindowOwner.TimeLine(new IncarnationNumber(99)), 0, T + 30_000));
     }
 
@@ -97,14 +97,15 @@ final class WindowRulesTest {
     void noWindowIsGivenBeforeReplicatedTimeIsKnown() {
       TestCluster young = new TestCluster();
       TestProcess process = young.start("n1");
-      Command.ExtendWindow first =
-          new Command.ExtendWindow(new WindowOwner.TimeLine(process.incarnation()), 0, T + 30_000);
+      WindowCommand.ExtendWindow first =
+          new WindowCommand.ExtendWindow(
+              new WindowOwner.TimeLine(process.incarnation()), 0, T + 30_000);
       assertRejected(RejectionReason.CLOCK_OUT_OF_BOUNDS, process.propose(first));
       assertRejected(
           RejectionReason.CLOCK_OUT_OF_BOUNDS,
-          process.propose(new Command.ClaimWorker(PAIR, T + 30_000)));
+          process.propose(new WindowCommand.ClaimWorker(PAIR, T + 30_000)));
       young.start("n2");
-      assertInstanceOf(Outcome.WindowExtended.class, process.propose(first));
+      assertInstanceOf(WindowOutcome.WindowExtended.class, process.propose(first));
     }
 
     @Test
@@ -116,8 +117,8 @@ final class WindowRulesTest {
           rejected.detail().contains("its clock says 2027-01-15T09:00:00Z"), rejected.detail());
     }
 
-    private Command.ExtendWindow extend(long expectedEnd, long newEnd) {
-      return new Command.ExtendWindow(
+    private WindowCommand.ExtendWindow extend(long expectedEnd, long newEnd) {
+      return new WindowCommand.ExtendWindow(
           new WindowOwner.TimeLine(n1.incarnation()), expectedEnd, newEnd);
     }
   }
@@ -134,16 +135,16 @@ final class WindowRulesTest {
     @Test
     void classesCountOnTheirOwn() {
       claim(n1, T + 30_000);
-      Outcome.WorkerClaimed other =
+      WindowOutcome.WorkerClaimed other =
           n1.granted(
-              Outcome.WorkerClaimed.class,
-              new Command.ClaimWorker(WorkerClass.DEFAULT, T + 30_000));
+              WindowOutcome.WorkerClaimed.class,
+              new WindowCommand.ClaimWorker(WorkerClass.DEFAULT, T + 30_000));
       assertEquals(new WorkerKey(WorkerClass.DEFAULT, 0), other.worker());
     }
 
     @Test
     void aClaimMadeAgainGivesTheSameNumberAndWindow() {
-      Outcome.WorkerClaimed first = claim(n1, T + 30_000);
+      WindowOutcome.WorkerClaimed first = claim(n1, T + 30_000);
       cluster.passMillis(5_000);
       assertEquals(first, claim(n1, T + 40_000));
     }
@@ -153,9 +154,9 @@ final class WindowRulesTest {
       claim(n1, T + 30_000);
       claim(n2, T + 20_001);
       cluster.passMillis(20_000);
-      refused(n3, RejectionReason.NO_WORKER_FREE, new Command.ClaimWorker(PAIR, T + 60_000));
+      refused(n3, RejectionReason.NO_WORKER_FREE, new WindowCommand.ClaimWorker(PAIR, T + 60_000));
       cluster.passMillis(1);
-      Outcome.WorkerClaimed taken = claim(n3, T + 60_000);
+      WindowOutcome.WorkerClaimed taken = claim(n3, T + 60_000);
       assertEquals(new WorkerKey(PAIR, 1), taken.worker());
     }
 
@@ -178,7 +179,8 @@ final class WindowRulesTest {
     @Test
     void aWindowThatTheRoundingWouldEmptyIsRefused() {
       cluster.passMillis(500);
-      refused(n1, RejectionReason.CLOCK_OUT_OF_BOUNDS, new Command.ClaimWorker(PAIR, T + 1_000));
+      refused(
+          n1, RejectionReason.CLOCK_OUT_OF_BOUNDS, new WindowCommand.ClaimWorker(PAIR, T + 1_000));
       assertEquals(new TimeWindow(T + 1_000, T + 1_001), claim(n1, T + 1_001).window());
     }
 
@@ -187,11 +189,15 @@ final class WindowRulesTest {
       refused(
           n1,
           RejectionReason.CLOCK_OUT_OF_BOUNDS,
-          new Command.ClaimWorker(PAIR, T + WINDOW_AHEAD_MILLIS_MAX + 1));
+          new WindowCommand.ClaimWorker(PAIR, T + WINDOW_AHEAD_MILLIS_MAX + 1));
       refused(
-          n1, RejectionReason.CLOCK_OUT_OF_BOUNDS, new Command.ClaimWorker(PAIR, Long.MAX_VALUE));
+          n1,
+          RejectionReason.CLOCK_OUT_OF_BOUNDS,
+          new WindowCommand.ClaimWorker(PAIR, Long.MAX_VALUE));
       refused(
-          n1, RejectionReason.CLOCK_OUT_OF_BOUNDS, new Command.ClaimWorker(PAIR, Long.MIN_VALUE));
+          n1,
+          RejectionReason.CLOCK_OUT_OF_BOUNDS,
+          new WindowCommand.ClaimWorker(PAIR, Long.MIN_VALUE));
     }
 
     @Test
@@ -215,10 +221,13 @@ final class WindowRulesTest {
       claim(n1, T + 10_000);
       claim(n2, T + 60_000);
       cluster.passMillis(10_000);
-      Outcome.WorkerClaimed taken = claim(n3, T + 60_000);
+      WindowOutcome.WorkerClaimed taken = claim(n3, T + 60_000);
       assertEquals(new WorkerKey(PAIR, 0), taken.worker());
       refused(n1, RejectionReason.NOT_OWNER, extend(0, T + 10_000, T + 60_000));
-      refused(n1, RejectionReason.NOT_OWNER, new Command.ReleaseWorker(taken.worker(), T + 10_000));
+      refused(
+          n1,
+          RejectionReason.NOT_OWNER,
+          new WindowCommand.ReleaseWorker(taken.worker(), T + 10_000));
     }
 
     @Test
@@ -226,9 +235,12 @@ final class WindowRulesTest {
       claim(n1, T + 30_000);
       WorkerKey old = claim(n2, T + 10_000).worker();
       TestProcess restarted = cluster.start("n2");
-      refused(restarted, RejectionReason.NO_WORKER_FREE, new Command.ClaimWorker(PAIR, T + 20_000));
+      refused(
+          restarted,
+          RejectionReason.NO_WORKER_FREE,
+          new WindowCommand.ClaimWorker(PAIR, T + 20_000));
       cluster.passMillis(31_000);
-      Outcome.WorkerClaimed again = claim(restarted, T + 60_000);
+      WindowOutcome.WorkerClaimed again = claim(restarted, T + 60_000);
       assertEquals(old, again.worker());
       assertEquals(T + 31_000, again.window().startMillis());
     }
@@ -240,8 +252,9 @@ final class WindowRulesTest {
         TestProcess process = cluster.start("n" + (1 + i % 3));
         WorkerClass one = new WorkerClass(1_000, 1);
         Outcome outcome =
-            process.propose(new Command.ClaimWorker(one, cluster.nowMillis() + 777 + 13L * i));
-        if (outcome instanceof Outcome.WorkerClaimed(WorkerKey worker, TimeWindow window)
+            process.propose(
+                new WindowCommand.ClaimWorker(one, cluster.nowMillis() + 777 + 13L * i));
+        if (outcome instanceof WindowOutcome.WorkerClaimed(WorkerKey worker, TimeWindow window)
             && worker.number() == 0) {
           assertTrue(window.startMillis() >= lastEnd, window + " after " + lastEnd);
           assertEquals(0, window.startMillis() % TimeWindow.UNIT_MILLIS_MAX);
@@ -261,8 +274,9 @@ final class WindowRulesTest {
       WorkerKey worker = claim(n1, T + 50_000).worker();
       claim(n2, T + 60_000);
       cluster.passMillis(3_000);
-      n1.granted(Outcome.WorkerReleased.class, new Command.ReleaseWorker(worker, T + 2_500));
-      Outcome.WorkerClaimed taken = claim(n3, T + 60_000);
+      n1.granted(
+          WindowOutcome.WorkerReleased.class, new WindowCommand.ReleaseWorker(worker, T + 2_500));
+      WindowOutcome.WorkerClaimed taken = claim(n3, T + 60_000);
       assertEquals(worker, taken.worker());
       assertEquals(T + 3_000, taken.window().startMillis());
     }
@@ -271,8 +285,9 @@ final class WindowRulesTest {
     void aNumberThatWasUsedAheadOfTimeStaysTakenUntilThen() {
       WorkerKey worker = claim(n1, T + 50_000).worker();
       claim(n2, T + 60_000);
-      n1.granted(Outcome.WorkerReleased.class, new Command.ReleaseWorker(worker, T + 4_001));
-      refused(n3, RejectionReason.NO_WORKER_FREE, new Command.ClaimWorker(PAIR, T + 60_000));
+      n1.granted(
+          WindowOutcome.WorkerReleased.class, new WindowCommand.ReleaseWorker(worker, T + 4_001));
+      refused(n3, RejectionReason.NO_WORKER_FREE, new WindowCommand.ClaimWorker(PAIR, T + 60_000));
       cluster.passMillis(4_001);
       assertEquals(T + 5_000, claim(n3, T + 60_000).window().startMillis());
     }
@@ -281,8 +296,9 @@ final class WindowRulesTest {
     void aReleaseNeverEndsBeforeTheLastWindowBegan() {
       WorkerKey worker = claim(n1, T + 10_000).worker();
       n1.propose(extend(0, T + 10_000, T + 20_000));
-      n1.granted(Outcome.WorkerReleased.class, new Command.ReleaseWorker(worker, 0));
-      WorkerRecord released = cluster.find(view -> view.workers().get(worker)).orElseThrow();
+      n1.granted(WindowOutcome.WorkerReleased.class, new WindowCommand.ReleaseWorker(worker, 0));
+      WorkerRecord released =
+          cluster.find(view -> view.table(WorkerRecord.TABLE).get(worker)).orElseThrow();
       assertEquals(new TimeWindow(T + 10_000, T + 10_000), released.window());
       assertEquals(IncarnationNumber.NONE, released.owner());
     }
@@ -290,38 +306,43 @@ final class WindowRulesTest {
     @Test
     void anEndOutsideTheWindowIsRefused() {
       WorkerKey worker = claim(n1, T + 10_000).worker();
-      refused(n1, RejectionReason.BAD_COMMAND, new Command.ReleaseWorker(worker, T + 10_001));
-      refused(n1, RejectionReason.BAD_COMMAND, new Command.ReleaseWorker(worker, -1));
-      n1.granted(Outcome.WorkerReleased.class, new Command.ReleaseWorker(worker, T + 10_000));
+      refused(n1, RejectionReason.BAD_COMMAND, new WindowCommand.ReleaseWorker(worker, T + 10_001));
+      refused(n1, RejectionReason.BAD_COMMAND, new WindowCommand.ReleaseWorker(worker, -1));
+      n1.granted(
+          WindowOutcome.WorkerReleased.class, new WindowCommand.ReleaseWorker(worker, T + 10_000));
     }
 
     @Test
     void aNumberOfAnotherOrOfNobodyIsRefused() {
       WorkerKey worker = claim(n1, T + 10_000).worker();
-      refused(n2, RejectionReason.NOT_OWNER, new Command.ReleaseWorker(worker, T));
-      refused(n1, RejectionReason.NOT_OWNER, new Command.ReleaseWorker(new WorkerKey(PAIR, 1), T));
+      refused(n2, RejectionReason.NOT_OWNER, new WindowCommand.ReleaseWorker(worker, T));
+      refused(
+          n1,
+          RejectionReason.NOT_OWNER,
+          new WindowCommand.ReleaseWorker(new WorkerKey(PAIR, 1), T));
     }
 
     @Test
     void afterAReleaseTheOldHolderCanNotExtend() {
       WorkerKey worker = claim(n1, T + 10_000).worker();
-      n1.propose(new Command.ReleaseWorker(worker, T));
+      n1.propose(new WindowCommand.ReleaseWorker(worker, T));
       refused(n1, RejectionReason.NOT_OWNER, extend(0, T + 10_000, T + 20_000));
       refused(n1, RejectionReason.NOT_OWNER, extend(0, T, T + 20_000));
     }
   }
 
-  private static Command.ExtendWindow extend(int worker, long expectedEnd, long newEnd) {
-    return new Command.ExtendWindow(
+  private static WindowCommand.ExtendWindow extend(int worker, long expectedEnd, long newEnd) {
+    return new WindowCommand.ExtendWindow(
         new WindowOwner.Worker(new WorkerKey(PAIR, worker)), expectedEnd, newEnd);
   }
 
-  private static Outcome.WorkerClaimed claim(TestProcess process, long windowEnd) {
-    return process.granted(Outcome.WorkerClaimed.class, new Command.ClaimWorker(PAIR, windowEnd));
+  private static WindowOutcome.WorkerClaimed claim(TestProcess process, long windowEnd) {
+    return process.granted(
+        WindowOutcome.WorkerClaimed.class, new WindowCommand.ClaimWorker(PAIR, windowEnd));
   }
 
-  private static TimeWindow window(TestProcess process, Command.ExtendWindow command) {
-    return process.granted(Outcome.WindowExtended.class, command).window();
+  private static TimeWindow window(TestProcess process, WindowCommand.ExtendWindow command) {
+    return process.granted(WindowOutcome.WindowExtended.class, command).window();
   }
 
   private void refused(TestProcess process, RejectionReason reason, Command command) {

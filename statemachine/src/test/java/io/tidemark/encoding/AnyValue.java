@@ -9,15 +9,21 @@ import io.tidemark.core.EpochFloor;
 import io.tidemark.core.FieldFault;
 import io.tidemark.core.Form;
 import io.tidemark.core.IdRange;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.IncarnationOutcome;
 import io.tidemark.core.IncarnationRecord;
 import io.tidemark.core.Kind;
+import io.tidemark.core.LineCommand;
 import io.tidemark.core.LineKey;
+import io.tidemark.core.LineOutcome;
 import io.tidemark.core.LineRecord;
 import io.tidemark.core.LogPosition;
 import io.tidemark.core.Membership;
+import io.tidemark.core.NamespaceCommand;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceName;
+import io.tidemark.core.NamespaceOutcome;
 import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.NamespaceRule;
 import io.tidemark.core.NodeName;
@@ -33,6 +39,8 @@ import io.tidemark.core.SequenceRule;
 import io.tidemark.core.SnowflakeRule;
 import io.tidemark.core.TenantId;
 import io.tidemark.core.TimeWindow;
+import io.tidemark.core.WindowCommand;
+import io.tidemark.core.WindowOutcome;
 import io.tidemark.core.WindowOwner;
 import io.tidemark.core.WorkerClass;
 import io.tidemark.core.WorkerKey;
@@ -89,33 +97,35 @@ final class AnyValue {
 
   private Command command() {
     return switch (random.nextInt(10)) {
-      case 0 -> new Command.RegisterIncarnation(text(), secret(), 1 + random.nextInt(9));
-      case 1 -> new Command.ReportClock();
+      case 0 -> new IncarnationCommand.RegisterIncarnation(text(), secret(), 1 + random.nextInt(9));
+      case 1 -> new IncarnationCommand.ReportClock();
       case 2 ->
-          new Command.ReserveRange(
+          new LineCommand.ReserveRange(
               namespace(), number(), label(), number(), number(), period(), random.nextBoolean());
-      case 3 -> new Command.ExtendWindow(owner(), number(), number());
-      case 4 -> new Command.ClaimWorker(workerClass(), number());
-      case 5 -> new Command.ReleaseWorker(worker(), number());
-      case 6 -> new Command.PutNamespace(namespace(), rule(), precondition(), random.nextBoolean());
-      case 7 -> new Command.DeleteNamespace(namespace(), precondition());
-      case 8 -> new Command.SealRange(number(), label(), number(), number());
-      default -> new Command.RaiseHighWaterMark(namespace(), label(), number(), period());
+      case 3 -> new WindowCommand.ExtendWindow(owner(), number(), number());
+      case 4 -> new WindowCommand.ClaimWorker(workerClass(), number());
+      case 5 -> new WindowCommand.ReleaseWorker(worker(), number());
+      case 6 ->
+          new NamespaceCommand.PutNamespace(
+              namespace(), rule(), precondition(), random.nextBoolean());
+      case 7 -> new NamespaceCommand.DeleteNamespace(namespace(), precondition());
+      case 8 -> new LineCommand.SealRange(number(), label(), number(), number());
+      default -> new LineCommand.RaiseHighWaterMark(namespace(), label(), number(), period());
     };
   }
 
   private Outcome outcome() {
     return switch (random.nextInt(11)) {
-      case 0 -> new Outcome.IncarnationRegistered(incarnation(), number());
-      case 1 -> new Outcome.ClockReported();
-      case 2 -> new Outcome.RangeReserved(number(), label(), range(), number(), period());
-      case 3 -> new Outcome.WindowExtended(window());
-      case 4 -> new Outcome.WorkerClaimed(worker(), window());
-      case 5 -> new Outcome.WorkerReleased();
-      case 6 -> new Outcome.NamespacePut(namespaceRecord(), random.nextBoolean());
-      case 7 -> new Outcome.NamespaceDeleted(namespaceRecord());
-      case 8 -> new Outcome.RangeSealed();
-      case 9 -> new Outcome.HighWaterMarkRaised(number(), number());
+      case 0 -> new IncarnationOutcome.IncarnationRegistered(incarnation(), number());
+      case 1 -> new IncarnationOutcome.ClockReported();
+      case 2 -> new LineOutcome.RangeReserved(number(), label(), range(), number(), period());
+      case 3 -> new WindowOutcome.WindowExtended(window());
+      case 4 -> new WindowOutcome.WorkerClaimed(worker(), window());
+      case 5 -> new WindowOutcome.WorkerReleased();
+      case 6 -> new NamespaceOutcome.NamespacePut(namespaceRecord(), random.nextBoolean());
+      case 7 -> new NamespaceOutcome.NamespaceDeleted(namespaceRecord());
+      case 8 -> new LineOutcome.RangeSealed();
+      case 9 -> new LineOutcome.HighWaterMarkRaised(number(), number());
       default ->
           new Outcome.Rejected(
               oneOf(RejectionReason.values()),

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.core.Command;
 import io.tidemark.core.Entry;
 import io.tidemark.core.Envelope;
+import io.tidemark.core.IncarnationCommand;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
@@ -42,7 +43,7 @@ final class EntryEncodingTest {
 
   @Test
   void fieldsThatALaterVersionAppendedArePassedOver() {
-    Entry entry = new Entry(List.of(Samples.envelope(new Command.ReportClock())));
+    Entry entry = new Entry(List.of(Samples.envelope(new IncarnationCommand.ReportClock())));
     byte[] appended =
         CborWriter.encode(
             out ->
@@ -89,14 +90,14 @@ final class EntryEncodingTest {
 
   @Test
   void anEntryOverALimitIsNotWritten() {
-    Envelope envelope = Samples.envelope(new Command.ReportClock());
+    Envelope envelope = Samples.envelope(new IncarnationCommand.ReportClock());
     List<Envelope> most = Collections.nCopies(EntryEncoding.ENVELOPES_MAX, envelope);
     assertEquals(most, EntryEncoding.decode(EntryEncoding.encode(new Entry(most))).envelopes());
     List<Envelope> tooMany = Collections.nCopies(EntryEncoding.ENVELOPES_MAX + 1, envelope);
     assertThrows(IllegalArgumentException.class, () -> EntryEncoding.encode(new Entry(tooMany)));
     Envelope long1 =
         Samples.envelope(
-            new Command.RegisterIncarnation("x".repeat(EntryEncoding.ENTRY_BYTES_MAX)));
+            new IncarnationCommand.RegisterIncarnation("x".repeat(EntryEncoding.ENTRY_BYTES_MAX)));
     assertThrows(
         IllegalArgumentException.class, () -> EntryEncoding.encode(new Entry(List.of(long1))));
   }
@@ -116,9 +117,11 @@ final class EntryEncodingTest {
 
   @Test
   void textThatUtf8CannotCarryIsStillReadableByEveryNode() {
-    Entry entry = new Entry(List.of(Samples.envelope(new Command.RegisterIncarnation("a\ud800b"))));
+    Entry entry =
+        new Entry(
+            List.of(Samples.envelope(new IncarnationCommand.RegisterIncarnation("a\ud800b"))));
     Command read = EntryEncoding.decode(EntryEncoding.encode(entry)).envelopes().get(0).command();
-    assertEquals(new Command.RegisterIncarnation("a?b"), read);
+    assertEquals(new IncarnationCommand.RegisterIncarnation("a?b"), read);
   }
 
   @Test

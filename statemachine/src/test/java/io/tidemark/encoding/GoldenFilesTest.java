@@ -12,8 +12,12 @@ import io.tidemark.core.Command;
 import io.tidemark.core.CompensationCommand;
 import io.tidemark.core.Entry;
 import io.tidemark.core.Envelope;
+import io.tidemark.core.EventOutcome;
+import io.tidemark.core.FeatureLevel;
 import io.tidemark.core.GapRecord;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.NamespaceCommand;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceRule;
 import io.tidemark.core.NodeName;
@@ -22,10 +26,10 @@ import io.tidemark.core.Outcome;
 import io.tidemark.core.Precondition;
 import io.tidemark.core.RangeKey;
 import io.tidemark.core.RejectionReason;
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.Reply;
 import io.tidemark.core.SequenceMode;
 import io.tidemark.core.SequenceRule;
+import io.tidemark.core.Subtypes;
 import io.tidemark.core.TenantId;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -103,9 +107,9 @@ final class GoldenFilesTest {
     EventSamples.commands().forEach(command -> commands.add(command.getClass()));
     CompensationSamples.commands().forEach(command -> commands.add(command.getClass()));
     commands.add(Command.Unrecognized.class);
-    assertEquals(leaves(Command.class), commands);
+    assertEquals(Subtypes.recordsOf(Command.class), commands);
     assertEquals(
-        leaves(Outcome.class),
+        Subtypes.recordsOf(Outcome.class),
         Stream.of(
                 Samples.outcomes(),
                 AccessSamples.outcomes(),
@@ -113,17 +117,10 @@ final class GoldenFilesTest {
                 TransactionSamples.outcomes(),
                 LeaseSamples.outcomes(),
                 CompensationSamples.outcomes(),
-                List.of(new Outcome.Told()))
+                List.of(new EventOutcome.Told()))
             .flatMap(List::stream)
             .map(Object::getClass)
             .collect(Collectors.toSet()));
-  }
-
-  /** The records below a sealed interface, however deep. */
-  private static Set<Class<?>> leaves(Class<?> type) {
-    return Stream.of(type.getPermittedSubclasses())
-        .flatMap(below -> below.isSealed() ? leaves(below).stream() : Stream.of(below))
-        .collect(Collectors.toSet());
   }
 
   @Test
@@ -200,7 +197,7 @@ final class GoldenFilesTest {
           entry(
               "entry-put-" + rule.getKey(),
               rule.getValue().featureLevel(),
-              new Command.PutNamespace(
+              new NamespaceCommand.PutNamespace(
                   Samples.ORDERS, rule.getValue(), new Precondition.Absent())));
     }
     goldens.add(entry("entry-reserve-late", 4, Samples.LATE_RESERVATION));
@@ -280,7 +277,7 @@ final class GoldenFilesTest {
     goldens.add(
         entry(
             "entry-put-never-issued",
-            new Command.PutNamespace(
+            new NamespaceCommand.PutNamespace(
                 Samples.ORDERS, Samples.RULE, new Precondition.Absent(), true)));
     addRow(
         goldens,
@@ -304,8 +301,8 @@ final class GoldenFilesTest {
     for (Command command : AccessSamples.commands()) {
       goldens.add(entry("entry-access-" + nameOf(command), command));
     }
-    goldens.add(accessWords("entry-access-words", ReplicatedState.ACCESS_LEVEL));
-    goldens.add(accessWords("entry-access-words-level6", ReplicatedState.REGISTRY_LEVEL));
+    goldens.add(accessWords("entry-access-words", FeatureLevel.ACCESS));
+    goldens.add(accessWords("entry-access-words-level6", FeatureLevel.REGISTRY));
     for (Outcome outcome : AccessSamples.outcomes()) {
       goldens.add(replies("reply-access-" + nameOf(outcome), List.of(outcome)));
     }
@@ -361,7 +358,7 @@ final class GoldenFilesTest {
     goldens.add(
         entry(
             "entry-put-gapless",
-            new Command.PutNamespace(
+            new NamespaceCommand.PutNamespace(
                 Samples.ORDERS,
                 NamespaceRule.of(SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS)),
                 Precondition.none())));
@@ -405,7 +402,7 @@ final class GoldenFilesTest {
     for (Command command : EventSamples.commands()) {
       goldens.add(entry("entry-event-" + nameOf(command), command));
     }
-    goldens.add(replies("reply-event", List.of(new Outcome.Told())));
+    goldens.add(replies("reply-event", List.of(new EventOutcome.Told())));
     goldens.add(
         replies(
             "reply-event-rejection",
@@ -423,7 +420,7 @@ final class GoldenFilesTest {
     }
     Entry timed =
         new Entry(
-            List.of(Samples.envelope(1, new Command.ReportClock())),
+            List.of(Samples.envelope(1, new IncarnationCommand.ReportClock())),
             Map.of(new NodeName("n3"), 1_800_000_000_003L, new NodeName("n2"), 1_800_000_000_002L));
     goldens.add(
         cbor("entry-with-clocks", timed, EntryEncoding.encode(timed), EntryEncoding::decode));

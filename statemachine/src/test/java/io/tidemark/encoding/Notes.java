@@ -1,6 +1,6 @@
 package io.tidemark.encoding;
 
-import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.FeatureLevel;
 import io.tidemark.core.TableId;
 import io.tidemark.core.TenantId;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ public final class Notes {
   public record Note(String text, List<String> readers) {}
 
   public static final TableId<Key, Note> TABLE =
-      new TableId<>("notes", 99, ReplicatedState.FEATURE_LEVEL + 1, 1_000);
+      new TableId<>("notes", 99, FeatureLevel.LATEST + 1, 1_000);
 
   private static final TableEncoding<Key, Note> ENCODING =
       new TableEncoding<>(

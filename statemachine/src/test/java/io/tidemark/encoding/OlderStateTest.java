@@ -10,7 +10,10 @@ import io.tidemark.core.Entry;
 import io.tidemark.core.Envelope;
 import io.tidemark.core.IdRange;
 import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.LineCommand;
+import io.tidemark.core.LineOutcome;
 import io.tidemark.core.LogPosition;
+import io.tidemark.core.NamespaceCommand;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NamespaceRule;
 import io.tidemark.core.NodeName;
@@ -86,10 +89,10 @@ class OlderStateTest {
   @Test
   void itsLinesGoOnAboveTheirMarks() throws IOException {
     load();
-    Outcome outcome = apply(new Command.ReserveRange(ORDERS, 1, PeriodLabel.NONE, 1, 10));
+    Outcome outcome = apply(new LineCommand.ReserveRange(ORDERS, 1, PeriodLabel.NONE, 1, 10));
     assertEquals(
         new IdRange(301, 311, 1),
-        assertInstanceOf(Outcome.RangeReserved.class, outcome, outcome::toString).range());
+        assertInstanceOf(LineOutcome.RangeReserved.class, outcome, outcome::toString).range());
   }
 
   @Test
@@ -97,7 +100,7 @@ class OlderStateTest {
     load();
     Outcome outcome =
         apply(
-            new Command.PutNamespace(
+            new NamespaceCommand.PutNamespace(
                 new NamespaceName("new"),
                 NamespaceRule.of(SequenceRule.DEFAULT.withTemplate("{seq:8}", Reset.NONE, "UTC")),
                 Precondition.none()));

@@ -6,6 +6,8 @@ import io.tidemark.core.AnswerKey;
 import io.tidemark.core.AnswerRecord;
 import io.tidemark.core.Command;
 import io.tidemark.core.IdRange;
+import io.tidemark.core.LineCommand;
+import io.tidemark.core.LineOutcome;
 import io.tidemark.core.OnceCommand;
 import io.tidemark.core.OnceOutcome;
 import io.tidemark.core.Outcome;
@@ -29,7 +31,7 @@ final class OnceSamples {
           ASKED,
           1_800_086_400_000L,
           2,
-          new Outcome.RangeReserved(12, LABEL, new IdRange(1_000, 1_015, 5), 3, Samples.DAY));
+          new LineOutcome.RangeReserved(12, LABEL, new IdRange(1_000, 1_015, 5), 3, Samples.DAY));
 
   static final AnswerBatch ANSWERS =
       new AnswerBatch(2, List.of(new AnswerBatch.Item(ANSWER_KEY, ASKED, ANSWER.outcome())));
@@ -42,8 +44,8 @@ final class OnceSamples {
   static final RefOfValue REF_OF_VALUE = new RefOfValue(REQUEST);
   static final AgeRecord AGE = new AgeRecord(259_140_000);
 
-  private static final Command.ReserveRange RESERVATION =
-      new Command.ReserveRange(Samples.ORDERS, 3, LABEL, 1, 1, Samples.DAY);
+  private static final LineCommand.ReserveRange RESERVATION =
+      new LineCommand.ReserveRange(Samples.ORDERS, 3, LABEL, 1, 1, Samples.DAY);
 
   private OnceSamples() {}
 

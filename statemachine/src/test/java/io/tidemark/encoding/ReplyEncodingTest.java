@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.tidemark.core.LineOutcome;
 import io.tidemark.core.Outcome;
 import io.tidemark.core.RejectionReason;
 import io.tidemark.core.Reply;
@@ -26,7 +27,7 @@ final class ReplyEncodingTest {
   void anOutcomeOfALaterVersionIsRefusedWithTheWayOut() {
     byte[] bytes =
         Bytes.replaceText(
-            ReplyEncoding.encode(List.of(Samples.reply(new Outcome.RangeSealed()))),
+            ReplyEncoding.encode(List.of(Samples.reply(new LineOutcome.RangeSealed()))),
             "sealed",
             "melted");
     UnsupportedVersionException refused =

@@ -8,14 +8,20 @@ import io.tidemark.core.EpochFloor;
 import io.tidemark.core.FieldFault;
 import io.tidemark.core.Form;
 import io.tidemark.core.IdRange;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.IncarnationOutcome;
 import io.tidemark.core.IncarnationRecord;
 import io.tidemark.core.Kind;
+import io.tidemark.core.LineCommand;
 import io.tidemark.core.LineKey;
+import io.tidemark.core.LineOutcome;
 import io.tidemark.core.LineRecord;
 import io.tidemark.core.LogPosition;
 import io.tidemark.core.Membership;
+import io.tidemark.core.NamespaceCommand;
 import io.tidemark.core.NamespaceName;
+import io.tidemark.core.NamespaceOutcome;
 import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.NamespaceRule;
 import io.tidemark.core.NodeName;
@@ -31,6 +37,8 @@ import io.tidemark.core.SequenceRule;
 import io.tidemark.core.SnowflakeRule;
 import io.tidemark.core.TenantId;
 import io.tidemark.core.TimeWindow;
+import io.tidemark.core.WindowCommand;
+import io.tidemark.core.WindowOutcome;
 import io.tidemark.core.WindowOwner;
 import io.tidemark.core.WorkerClass;
 import io.tidemark.core.WorkerKey;
@@ -217,27 +225,31 @@ final class Samples {
 
   static List<Command> commands() {
     return List.of(
-        new Command.RegisterIncarnation("9d1a2b3c", null, 1),
-        new Command.ReportClock(),
-        new Command.ReserveRange(ORDERS, 3, new PeriodLabel("2026-11-22"), 10, 5_000),
-        new Command.ExtendWindow(
+        new IncarnationCommand.RegisterIncarnation("9d1a2b3c", null, 1),
+        new IncarnationCommand.ReportClock(),
+        new LineCommand.ReserveRange(ORDERS, 3, new PeriodLabel("2026-11-22"), 10, 5_000),
+        new WindowCommand.ExtendWindow(
             new WindowOwner.TimeLine(INCARNATION), 1_800_000_001_000L, 1_800_000_031_000L),
-        new Command.ExtendWindow(
+        new WindowCommand.ExtendWindow(
             new WindowOwner.Worker(WORKER), 1_800_000_002_000L, 1_800_000_032_000L),
-        new Command.ClaimWorker(new WorkerClass(10, 8), 1_800_000_033_000L),
-        new Command.ReleaseWorker(WORKER, 1_800_000_034_567L),
-        new Command.PutNamespace(ORDERS, RULE, new Precondition.AtGeneration(3)),
-        new Command.PutNamespace(ORDERS, NamespaceRule.of(Kind.UUID7), new Precondition.Absent()),
-        new Command.PutNamespace(ORDERS, NamespaceRule.of(Kind.UUID4), new Precondition.Present()),
-        new Command.PutNamespace(ORDERS, NamespaceRule.of(Kind.ULID), new Precondition.None()),
-        new Command.PutNamespace(ORDERS, NamespaceRule.of(Kind.SNOWFLAKE), new Precondition.None()),
-        new Command.PutNamespace(
+        new WindowCommand.ClaimWorker(new WorkerClass(10, 8), 1_800_000_033_000L),
+        new WindowCommand.ReleaseWorker(WORKER, 1_800_000_034_567L),
+        new NamespaceCommand.PutNamespace(ORDERS, RULE, new Precondition.AtGeneration(3)),
+        new NamespaceCommand.PutNamespace(
+            ORDERS, NamespaceRule.of(Kind.UUID7), new Precondition.Absent()),
+        new NamespaceCommand.PutNamespace(
+            ORDERS, NamespaceRule.of(Kind.UUID4), new Precondition.Present()),
+        new NamespaceCommand.PutNamespace(
+            ORDERS, NamespaceRule.of(Kind.ULID), new Precondition.None()),
+        new NamespaceCommand.PutNamespace(
+            ORDERS, NamespaceRule.of(Kind.SNOWFLAKE), new Precondition.None()),
+        new NamespaceCommand.PutNamespace(
             ORDERS,
             NamespaceRule.of(new SequenceRule(SequenceMode.RANGE, 0, 1, Long.MAX_VALUE, 1, 2)),
             new Precondition.None()),
-        new Command.DeleteNamespace(ORDERS, new Precondition.AtGeneration(4)),
-        new Command.SealRange(12, new PeriodLabel("2026-11-22"), 1_000, 1_250),
-        new Command.RaiseHighWaterMark(ORDERS, PeriodLabel.NONE, 50_000));
+        new NamespaceCommand.DeleteNamespace(ORDERS, new Precondition.AtGeneration(4)),
+        new LineCommand.SealRange(12, new PeriodLabel("2026-11-22"), 1_000, 1_250),
+        new LineCommand.RaiseHighWaterMark(ORDERS, PeriodLabel.NONE, 50_000));
   }
 
   static final TimeWindow DAY = new TimeWindow(1_795_302_000_000L, 1_795_388_400_000L);
@@ -253,20 +265,20 @@ final class Samples {
   /** Commands of templates and periods. */
   static List<Command> templateCommands() {
     return List.of(
-        new Command.RegisterIncarnation("9d1a2b3c", SECRET, 2),
-        new Command.ReserveRange(ORDERS, 3, new PeriodLabel("2026-11-22"), 10, 5_000, DAY),
-        new Command.PutNamespace(ORDERS, TEMPLATED, new Precondition.None()),
-        new Command.PutNamespace(
+        new IncarnationCommand.RegisterIncarnation("9d1a2b3c", SECRET, 2),
+        new LineCommand.ReserveRange(ORDERS, 3, new PeriodLabel("2026-11-22"), 10, 5_000, DAY),
+        new NamespaceCommand.PutNamespace(ORDERS, TEMPLATED, new Precondition.None()),
+        new NamespaceCommand.PutNamespace(
             ORDERS,
             NamespaceRule.of(SEQUENCE.withTemplate("{seq:8}", Reset.NONE, "UTC")),
             new Precondition.None()),
-        new Command.RaiseHighWaterMark(ORDERS, new PeriodLabel("2026-11-22"), 50_000, DAY));
+        new LineCommand.RaiseHighWaterMark(ORDERS, new PeriodLabel("2026-11-22"), 50_000, DAY));
   }
 
   /** Outcomes of templates and periods. */
   static List<Outcome> templateOutcomes() {
     return List.of(
-        new Outcome.RangeReserved(
+        new LineOutcome.RangeReserved(
             12, new PeriodLabel("2026-11-22"), new IdRange(1_000, 26_000, 5), 3, DAY));
   }
 
@@ -313,7 +325,7 @@ final class Samples {
 
   /** A reservation from a period that may be over. */
   static final Command LATE_RESERVATION =
-      new Command.ReserveRange(ORDERS, 3, new PeriodLabel("2026-11-22"), 1, 1, DAY, true);
+      new LineCommand.ReserveRange(ORDERS, 3, new PeriodLabel("2026-11-22"), 1, 1, DAY, true);
 
   /** A namespace of which lines may have been forgotten before its periods were kept open. */
   static final NamespaceRecord CLOSED_NAMESPACE =
@@ -337,17 +349,17 @@ final class Samples {
 
   static List<Outcome> outcomes() {
     return List.of(
-        new Outcome.IncarnationRegistered(INCARNATION, 2),
-        new Outcome.ClockReported(),
-        new Outcome.RangeReserved(
+        new IncarnationOutcome.IncarnationRegistered(INCARNATION, 2),
+        new IncarnationOutcome.ClockReported(),
+        new LineOutcome.RangeReserved(
             12, new PeriodLabel("2026-11-22"), new IdRange(1_000, 26_000, 5), 3),
-        new Outcome.WindowExtended(WINDOW),
-        new Outcome.WorkerClaimed(WORKER, WINDOW),
-        new Outcome.WorkerReleased(),
-        new Outcome.NamespacePut(NAMESPACE, true),
-        new Outcome.NamespaceDeleted(NAMESPACE),
-        new Outcome.RangeSealed(),
-        new Outcome.HighWaterMarkRaised(1_005, 50_000),
+        new WindowOutcome.WindowExtended(WINDOW),
+        new WindowOutcome.WorkerClaimed(WORKER, WINDOW),
+        new WindowOutcome.WorkerReleased(),
+        new NamespaceOutcome.NamespacePut(NAMESPACE, true),
+        new NamespaceOutcome.NamespaceDeleted(NAMESPACE),
+        new LineOutcome.RangeSealed(),
+        new LineOutcome.HighWaterMarkRaised(1_005, 50_000),
         new Outcome.Rejected(
             RejectionReason.RULE_INVALID,
             "the rule of orders is not valid",

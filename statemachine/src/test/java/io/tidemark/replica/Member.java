@@ -3,6 +3,7 @@ package io.tidemark.replica;
 import io.tidemark.core.LogPosition;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceName;
+import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.NodeName;
 import io.tidemark.core.TenantId;
 import io.tidemark.snapshot.StateHash;
@@ -179,7 +180,7 @@ final class Member implements AutoCloseable {
 
   boolean hasNamespace(String name) {
     NamespaceKey key = new NamespaceKey(TenantId.DEFAULT, new NamespaceName(name));
-    return machine().read(view -> view.namespaces().get(key) != null);
+    return machine().read(view -> view.table(NamespaceRecord.TABLE).get(key) != null);
   }
 
   Set<NodeName> voters() {

@@ -3,8 +3,10 @@ package io.tidemark.replica;
 import io.tidemark.core.Command;
 import io.tidemark.core.Entry;
 import io.tidemark.core.Envelope;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.IncarnationNumber;
 import io.tidemark.core.Kind;
+import io.tidemark.core.NamespaceCommand;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NamespaceRule;
 import io.tidemark.core.NodeName;
@@ -50,7 +52,7 @@ final class Proposal {
                         "n1",
                         incarnation,
                         "",
-                        new Command.PutNamespace(
+                        new NamespaceCommand.PutNamespace(
                             new NamespaceName("filler-" + i),
                             NamespaceRule.of(Kind.UUID7),
                             Precondition.none())))
@@ -59,7 +61,10 @@ final class Proposal {
 
   private static Envelope envelope(String node, String process, String principal) {
     return envelope(
-        node, IncarnationNumber.NONE, principal, new Command.RegisterIncarnation(process));
+        node,
+        IncarnationNumber.NONE,
+        principal,
+        new IncarnationCommand.RegisterIncarnation(process));
   }
 
   private static Envelope envelope(

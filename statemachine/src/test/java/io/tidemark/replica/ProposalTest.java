@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.Fault;
-import io.tidemark.core.Outcome;
+import io.tidemark.core.IncarnationOutcome;
 import io.tidemark.core.Reply;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,7 +44,7 @@ class ProposalTest {
     List<Reply> replies = cluster.propose(Proposal.registration("reply", ""));
     assertEquals(before + 1, member.applied().index(), "an entry more than the proposal");
     assertEquals(1, replies.getFirst().nonce());
-    assertInstanceOf(Outcome.IncarnationRegistered.class, replies.getFirst().outcome());
+    assertInstanceOf(IncarnationOutcome.IncarnationRegistered.class, replies.getFirst().outcome());
   }
 
   @Test

@@ -4,7 +4,12 @@ import io.tidemark.core.Command;
 import io.tidemark.core.Entry;
 import io.tidemark.core.Envelope;
 import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.IncarnationOutcome;
+import io.tidemark.core.LineCommand;
+import io.tidemark.core.LineOutcome;
+import io.tidemark.core.NamespaceCommand;
 import io.tidemark.core.NamespaceName;
+import io.tidemark.core.NamespaceOutcome;
 import io.tidemark.core.NamespaceRule;
 import io.tidemark.core.NodeName;
 import io.tidemark.core.Outcome;
@@ -37,7 +42,8 @@ final class Reservations {
   static Reservations begin(TestCluster cluster) throws Exception {
     Outcome registered =
         cluster.propose(Proposal.registration("reserving", "")).getFirst().outcome();
-    if (!(registered instanceof Outcome.IncarnationRegistered(IncarnationNumber number, long _))) {
+    if (!(registered
+        instanceof IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, long _))) {
       throw new AssertionError("not registered: " + registered);
     }
     Reservations reservations = new Reservations(cluster, number);
@@ -47,13 +53,13 @@ final class Reservations {
                 new Entry(
                     List.of(
                         reservations.envelope(
-                            new Command.PutNamespace(
+                            new NamespaceCommand.PutNamespace(
                                 ORDERS,
                                 NamespaceRule.of(SequenceRule.DEFAULT),
                                 Precondition.none())))))
             .getFirst()
             .outcome();
-    if (!(put instanceof Outcome.NamespacePut)) {
+    if (!(put instanceof NamespaceOutcome.NamespacePut)) {
       throw new AssertionError("not put: " + put);
     }
     return reservations;
@@ -68,10 +74,11 @@ final class Reservations {
     List<Envelope> envelopes = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       envelopes.add(
-          envelope(new Command.ReserveRange(ORDERS, 1, PeriodLabel.NONE, RANGE_SIZE, RANGE_SIZE)));
+          envelope(
+              new LineCommand.ReserveRange(ORDERS, 1, PeriodLabel.NONE, RANGE_SIZE, RANGE_SIZE)));
     }
     for (Reply reply : cluster.propose(new Entry(envelopes))) {
-      if (!(reply.outcome() instanceof Outcome.RangeReserved reserved)) {
+      if (!(reply.outcome() instanceof LineOutcome.RangeReserved reserved)) {
         throw new AssertionError("not reserved: " + reply.outcome());
       }
       if (reserved.range().first() < nextValue) {

@@ -12,6 +12,7 @@ import io.tidemark.core.Command;
 import io.tidemark.core.Entry;
 import io.tidemark.core.Envelope;
 import io.tidemark.core.EpochFloor;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.IncarnationNumber;
 import io.tidemark.core.LogPosition;
 import io.tidemark.core.Membership;
@@ -51,7 +52,7 @@ class RestoredReplicaTest {
     backup = home.resolve("backup");
     NodeName node = new NodeName("n1");
     Command register =
-        new Command.RegisterIncarnation(
+        new IncarnationCommand.RegisterIncarnation(
             "old-process", ClusterSecret.of(new byte[ClusterSecret.BYTES]));
     Envelope envelope =
         new Envelope(

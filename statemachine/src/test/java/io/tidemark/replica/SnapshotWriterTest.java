@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.tidemark.core.BrokenInvariantException;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceName;
+import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TenantId;
 import io.tidemark.core.TenantRecord;
@@ -38,7 +39,9 @@ final class SnapshotWriterTest {
     store.writeOnly(tables -> ReplicatedState.begin(tables, "cluster"));
     store.writeOnly(
         tables ->
-            tables.namespaces().delete(new NamespaceKey(TenantId.DEFAULT, NamespaceName.DEFAULT)));
+            tables
+                .table(NamespaceRecord.TABLE)
+                .delete(new NamespaceKey(TenantId.DEFAULT, NamespaceName.DEFAULT)));
     assertThrows(BrokenInvariantException.class, this::written);
   }
 }

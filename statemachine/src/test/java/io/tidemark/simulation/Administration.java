@@ -12,6 +12,7 @@ import io.tidemark.core.AccessRecord;
 import io.tidemark.core.Command;
 import io.tidemark.core.IssuerName;
 import io.tidemark.core.KeyRecord;
+import io.tidemark.core.NamespaceCommand;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NamespaceRule;
 import io.tidemark.core.Precondition;
@@ -91,8 +92,8 @@ final class Administration {
   private Command namespace() {
     NamespaceName name = new NamespaceName("tenants-" + chance.between(0, 3));
     return chance.percent(40)
-        ? new Command.DeleteNamespace(name, Precondition.none())
-        : new Command.PutNamespace(
+        ? new NamespaceCommand.DeleteNamespace(name, Precondition.none())
+        : new NamespaceCommand.PutNamespace(
             name, NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none());
   }
 

@@ -6,18 +6,19 @@ import io.tidemark.core.AccessRecord;
 import io.tidemark.core.AnswerBatch;
 import io.tidemark.core.AnswerKey;
 import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.Command;
 import io.tidemark.core.ComposedCommands;
 import io.tidemark.core.Entry;
 import io.tidemark.core.Envelope;
 import io.tidemark.core.EventHead;
 import io.tidemark.core.EventRecord;
 import io.tidemark.core.GapRecord;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.IncarnationNumber;
 import io.tidemark.core.IncarnationRecord;
 import io.tidemark.core.LeaseCommand;
 import io.tidemark.core.LeaseEnd;
 import io.tidemark.core.LeaseRecord;
+import io.tidemark.core.LineCommand;
 import io.tidemark.core.LineKey;
 import io.tidemark.core.LineRecord;
 import io.tidemark.core.NamespaceKey;
@@ -30,6 +31,7 @@ import io.tidemark.core.PeriodLabel;
 import io.tidemark.core.PoolNumberKey;
 import io.tidemark.core.PoolNumberRecord;
 import io.tidemark.core.RangeKey;
+import io.tidemark.core.RangeRecord;
 import io.tidemark.core.Reply;
 import io.tidemark.core.SequenceRule;
 import io.tidemark.core.Tables;
@@ -38,6 +40,7 @@ import io.tidemark.core.TransactionCommand;
 import io.tidemark.core.TransactionDeadline;
 import io.tidemark.core.TransactionKey;
 import io.tidemark.core.TransactionRecord;
+import io.tidemark.core.WindowCommand;
 import io.tidemark.core.WindowOwner;
 import io.tidemark.core.WorkerKey;
 import io.tidemark.core.WorkerRecord;
@@ -62,7 +65,7 @@ final class BrokenCore {
   static final Decider COMPARES_NO_WINDOW_END =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
-          if (envelope.command() instanceof Command.ExtendWindow extend
+          if (envelope.command() instanceof WindowCommand.ExtendWindow extend
               && extend.expectedEndMillis() >= 0) {
             believe(tables, extend.owner(), envelope.nonce(), extend.expectedEndMillis());
           }
@@ -74,9 +77,11 @@ final class BrokenCore {
   static final Decider RESTARTS_LINES =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
-          if (envelope.command() instanceof Command.ReserveRange reserve) {
+          if (envelope.command() instanceof LineCommand.ReserveRange reserve) {
             NamespaceRecord namespace =
-                tables.namespaces().get(new NamespaceKey(envelope.tenant(), reserve.namespace()));
+                tables
+                    .table(NamespaceRecord.TABLE)
+                    .get(new NamespaceKey(envelope.tenant(), reserve.namespace()));
             if (namespace != null) {
               forgetIfMarkIsMissing(tables, namespace);
             }
@@ -91,7 +96,8 @@ final class BrokenCore {
         ClusterRecord cluster = tables.cluster();
         for (Envelope envelope : entry.envelopes()) {
           IncarnationNumber last = cluster.current().get(envelope.proposer());
-          if (last != null && envelope.command() instanceof Command.RegisterIncarnation) {
+          if (last != null
+              && envelope.command() instanceof IncarnationCommand.RegisterIncarnation) {
             tables.putCluster(
                 changed(cluster, last.value(), cluster.clockMillis(), cluster.current()));
           }
@@ -103,7 +109,7 @@ final class BrokenCore {
   static final Decider HANDS_WORKERS_OVER_EARLY =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
-          if (envelope.command() instanceof Command.ClaimWorker) {
+          if (envelope.command() instanceof WindowCommand.ClaimWorker) {
             endWindowsNow(tables, envelope.incarnation());
           }
         }
@@ -114,11 +120,11 @@ final class BrokenCore {
   static final Decider BELIEVES_LATE_RELEASES =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
-          if (envelope.command() instanceof Command.ReleaseWorker release) {
-            WorkerRecord worker = tables.workers().get(release.worker());
+          if (envelope.command() instanceof WindowCommand.ReleaseWorker release) {
+            WorkerRecord worker = tables.table(WorkerRecord.TABLE).get(release.worker());
             if (worker != null) {
               tables
-                  .workers()
+                  .table(WorkerRecord.TABLE)
                   .put(
                       release.worker(),
                       new WorkerRecord(worker.owner(), worker.node(), worker.window(), 0));
@@ -132,12 +138,12 @@ final class BrokenCore {
   static final Decider BELIEVES_PROPOSED_PERIODS =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
-          if (envelope.command() instanceof Command.ReserveRange reserve) {
+          if (envelope.command() instanceof LineCommand.ReserveRange reserve) {
             LineKey key = lineOf(tables, envelope, reserve);
-            LineRecord line = key == null ? null : tables.lines().get(key);
+            LineRecord line = key == null ? null : tables.table(LineRecord.TABLE).get(key);
             if (key != null && line != null && !reserve.period().equals(TimeWindow.EMPTY)) {
               tables
-                  .lines()
+                  .table(LineRecord.TABLE)
                   .put(
                       key,
                       new LineRecord(
@@ -157,9 +163,9 @@ final class BrokenCore {
   static final Decider FORGETS_CLOSED_LINES =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
-          if (envelope.command() instanceof Command.ReserveRange reserve) {
+          if (envelope.command() instanceof LineCommand.ReserveRange reserve) {
             LineKey key = lineOf(tables, envelope, reserve);
-            LineRecord line = key == null ? null : tables.lines().get(key);
+            LineRecord line = key == null ? null : tables.table(LineRecord.TABLE).get(key);
             if (key != null
                 && line != null
                 && !key.label().equals(PeriodLabel.NONE)
@@ -316,23 +322,23 @@ final class BrokenCore {
       (tables, position, entry) -> {
         Map<NamespaceKey, NamespaceRule> rules = new HashMap<>();
         for (Envelope envelope : entry.envelopes()) {
-          if (envelope.command() instanceof Command.ReserveRange reserve) {
+          if (envelope.command() instanceof LineCommand.ReserveRange reserve) {
             NamespaceKey key = new NamespaceKey(envelope.tenant(), reserve.namespace());
-            NamespaceRecord namespace = tables.namespaces().get(key);
+            NamespaceRecord namespace = tables.table(NamespaceRecord.TABLE).get(key);
             SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
             if (namespace != null && rule != null && rule.reset() != Reset.NONE) {
               rules.putIfAbsent(key, namespace.rule());
               NamespaceRule open = NamespaceRule.of(rule.withLate(SequenceRule.LATE_MILLIS_MAX));
-              tables.namespaces().put(key, withRule(namespace, open));
+              tables.table(NamespaceRecord.TABLE).put(key, withRule(namespace, open));
             }
           }
         }
         List<Reply> replies = Decider.REAL.apply(tables, position, entry);
         rules.forEach(
             (key, rule) -> {
-              NamespaceRecord after = tables.namespaces().get(key);
+              NamespaceRecord after = tables.table(NamespaceRecord.TABLE).get(key);
               if (after != null) {
-                tables.namespaces().put(key, withRule(after, rule));
+                tables.table(NamespaceRecord.TABLE).put(key, withRule(after, rule));
               }
             });
         return replies;
@@ -347,7 +353,7 @@ final class BrokenCore {
               new Entry(entry.envelopes().stream().map(BrokenCore::takenForLate).toList()));
 
   private static Envelope takenForLate(Envelope envelope) {
-    return envelope.command() instanceof Command.ReserveRange reserve
+    return envelope.command() instanceof LineCommand.ReserveRange reserve
             && !reserve.period().equals(TimeWindow.EMPTY)
         ? new Envelope(
             envelope.proposer(),
@@ -358,7 +364,7 @@ final class BrokenCore {
             envelope.principal(),
             envelope.requestId(),
             envelope.featureLevel(),
-            new Command.ReserveRange(
+            new LineCommand.ReserveRange(
                 reserve.namespace(),
                 reserve.generation(),
                 reserve.label(),
@@ -386,9 +392,11 @@ final class BrokenCore {
   }
 
   private static @Nullable LineKey lineOf(
-      Tables tables, Envelope envelope, Command.ReserveRange reserve) {
+      Tables tables, Envelope envelope, LineCommand.ReserveRange reserve) {
     NamespaceRecord namespace =
-        tables.namespaces().get(new NamespaceKey(envelope.tenant(), reserve.namespace()));
+        tables
+            .table(NamespaceRecord.TABLE)
+            .get(new NamespaceKey(envelope.tenant(), reserve.namespace()));
     return namespace == null
         ? null
         : new LineKey(namespace.tenant(), namespace.number(), reserve.label());
@@ -397,10 +405,10 @@ final class BrokenCore {
   private static void forget(Tables tables, LineKey line) {
     List<RangeKey> ranges = new ArrayList<>();
     tables
-        .ranges()
+        .table(RangeRecord.TABLE)
         .scan(new RangeKey(line, 0), (key, range) -> key.line().equals(line) && ranges.add(key));
-    ranges.forEach(tables.ranges()::delete);
-    tables.lines().delete(line);
+    ranges.forEach(tables.table(RangeRecord.TABLE)::delete);
+    tables.table(LineRecord.TABLE).delete(line);
   }
 
   /** Serves a superseded incarnation as if it were the current one. */
@@ -409,7 +417,7 @@ final class BrokenCore {
         SortedMap<NodeName, IncarnationNumber> everyone = new TreeMap<>(tables.cluster().current());
         List<Reply> replies = new ArrayList<>();
         for (Envelope envelope : entry.envelopes()) {
-          if (!(envelope.command() instanceof Command.RegisterIncarnation)) {
+          if (!(envelope.command() instanceof IncarnationCommand.RegisterIncarnation)) {
             everyone.put(envelope.proposer(), envelope.incarnation());
           }
         }
@@ -442,10 +450,10 @@ final class BrokenCore {
   private static void believe(Tables tables, WindowOwner owner, long nonce, long expectedEnd) {
     switch (owner) {
       case WindowOwner.TimeLine(IncarnationNumber number) -> {
-        IncarnationRecord stored = tables.incarnations().get(number);
+        IncarnationRecord stored = tables.table(IncarnationRecord.TABLE).get(number);
         if (stored != null && stored.windowNonce() != nonce) {
           tables
-              .incarnations()
+              .table(IncarnationRecord.TABLE)
               .put(
                   number,
                   new IncarnationRecord(
@@ -458,10 +466,10 @@ final class BrokenCore {
         }
       }
       case WindowOwner.Worker(WorkerKey key) -> {
-        WorkerRecord stored = tables.workers().get(key);
+        WorkerRecord stored = tables.table(WorkerRecord.TABLE).get(key);
         if (stored != null && stored.windowNonce() != nonce) {
           tables
-              .workers()
+              .table(WorkerRecord.TABLE)
               .put(
                   key,
                   new WorkerRecord(
@@ -473,16 +481,16 @@ final class BrokenCore {
 
   private static void forgetIfMarkIsMissing(Tables tables, NamespaceRecord namespace) {
     LineKey line = new LineKey(namespace.tenant(), namespace.number(), PeriodLabel.NONE);
-    if (tables.lines().get(line) != null || !namespace.reserved()) {
+    if (tables.table(LineRecord.TABLE).get(line) != null || !namespace.reserved()) {
       return;
     }
     List<RangeKey> ranges = new ArrayList<>();
     tables
-        .ranges()
+        .table(RangeRecord.TABLE)
         .scan(new RangeKey(line, 0), (key, range) -> key.line().equals(line) && ranges.add(key));
-    ranges.forEach(tables.ranges()::delete);
+    ranges.forEach(tables.table(RangeRecord.TABLE)::delete);
     tables
-        .namespaces()
+        .table(NamespaceRecord.TABLE)
         .put(
             namespace.key(),
             new NamespaceRecord(
@@ -504,15 +512,15 @@ final class BrokenCore {
     long now = tables.cluster().replicatedTimeMillis();
     List<WorkerKey> keys = new ArrayList<>();
     tables
-        .workers()
+        .table(WorkerRecord.TABLE)
         .scan(
             SimulatedStore.FIRST_WORKER,
             (key, worker) -> worker.owner().equals(claimant) || keys.add(key));
     for (WorkerKey key : keys) {
-      WorkerRecord worker = tables.workers().get(key);
+      WorkerRecord worker = tables.table(WorkerRecord.TABLE).get(key);
       if (worker != null && worker.window().endMillis() > now) {
         tables
-            .workers()
+            .table(WorkerRecord.TABLE)
             .put(
                 key,
                 new WorkerRecord(worker.owner(), worker.node(), endingAt(worker.window(), now), 0));

@@ -4,6 +4,7 @@ import io.tidemark.core.Envelope;
 import io.tidemark.core.GapRecord;
 import io.tidemark.core.IdRange;
 import io.tidemark.core.LineKey;
+import io.tidemark.core.LineOutcome;
 import io.tidemark.core.LineRecord;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceRecord;
@@ -63,7 +64,7 @@ final class DocumentLedger {
               Invariant.REQUEST_ANSWERED_ALIKE,
               "%s was answered %s, and before %s".formatted(once, answered, before));
         }
-        if (before == null && told instanceof Outcome.RangeReserved reserved) {
+        if (before == null && told instanceof LineOutcome.RangeReserved reserved) {
           LineKey line =
               new LineKey(envelope.tenant(), reserved.namespaceNumber(), reserved.label());
           give(envelope, line, reserved.range());
@@ -183,12 +184,14 @@ final class DocumentLedger {
               return true;
             });
     NamespaceRecord receipts =
-        after.namespaces().get(new NamespaceKey(TenantId.DEFAULT, Paperwork.RECEIPTS));
+        after
+            .table(NamespaceRecord.TABLE)
+            .get(new NamespaceKey(TenantId.DEFAULT, Paperwork.RECEIPTS));
     if (receipts == null) {
       return;
     }
     LineKey line = new LineKey(TenantId.DEFAULT, receipts.number(), PeriodLabel.NONE);
-    LineRecord stored = after.lines().get(line);
+    LineRecord stored = after.table(LineRecord.TABLE).get(line);
     if (stored == null) {
       return; // Not begun, or lost by a failing disk.
     }

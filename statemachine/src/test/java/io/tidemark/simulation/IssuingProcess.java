@@ -1,14 +1,15 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.Command;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.IncarnationOutcome;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.Outcome;
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.Reply;
 import io.tidemark.core.TenantId;
+import io.tidemark.core.WindowCommand;
 import io.tidemark.core.WorkerClass;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -78,12 +79,14 @@ final class IssuingProcess {
   /** Registers, and serves once that is done. */
   void begin(List<RangeIssuer.Holding> kept) {
     proposer.propose(
-        new Command.RegisterIncarnation(processNonce),
+        new IncarnationCommand.RegisterIncarnation(processNonce),
         Answer.of(outcome -> registered(outcome, kept), () -> begin(kept)));
   }
 
   private void registered(Outcome outcome, List<RangeIssuer.Holding> kept) {
-    if (outcome instanceof Outcome.IncarnationRegistered(IncarnationNumber number, long ignored)) {
+    if (outcome
+        instanceof
+        IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, long ignored)) {
       world.trace.note("%s is incarnation %s", this, number);
       incarnation = number;
       stamps = new StampIssuer(world, this);
@@ -127,7 +130,7 @@ final class IssuingProcess {
   }
 
   void reportClock() {
-    proposer.propose(new Command.ReportClock(), Answer.IGNORED);
+    proposer.propose(new IncarnationCommand.ReportClock(), Answer.IGNORED);
   }
 
   /** Stops serving, gives back what can be given back, and ends. */
@@ -153,7 +156,10 @@ final class IssuingProcess {
     NamespaceRecord stored =
         replica == null
             ? null
-            : replica.store().namespaces().get(new NamespaceKey(TenantId.DEFAULT, name));
+            : replica
+                .store()
+                .table(NamespaceRecord.TABLE)
+                .get(new NamespaceKey(TenantId.DEFAULT, name));
     return stored == null || stored.deleted() ? null : stored;
   }
 
@@ -172,7 +178,7 @@ final class IssuingProcess {
     long clockMillis = member.clock().wallMillis();
     long from = Math.max(startMillis, Math.max(clockMillis, heardMillis));
     long wanted = from + world.scenario.windowMillis();
-    long latest = heardMillis + ReplicatedState.WINDOW_AHEAD_MILLIS_MAX;
+    long latest = heardMillis + WindowCommand.WINDOW_AHEAD_MILLIS_MAX;
     return clockMillis < latest ? Math.min(wanted, latest) : wanted;
   }
 

@@ -2,16 +2,20 @@ package io.tidemark.simulation;
 
 import io.tidemark.core.AccessOutcome;
 import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.Command;
 import io.tidemark.core.CompensationOutcome;
 import io.tidemark.core.ComposedCommands;
 import io.tidemark.core.Envelope;
+import io.tidemark.core.EventOutcome;
 import io.tidemark.core.IdRange;
 import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.IncarnationOutcome;
 import io.tidemark.core.LeaseOutcome;
+import io.tidemark.core.LineCommand;
 import io.tidemark.core.LineKey;
+import io.tidemark.core.LineOutcome;
 import io.tidemark.core.LineRecord;
 import io.tidemark.core.NamespaceKey;
+import io.tidemark.core.NamespaceOutcome;
 import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.NodeName;
 import io.tidemark.core.OnceOutcome;
@@ -21,6 +25,8 @@ import io.tidemark.core.Reply;
 import io.tidemark.core.SequenceRule;
 import io.tidemark.core.Timeless;
 import io.tidemark.core.TransactionOutcome;
+import io.tidemark.core.WindowCommand;
+import io.tidemark.core.WindowOutcome;
 import io.tidemark.core.WindowOwner;
 import io.tidemark.core.WorkerKey;
 import java.util.ArrayList;
@@ -216,10 +222,10 @@ final class Ledger {
               : Happening.TWO_RESERVED_AT_ONCE);
     }
     switch (reply.outcome()) {
-      case Outcome.IncarnationRegistered registered ->
+      case IncarnationOutcome.IncarnationRegistered registered ->
           times.registered(envelope, registered.number());
-      case Outcome.ClockReported ignored -> {}
-      case Outcome.Told ignored -> {}
+      case IncarnationOutcome.ClockReported ignored -> {}
+      case EventOutcome.Told ignored -> {}
       case AccessOutcome changed -> access.decided(envelope, reply, changed);
       case OnceOutcome once -> documents.decided(envelope, once);
       case LeaseOutcome lease -> leases.decided(envelope, reply, lease);
@@ -233,31 +239,32 @@ final class Ledger {
         compensations.decided(envelope, reply, stands, after);
       }
       case CompensationOutcome ignored -> {}
-      case Outcome.RangeReserved reserved -> {
+      case LineOutcome.RangeReserved reserved -> {
         times.checkCurrent(envelope, reserved);
         lines.reserved(lineOf(envelope, reserved), reserved.range(), envelope.incarnation());
         if (!reserved.label().equals(PeriodLabel.NONE)) {
           checkPeriod(envelope, reserved, reply.replicatedTimeMillis(), after);
         }
       }
-      case Outcome.WindowExtended extended -> {
+      case WindowOutcome.WindowExtended extended -> {
         times.checkCurrent(envelope, extended);
-        if (envelope.command() instanceof Command.ExtendWindow command) {
+        if (envelope.command() instanceof WindowCommand.ExtendWindow command) {
           coverage.saw(Happening.WINDOW_EXTENDED);
           times.granted(command.owner(), envelope, extended.window());
         }
       }
-      case Outcome.WorkerClaimed claimed -> {
+      case WindowOutcome.WorkerClaimed claimed -> {
         times.checkCurrent(envelope, claimed);
         times.granted(new WindowOwner.Worker(claimed.worker()), envelope, claimed.window());
       }
-      case Outcome.WorkerReleased ignored -> {
-        if (envelope.command() instanceof Command.ReleaseWorker(WorkerKey worker, long until)) {
+      case WindowOutcome.WorkerReleased ignored -> {
+        if (envelope.command()
+            instanceof WindowCommand.ReleaseWorker(WorkerKey worker, long until)) {
           coverage.saw(Happening.WORKER_RELEASED);
           times.released(worker, envelope.incarnation(), until);
         }
       }
-      case Outcome.NamespacePut put -> {
+      case NamespaceOutcome.NamespacePut put -> {
         checkNumber(put.namespace());
         ruleIs(put.namespace());
         SequenceRule sequence = put.namespace().rule().sequence();
@@ -267,19 +274,19 @@ final class Ledger {
           coverage.saw(Happening.NAMESPACE_RECREATED);
         }
       }
-      case Outcome.NamespaceDeleted gone -> {
+      case NamespaceOutcome.NamespaceDeleted gone -> {
         checkNumber(gone.tombstone());
         ruleIs(gone.tombstone());
       }
-      case Outcome.RangeSealed ignored -> {
-        if (envelope.command() instanceof Command.SealRange seal) {
+      case LineOutcome.RangeSealed ignored -> {
+        if (envelope.command() instanceof LineCommand.SealRange seal) {
           coverage.saw(Happening.RANGE_SEALED);
           LineKey line = new LineKey(envelope.tenant(), seal.namespaceNumber(), seal.label());
           lines.sealed(line, seal.first(), seal.usedEnd());
         }
       }
-      case Outcome.HighWaterMarkRaised ignored -> {
-        if (envelope.command() instanceof Command.RaiseHighWaterMark raise) {
+      case LineOutcome.HighWaterMarkRaised ignored -> {
+        if (envelope.command() instanceof LineCommand.RaiseHighWaterMark raise) {
           coverage.saw(Happening.MARK_RAISED);
           lines.raised(envelope.tenant(), raise, after);
         }
@@ -288,10 +295,11 @@ final class Ledger {
         coverage.refused(rejected.reason());
         access.refused(envelope, rejected);
       }
+      default -> throw new AssertionError("unknown outcome " + reply.outcome());
     }
   }
 
-  private static LineKey lineOf(Envelope envelope, Outcome.RangeReserved reserved) {
+  private static LineKey lineOf(Envelope envelope, LineOutcome.RangeReserved reserved) {
     IdRange range = reserved.range();
     if (range.count() < 1) {
       throw new InvariantViolation(Invariant.RANGES_DISJOINT, "an empty range: " + reserved);
@@ -300,15 +308,18 @@ final class Ledger {
   }
 
   private void checkPeriod(
-      Envelope envelope, Outcome.RangeReserved reserved, long timeMillis, SimulatedStore after) {
+      Envelope envelope,
+      LineOutcome.RangeReserved reserved,
+      long timeMillis,
+      SimulatedStore after) {
     LineKey line = lineOf(envelope, reserved);
-    boolean late = envelope.command() instanceof Command.ReserveRange asked && asked.late();
+    boolean late = envelope.command() instanceof LineCommand.ReserveRange asked && asked.late();
     long lateMillisMax = late ? lateMillis.getOrDefault(reserved.namespaceNumber(), 0L) : 0;
     lines.periodIs(line, reserved.period(), timeMillis, lateMillisMax);
     if (reserved.period().endMillis() <= timeMillis) {
       coverage.saw(Happening.ISSUED_LATE);
     }
-    if (envelope.command() instanceof Command.ReserveRange command
+    if (envelope.command() instanceof LineCommand.ReserveRange command
         && !command.period().equals(reserved.period())) {
       coverage.saw(Happening.PERIOD_OF_OTHER_TABLES);
     }

@@ -1,13 +1,12 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.Command;
 import io.tidemark.core.IdRange;
 import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.LineCommand;
 import io.tidemark.core.LineKey;
 import io.tidemark.core.LineRecord;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TenantId;
 import io.tidemark.core.TimeWindow;
 import java.util.BitSet;
@@ -65,8 +64,7 @@ final class LineLedger {
     }
     boolean open =
         period.endMillis() + lateMillis > replicatedTimeMillis
-            && period.startMillis()
-                <= replicatedTimeMillis + ReplicatedState.PERIOD_AHEAD_MILLIS_MAX;
+            && period.startMillis() <= replicatedTimeMillis + LineCommand.PERIOD_AHEAD_MILLIS_MAX;
     if (!open || !line.period.equals(period)) {
       throw new InvariantViolation(
           Invariant.PERIOD_KEPT,
@@ -76,14 +74,14 @@ final class LineLedger {
   }
 
   /** A raise was answered, so nothing below its goal may be reserved any more. */
-  void raised(TenantId tenant, Command.RaiseHighWaterMark command, SimulatedStore after) {
+  void raised(TenantId tenant, LineCommand.RaiseHighWaterMark command, SimulatedStore after) {
     NamespaceRecord namespace =
-        after.namespaces().get(new NamespaceKey(tenant, command.namespace()));
+        after.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, command.namespace()));
     if (namespace == null) {
       throw new InvariantViolation(Invariant.MARK_ONLY_RISES, "raised without a namespace");
     }
     LineKey key = new LineKey(tenant, namespace.number(), command.label());
-    LineRecord stored = after.lines().get(key);
+    LineRecord stored = after.table(LineRecord.TABLE).get(key);
     if (stored == null || stored.highWaterMark() < command.to()) {
       throw new InvariantViolation(
           Invariant.MARK_ONLY_RISES,

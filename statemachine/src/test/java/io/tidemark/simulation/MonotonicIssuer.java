@@ -1,7 +1,8 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.Command;
+import io.tidemark.core.LineCommand;
 import io.tidemark.core.LineKey;
+import io.tidemark.core.LineOutcome;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.Outcome;
@@ -77,14 +78,15 @@ final class MonotonicIssuer {
     process
         .proposer()
         .propose(
-            new Command.ReserveRange(name, namespace.generation(), PeriodLabel.NONE, count, count),
+            new LineCommand.ReserveRange(
+                name, namespace.generation(), PeriodLabel.NONE, count, count),
             Answer.of(
                 outcome -> reserved(name, desk, together, outcome), () -> desk.reserving = false));
   }
 
   private void reserved(NamespaceName name, Desk desk, List<Request> together, Outcome outcome) {
     desk.reserving = false;
-    if (outcome instanceof Outcome.RangeReserved reserved) {
+    if (outcome instanceof LineOutcome.RangeReserved reserved) {
       for (int i = 0; i < together.size(); i++) {
         deal(together.get(i), reserved.range().valueAt(i));
       }

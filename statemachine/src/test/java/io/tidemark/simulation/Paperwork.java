@@ -4,6 +4,8 @@ import io.tidemark.core.Command;
 import io.tidemark.core.EventCommand;
 import io.tidemark.core.IssueScope;
 import io.tidemark.core.LeaseCommand;
+import io.tidemark.core.LineCommand;
+import io.tidemark.core.NamespaceCommand;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.NamespaceRule;
@@ -80,12 +82,13 @@ final class Paperwork {
           new OnceCommand.Once(
               hash("key", chance.between(1, 30)),
               hash("asked", count),
-              new Command.ReserveRange(
+              new LineCommand.ReserveRange(
                   RECEIPTS, receipts.generation(), PeriodLabel.NONE, count, count));
       case 3, 4 ->
           new OnceCommand.BindRef(
               "document " + chance.between(1, 30),
-              new Command.ReserveRange(RECEIPTS, receipts.generation(), PeriodLabel.NONE, 1, 1));
+              new LineCommand.ReserveRange(
+                  RECEIPTS, receipts.generation(), PeriodLabel.NONE, 1, 1));
       case 5, 6, 7, 8, 9 ->
           new TransactionCommand.Reserve(
               transaction,
@@ -106,10 +109,10 @@ final class Paperwork {
               count == 1 ? IssueScope.UNSTATED : IssueScope.ALL);
       case 16, 20 -> new TransactionCommand.Cancel(transaction, "sent back");
       case 17 ->
-          new Command.ReserveRange(RECEIPTS, receipts.generation(), PeriodLabel.NONE, 1, count);
+          new LineCommand.ReserveRange(RECEIPTS, receipts.generation(), PeriodLabel.NONE, 1, count);
       case 18 ->
           new OnceCommand.BindRef(
-              "throw", new Command.ReserveRange(DICE, 1, PeriodLabel.NONE, 1, 1));
+              "throw", new LineCommand.ReserveRange(DICE, 1, PeriodLabel.NONE, 1, 1));
       default -> put(RECEIPTS, rule(chance.between(1, VALUES)));
     };
   }
@@ -158,7 +161,7 @@ final class Paperwork {
   }
 
   private static Command put(NamespaceName name, SequenceRule rule) {
-    return new Command.PutNamespace(name, NamespaceRule.of(rule), Precondition.none());
+    return new NamespaceCommand.PutNamespace(name, NamespaceRule.of(rule), Precondition.none());
   }
 
   private void propose(IssuingProcess process, Command command) {

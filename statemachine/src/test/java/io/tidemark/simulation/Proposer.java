@@ -5,6 +5,7 @@ import io.tidemark.core.Command;
 import io.tidemark.core.ComposedCommands;
 import io.tidemark.core.Entry;
 import io.tidemark.core.Envelope;
+import io.tidemark.core.LineCommand;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.Outcome;
 import io.tidemark.core.RejectionReason;
@@ -65,7 +66,7 @@ final class Proposer {
   }
 
   /** Proposes a reservation that is granted only together with one from a second namespace. */
-  void proposeBoth(Command.ReserveRange command, NamespaceName second, Answer answer) {
+  void proposeBoth(LineCommand.ReserveRange command, NamespaceName second, Answer answer) {
     String requestId = ComposedCommands.and(second);
     enqueue(command, nextNonce(), command.featureLevel(), TenantId.DEFAULT, "", requestId, answer);
   }

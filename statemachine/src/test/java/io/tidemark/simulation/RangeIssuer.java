@@ -1,8 +1,9 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.Command;
 import io.tidemark.core.IdRange;
+import io.tidemark.core.LineCommand;
 import io.tidemark.core.LineKey;
+import io.tidemark.core.LineOutcome;
 import io.tidemark.core.LineRecord;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NamespaceRecord;
@@ -44,8 +45,8 @@ final class RangeIssuer {
       return issued >= range.count() + (endToo ? 1 : 0);
     }
 
-    Command.SealRange sealing() {
-      return new Command.SealRange(
+    LineCommand.SealRange sealing() {
+      return new LineCommand.SealRange(
           line.namespaceNumber(), line.label(), range.first(), range.valueAt(issued));
     }
   }
@@ -97,13 +98,13 @@ final class RangeIssuer {
     process
         .proposer()
         .propose(
-            new Command.ReserveRange(
+            new LineCommand.ReserveRange(
                 name, namespace.generation(), span.label(), 1, 1, span.window(), true),
             Answer.of(outcome -> issuedLate(outcome, since), () -> {}));
   }
 
   private void issuedLate(Outcome outcome, HeldSince since) {
-    if (outcome instanceof Outcome.RangeReserved reserved && !process.hasExpired(since)) {
+    if (outcome instanceof LineOutcome.RangeReserved reserved && !process.hasExpired(since)) {
       LineKey line = new LineKey(TenantId.DEFAULT, reserved.namespaceNumber(), reserved.label());
       world.ledger.issued(
           process.incarnation(), line, reserved.range().first(), reserved.generation());
@@ -204,7 +205,7 @@ final class RangeIssuer {
 
   private void reserved(Buffer buffer, Outcome outcome, HeldSince since) {
     buffer.refilling = false;
-    if (!(outcome instanceof Outcome.RangeReserved reserved)
+    if (!(outcome instanceof LineOutcome.RangeReserved reserved)
         || world.scenario.mutant() == Mutant.PUBLISHED_BEFORE_COMMIT) {
       return;
     }
@@ -216,14 +217,14 @@ final class RangeIssuer {
     buffer.held.add(new Holding(line, reserved.range(), reserved.generation(), since));
   }
 
-  private Command.ReserveRange reservation(NamespaceRecord namespace, long wanted) {
+  private LineCommand.ReserveRange reservation(NamespaceRecord namespace, long wanted) {
     SequenceRule rule = namespace.rule().sequence();
     if (rule == null || rule.reset() == Reset.NONE) {
-      return new Command.ReserveRange(
+      return new LineCommand.ReserveRange(
           namespace.name(), namespace.generation(), PeriodLabel.NONE, 1, wanted);
     }
     SimulatedCalendar.Span span = present();
-    return new Command.ReserveRange(
+    return new LineCommand.ReserveRange(
         namespace.name(), namespace.generation(), span.label(), 1, wanted, span.window());
   }
 
@@ -240,7 +241,7 @@ final class RangeIssuer {
   private void publishEarly(Buffer buffer, NamespaceRecord namespace, long count, HeldSince since) {
     LineKey line = Workload.line(namespace.number());
     Replica replica = process.member().replica();
-    LineRecord stored = replica == null ? null : replica.store().lines().get(line);
+    LineRecord stored = replica == null ? null : replica.store().table(LineRecord.TABLE).get(line);
     if (stored != null && namespace.rule().sequence() != null) {
       long first = stored.highWaterMark();
       long step = namespace.rule().sequence().step();

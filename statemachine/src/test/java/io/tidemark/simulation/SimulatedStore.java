@@ -109,7 +109,7 @@ final class SimulatedStore implements Store, Tables {
   /** The lines of a namespace of the default tenant, in the order of their labels. */
   List<LineRecord> linesOf(long namespaceNumber) {
     List<LineRecord> found = new ArrayList<>();
-    lines()
+    table(LineRecord.TABLE)
         .scanGroup(
             new LineKey(TenantId.DEFAULT, namespaceNumber, PeriodLabel.NONE),
             key -> key.namespaceNumber() == namespaceNumber,
@@ -118,7 +118,7 @@ final class SimulatedStore implements Store, Tables {
   }
 
   long highWaterMarkOrZero(LineKey line) {
-    LineRecord stored = lines().get(line);
+    LineRecord stored = table(LineRecord.TABLE).get(line);
     return stored == null ? 0 : stored.highWaterMark();
   }
 

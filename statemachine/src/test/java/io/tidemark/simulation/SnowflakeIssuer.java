@@ -1,7 +1,8 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.Command;
 import io.tidemark.core.Outcome;
+import io.tidemark.core.WindowCommand;
+import io.tidemark.core.WindowOutcome;
 import io.tidemark.core.WindowOwner;
 import io.tidemark.core.WorkerClass;
 import io.tidemark.core.WorkerKey;
@@ -58,13 +59,13 @@ final class SnowflakeIssuer {
     process
         .proposer()
         .propose(
-            new Command.ClaimWorker(workerClass, process.windowEndWanted(0)),
+            new WindowCommand.ClaimWorker(workerClass, process.windowEndWanted(0)),
             Answer.of(outcome -> claimed(outcome, since), () -> claiming = false));
   }
 
   private void claimed(Outcome outcome, HeldSince since) {
     claiming = false;
-    if (outcome instanceof Outcome.WorkerClaimed claimed) {
+    if (outcome instanceof WindowOutcome.WorkerClaimed claimed) {
       WorkerKey key = claimed.worker();
       WindowStamper stamper =
           stampers.computeIfAbsent(
@@ -100,7 +101,7 @@ final class SnowflakeIssuer {
       process
           .proposer()
           .propose(
-              new Command.ReleaseWorker(released.key(), released.stamper().usedUntilMillis()),
+              new WindowCommand.ReleaseWorker(released.key(), released.stamper().usedUntilMillis()),
               Answer.IGNORED);
     }
   }

@@ -2,13 +2,14 @@ package io.tidemark.simulation;
 
 import io.tidemark.core.Command;
 import io.tidemark.core.Envelope;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.IncarnationNumber;
 import io.tidemark.core.NodeName;
 import io.tidemark.core.Outcome;
 import io.tidemark.core.RejectionReason;
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.Reply;
 import io.tidemark.core.TimeWindow;
+import io.tidemark.core.WindowCommand;
 import io.tidemark.core.WindowOwner;
 import io.tidemark.core.WorkerKey;
 import java.util.HashMap;
@@ -88,14 +89,16 @@ final class TimeLedger {
   private static boolean isHeard(Command command, RejectionReason reason) {
     return switch (reason) {
       case UNKNOWN_FEATURE, NOT_A_MEMBER -> false;
-      case SUPERSEDED_INCARNATION -> command instanceof Command.RegisterIncarnation;
+      case SUPERSEDED_INCARNATION -> command instanceof IncarnationCommand.RegisterIncarnation;
       default -> true;
     };
   }
 
   void registered(Envelope envelope, IncarnationNumber number) {
     String process =
-        envelope.command() instanceof Command.RegisterIncarnation(String nonce, _, _) ? nonce : "";
+        envelope.command() instanceof IncarnationCommand.RegisterIncarnation(String nonce, _, _)
+            ? nonce
+            : "";
     String holder = processes.putIfAbsent(number, process);
     if (holder != null && !holder.equals(process)) {
       throw new InvariantViolation(
@@ -128,7 +131,7 @@ final class TimeLedger {
           "%s was granted %s, but the line is used up to %d, by incarnation %s"
               .formatted(by, window, line.endMillis, line.lastHolder));
     }
-    if (window.endMillis() > replicatedTimeMillis + ReplicatedState.WINDOW_AHEAD_MILLIS_MAX) {
+    if (window.endMillis() > replicatedTimeMillis + WindowCommand.WINDOW_AHEAD_MILLIS_MAX) {
       throw new InvariantViolation(
           Invariant.WINDOW_WITHIN_BOUND,
           "%s at replicated time %d".formatted(window, replicatedTimeMillis));

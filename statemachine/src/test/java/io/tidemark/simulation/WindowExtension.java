@@ -1,9 +1,10 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.Command;
 import io.tidemark.core.Outcome;
 import io.tidemark.core.RejectionReason;
 import io.tidemark.core.TimeWindow;
+import io.tidemark.core.WindowCommand;
+import io.tidemark.core.WindowOutcome;
 import io.tidemark.core.WindowOwner;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WindowExtension {
 
-  private record Request(Command.ExtendWindow command, HeldSince since, long nonce) {}
+  private record Request(WindowCommand.ExtendWindow command, HeldSince since, long nonce) {}
 
   private final IssuingProcess process;
   private final WindowOwner owner;
@@ -56,7 +57,7 @@ final class WindowExtension {
     }
     Request first =
         new Request(
-            new Command.ExtendWindow(owner, grantedEndMillis, endMillis),
+            new WindowCommand.ExtendWindow(owner, grantedEndMillis, endMillis),
             process.holdingFromNow(),
             process.proposer().nextNonce());
     unanswered = first;
@@ -84,7 +85,7 @@ final class WindowExtension {
     waiting = false;
     unanswered = null;
     switch (outcome) {
-      case Outcome.WindowExtended(TimeWindow window) -> {
+      case WindowOutcome.WindowExtended(TimeWindow window) -> {
         grantedEndMillis = window.endMillis();
         stamper.hold(window, request.since());
       }

@@ -1,18 +1,21 @@
 package io.tidemark.simulation;
 
 import io.tidemark.core.Command;
+import io.tidemark.core.FeatureLevel;
 import io.tidemark.core.IncarnationNumber;
 import io.tidemark.core.Kind;
+import io.tidemark.core.LineCommand;
 import io.tidemark.core.LineKey;
+import io.tidemark.core.NamespaceCommand;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.NamespaceRule;
 import io.tidemark.core.PeriodLabel;
 import io.tidemark.core.Precondition;
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.SequenceMode;
 import io.tidemark.core.SequenceRule;
 import io.tidemark.core.TenantId;
+import io.tidemark.core.WindowCommand;
 import io.tidemark.core.WindowOwner;
 import io.tidemark.core.WorkerClass;
 import io.tidemark.core.WorkerKey;
@@ -173,8 +176,8 @@ final class Workload {
   private void reserveBoth(IssuingProcess process, NamespaceName first, NamespaceName second) {
     NamespaceRecord namespace = process.namespace(first);
     if (namespace != null) {
-      Command.ReserveRange command =
-          new Command.ReserveRange(
+      LineCommand.ReserveRange command =
+          new LineCommand.ReserveRange(
               first, namespace.generation(), PeriodLabel.NONE, 1, chance.between(1, 6));
       process.proposer().proposeBoth(command, second, Answer.IGNORED);
     }
@@ -188,38 +191,39 @@ final class Workload {
     Command command =
         switch (chance.between(0, 12)) {
           case 11, 12 -> stretched(process);
-          case 0 -> new Command.ReserveRange(name, generation, PeriodLabel.NONE, any, any);
-          case 1 -> new Command.ReserveRange(name, generation, new PeriodLabel("2030"), 1, 1);
-          case 2 -> new Command.ReserveRange(NamespaceName.DEFAULT, 1, PeriodLabel.NONE, 1, 1);
+          case 0 -> new LineCommand.ReserveRange(name, generation, PeriodLabel.NONE, any, any);
+          case 1 -> new LineCommand.ReserveRange(name, generation, new PeriodLabel("2030"), 1, 1);
+          case 2 -> new LineCommand.ReserveRange(NamespaceName.DEFAULT, 1, PeriodLabel.NONE, 1, 1);
           case 3 ->
-              new Command.ExtendWindow(
+              new WindowCommand.ExtendWindow(
                   new WindowOwner.TimeLine(new IncarnationNumber(chance.between(0, 9))), any, any);
-          case 4 -> new Command.ExtendWindow(new WindowOwner.Worker(worker), any, any);
-          case 5 -> new Command.ClaimWorker(worker.workerClass(), any);
-          case 6 -> new Command.ReleaseWorker(new WorkerKey(new WorkerClass(7, 2), 3), any);
-          case 7 -> new Command.SealRange(any, PeriodLabel.NONE, chance.anyLong(), any);
-          case 8 -> new Command.RaiseHighWaterMark(name, PeriodLabel.NONE, any);
+          case 4 -> new WindowCommand.ExtendWindow(new WindowOwner.Worker(worker), any, any);
+          case 5 -> new WindowCommand.ClaimWorker(worker.workerClass(), any);
+          case 6 -> new WindowCommand.ReleaseWorker(new WorkerKey(new WorkerClass(7, 2), 3), any);
+          case 7 -> new LineCommand.SealRange(any, PeriodLabel.NONE, chance.anyLong(), any);
+          case 8 -> new LineCommand.RaiseHighWaterMark(name, PeriodLabel.NONE, any);
           case 9 -> delete(NamespaceName.DEFAULT, Precondition.none());
           default -> new Command.Unrecognized("from-the-future");
         };
     if (isHarmless(process, command)) {
-      int level = chance.percent(10) ? ReplicatedState.FEATURE_LEVEL + 1 : command.featureLevel();
+      int level = chance.percent(10) ? FeatureLevel.LATEST + 1 : command.featureLevel();
       process.proposer().proposeAtLevel(command, level, Answer.IGNORED);
     }
   }
 
   /** What is not the process's own to play with, or what can't be granted by chance. */
   private boolean isHarmless(IssuingProcess process, Command command) {
-    return !(command instanceof Command.ExtendWindow(WindowOwner.TimeLine line, long a, long b)
+    return !(command
+            instanceof WindowCommand.ExtendWindow(WindowOwner.TimeLine line, long a, long b)
         && line.incarnation().equals(process.incarnation()));
   }
 
   private static Command put(NamespaceName name, NamespaceRule rule, Precondition precondition) {
-    return new Command.PutNamespace(name, rule, precondition);
+    return new NamespaceCommand.PutNamespace(name, rule, precondition);
   }
 
   private static Command delete(NamespaceName name, Precondition precondition) {
-    return new Command.DeleteNamespace(name, precondition);
+    return new NamespaceCommand.DeleteNamespace(name, precondition);
   }
 
   /** What is over, as if it were not. */
@@ -228,7 +232,7 @@ final class Workload {
     SimulatedCalendar.Span span =
         SimulatedCalendar.of(process.member().name())
             .stretched(process.member().clock().wallMillis(), chance.between(1, 3));
-    return new Command.ReserveRange(
+    return new LineCommand.ReserveRange(
         HOURS, namespace == null ? 1 : namespace.generation(), span.label(), 1, 5, span.window());
   }
 
@@ -236,7 +240,7 @@ final class Workload {
     if (name.equals(HOURS)) {
       SimulatedCalendar.Span span =
           SimulatedCalendar.of(process.member().name()).at(process.member().clock().wallMillis());
-      return new Command.RaiseHighWaterMark(
+      return new LineCommand.RaiseHighWaterMark(
           name, span.label(), chance.between(0, 200), span.window());
     }
     NamespaceRecord namespace = process.namespace(name);
@@ -245,7 +249,8 @@ final class Workload {
         namespace == null || replica == null
             ? 0
             : replica.store().highWaterMarkOrZero(line(namespace.number()));
-    return new Command.RaiseHighWaterMark(name, PeriodLabel.NONE, mark + chance.between(-20L, 60L));
+    return new LineCommand.RaiseHighWaterMark(
+        name, PeriodLabel.NONE, mark + chance.between(-20L, 60L));
   }
 
   private static void propose(IssuingProcess process, Command command) {

@@ -91,7 +91,9 @@ final class SnapshotFileTest {
           tables -> {
             for (int i = 0; i < rows; i++) {
               LineKey line = new LineKey(TenantId.DEFAULT, 1 + i % 100, PeriodLabel.NONE);
-              tables.ranges().put(new RangeKey(line, i), new RangeRecord(i + 1, NONE, 0, -1));
+              tables
+                  .table(RangeRecord.TABLE)
+                  .put(new RangeKey(line, i), new RangeRecord(i + 1, NONE, 0, -1));
             }
           });
       written.read(view -> SnapshotFile.write(view, file()));

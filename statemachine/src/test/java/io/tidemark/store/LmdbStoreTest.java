@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.LineRecord;
 import io.tidemark.core.Store;
 import io.tidemark.core.Tables;
 import io.tidemark.encoding.TableEncoding;
@@ -45,7 +46,7 @@ final class LmdbStoreTest extends StoreConformance {
   void aStoreStartsEmptyWhateverLiesInItsDirectory() throws IOException {
     Path left = directory.resolve("left");
     try (LmdbStore store = LmdbStore.openEmpty(left, MAP_BYTES)) {
-      store.writeOnly(tables -> tables.lines().put(line("a", 1, ""), mark(1)));
+      store.writeOnly(tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(1)));
     }
     try (LmdbStore store = LmdbStore.openEmpty(left, MAP_BYTES)) {
       assertEquals(Optional.empty(), stored(store, line("a", 1, "")));
@@ -87,12 +88,13 @@ final class LmdbStoreTest extends StoreConformance {
   @Test
   void aFullMapFailsTheWholeTransactionAndLeavesTheStoreReadable() {
     try (LmdbStore store = LmdbStore.openEmpty(directory.resolve("small"), SMALL_MAP_BYTES)) {
-      store.writeOnly(tables -> tables.lines().put(line("a", 1, ""), mark(1)));
+      store.writeOnly(tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(1)));
       StoreFailedException full =
           assertThrows(StoreFailedException.class, () -> store.writeOnly(LmdbStoreTest::fill));
       assertTrue(full.toString().contains("is full: its map has 262144 bytes"), full.toString());
       assertEquals(
-          List.of(line("a", 1, "")), store.read(view -> keys(view.lines(), line("0", 1, ""))));
+          List.of(line("a", 1, "")),
+          store.read(view -> keys(view.table(LineRecord.TABLE), line("0", 1, ""))));
     }
   }
 
@@ -104,7 +106,8 @@ final class LmdbStoreTest extends StoreConformance {
           () ->
               store.writeOnly(
                   tables -> assertThrows(StoreFailedException.class, () -> fill(tables))));
-      assertEquals(List.of(), store.read(view -> keys(view.lines(), line("0", 1, ""))));
+      assertEquals(
+          List.of(), store.read(view -> keys(view.table(LineRecord.TABLE), line("0", 1, ""))));
     }
   }
 
@@ -112,7 +115,8 @@ final class LmdbStoreTest extends StoreConformance {
   void aBitThatFlipsInARowOnDiskIsFoundWhenTheRowIsRead() throws IOException {
     Path home = directory.resolve("flipped");
     try (LmdbStore store = LmdbStore.openEmpty(home, MAP_BYTES)) {
-      store.writeOnly(tables -> tables.lines().put(line("a", 1, ""), mark(987_654_321)));
+      store.writeOnly(
+          tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(987_654_321)));
       byte[] record = TableEncoding.LINES.encode(mark(987_654_321));
       // LMDB reads through the page cache, so that a change of the file is seen at once.
       try (FileChannel file =
@@ -124,7 +128,7 @@ final class LmdbStoreTest extends StoreConformance {
           assertThrows(StoreFailedException.class, () -> stored(store, line("a", 1, "")));
           assertThrows(
               StoreFailedException.class,
-              () -> store.read(view -> keys(view.lines(), line("0", 1, ""))));
+              () -> store.read(view -> keys(view.table(LineRecord.TABLE), line("0", 1, ""))));
           flip(file, at + bit / 8, bit % 8);
         }
       }
@@ -157,7 +161,7 @@ final class LmdbStoreTest extends StoreConformance {
       store.writeOnly(
           tables -> {
             for (int i = 1; i <= 5_000; i++) {
-              tables.lines().put(line("a", i, ""), mark(i));
+              tables.table(LineRecord.TABLE).put(line("a", i, ""), mark(i));
             }
           });
       long after = store.mapUsedBytes();
@@ -209,7 +213,7 @@ final class LmdbStoreTest extends StoreConformance {
 
   private static void fill(Tables tables) {
     for (int i = 1; i <= 100_000; i++) {
-      tables.lines().put(line("a", i, ""), mark(i));
+      tables.table(LineRecord.TABLE).put(line("a", i, ""), mark(i));
     }
   }
 

@@ -79,7 +79,7 @@ final class RowSizeTest {
     NamespaceName name = new NamespaceName("n".repeat(50) + number);
     NamespaceKey key = new NamespaceKey(TenantId.DEFAULT, name);
     tables
-        .namespaces()
+        .table(NamespaceRecord.TABLE)
         .put(
             key,
             new NamespaceRecord(
@@ -97,7 +97,7 @@ final class RowSizeTest {
 
   private static void line(Tables tables, int number) {
     tables
-        .lines()
+        .table(LineRecord.TABLE)
         .put(
             new LineKey(TenantId.DEFAULT, number + 1, new PeriodLabel("2026-11-22")),
             new LineRecord(
@@ -112,7 +112,7 @@ final class RowSizeTest {
   private static void range(Tables tables, int number) {
     LineKey line = new LineKey(TenantId.DEFAULT, number / 256 + 1, new PeriodLabel("2026-11-22"));
     tables
-        .ranges()
+        .table(RangeRecord.TABLE)
         .put(
             new RangeKey(line, number * 1_000L),
             new RangeRecord(number * 1_000L + 1_000, new IncarnationNumber(100_000), 1L << 41, -1));

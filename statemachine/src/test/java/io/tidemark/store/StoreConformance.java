@@ -11,9 +11,11 @@ import io.tidemark.core.AnswerKey;
 import io.tidemark.core.BrokenInvariantException;
 import io.tidemark.core.ClusterRecord;
 import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.IncarnationOutcome;
+import io.tidemark.core.IncarnationRecord;
 import io.tidemark.core.LineKey;
 import io.tidemark.core.LineRecord;
-import io.tidemark.core.Outcome;
+import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.PeriodLabel;
 import io.tidemark.core.RangeKey;
 import io.tidemark.core.RangeRecord;
@@ -68,7 +70,8 @@ abstract class StoreConformance {
   @Test
   void anEmptyStoreHoldsNoClusterAndNoRows() {
     assertThrows(BrokenInvariantException.class, () -> store.read(view -> view.cluster()));
-    assertEquals(List.of(), store.read(view -> keys(view.lines(), line("0", 1, ""))));
+    assertEquals(
+        List.of(), store.read(view -> keys(view.table(LineRecord.TABLE), line("0", 1, ""))));
   }
 
   @Test
@@ -77,7 +80,7 @@ abstract class StoreConformance {
     store.writeOnly(
         tables -> {
           tables.putCluster(cluster);
-          tables.lines().put(line("a", 1, ""), mark(10));
+          tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(10));
         });
     assertEquals(cluster, store.read(view -> view.cluster()));
     assertEquals(Optional.of(mark(10)), stored(store, line("a", 1, "")));
@@ -88,7 +91,7 @@ abstract class StoreConformance {
   void aTransactionReadsItsOwnWrites() {
     store.writeOnly(
         tables -> {
-          Table<LineKey, LineRecord> lines = tables.lines();
+          Table<LineKey, LineRecord> lines = tables.table(LineRecord.TABLE);
           lines.put(line("a", 1, ""), mark(1));
           lines.put(line("a", 1, ""), mark(2));
           lines.put(line("a", 2, ""), mark(3));
@@ -99,7 +102,8 @@ abstract class StoreConformance {
           assertEquals(List.of(line("a", 2, "")), keys(lines, line("0", 1, "")));
         });
     assertEquals(
-        List.of(line("a", 2, "")), store.read(view -> keys(view.lines(), line("0", 1, ""))));
+        List.of(line("a", 2, "")),
+        store.read(view -> keys(view.table(LineRecord.TABLE), line("0", 1, ""))));
   }
 
   @Test
@@ -110,7 +114,7 @@ abstract class StoreConformance {
 
   @Test
   void aWriteThatThrowsLeavesNothingBehind() {
-    store.writeOnly(tables -> tables.lines().put(line("a", 1, ""), mark(1)));
+    store.writeOnly(tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(1)));
     IllegalStateException thrown = new IllegalStateException("on purpose");
     IllegalStateException caught =
         assertThrows(
@@ -119,16 +123,16 @@ abstract class StoreConformance {
                 store.writeOnly(
                     tables -> {
                       tables.putCluster(ClusterRecord.genesis(CLUSTER_ID));
-                      tables.lines().put(line("a", 1, ""), mark(2));
-                      tables.lines().put(line("b", 1, ""), mark(2));
-                      tables.lines().delete(line("a", 1, ""));
+                      tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(2));
+                      tables.table(LineRecord.TABLE).put(line("b", 1, ""), mark(2));
+                      tables.table(LineRecord.TABLE).delete(line("a", 1, ""));
                       throw thrown;
                     }));
     assertSame(thrown, caught);
     assertEquals(Optional.of(mark(1)), stored(store, line("a", 1, "")));
     assertEquals(Optional.empty(), stored(store, line("b", 1, "")));
     assertThrows(BrokenInvariantException.class, () -> store.read(view -> view.cluster()));
-    store.writeOnly(tables -> tables.lines().put(line("a", 1, ""), mark(3)));
+    store.writeOnly(tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(3)));
     assertEquals(Optional.of(mark(3)), stored(store, line("a", 1, "")));
   }
 
@@ -169,7 +173,8 @@ abstract class StoreConformance {
     return new AnswerBatch(
         1,
         List.of(
-            new AnswerBatch.Item(request(name), RequestHash.LOWEST, new Outcome.ClockReported())));
+            new AnswerBatch.Item(
+                request(name), RequestHash.LOWEST, new IncarnationOutcome.ClockReported())));
   }
 
   private static List<Long> batchesOf(Tables tables, String name) {
@@ -195,12 +200,15 @@ abstract class StoreConformance {
             new RangeKey(line("b", 1, ""), 0));
     List<RangeKey> shuffled = new ArrayList<>(sorted);
     Collections.shuffle(shuffled, new Random(7));
-    store.writeOnly(tables -> shuffled.forEach(key -> tables.ranges().put(key, range(1))));
+    store.writeOnly(
+        tables -> shuffled.forEach(key -> tables.table(RangeRecord.TABLE).put(key, range(1))));
     RangeKey lowest = new RangeKey(line("0", 1, ""), 0);
-    assertEquals(sorted, store.read(view -> keys(view.ranges(), lowest)));
+    assertEquals(sorted, store.read(view -> keys(view.table(RangeRecord.TABLE), lowest)));
     for (int i = 0; i < sorted.size(); i++) {
       RangeKey from = sorted.get(i);
-      assertEquals(sorted.subList(i, sorted.size()), store.read(view -> keys(view.ranges(), from)));
+      assertEquals(
+          sorted.subList(i, sorted.size()),
+          store.read(view -> keys(view.table(RangeRecord.TABLE), from)));
     }
   }
 
@@ -208,15 +216,15 @@ abstract class StoreConformance {
   void aScanStartsAtTheFirstKeyThatIsNotBelow() {
     store.writeOnly(
         tables -> {
-          tables.ranges().put(new RangeKey(line("a", 1, ""), 10), range(20));
-          tables.ranges().put(new RangeKey(line("a", 1, ""), 30), range(40));
+          tables.table(RangeRecord.TABLE).put(new RangeKey(line("a", 1, ""), 10), range(20));
+          tables.table(RangeRecord.TABLE).put(new RangeKey(line("a", 1, ""), 30), range(40));
         });
     RangeKey between = new RangeKey(line("a", 1, ""), 11);
     assertEquals(
         List.of(new RangeKey(line("a", 1, ""), 30)),
-        store.read(view -> keys(view.ranges(), between)));
+        store.read(view -> keys(view.table(RangeRecord.TABLE), between)));
     RangeKey behind = new RangeKey(line("a", 1, ""), 31);
-    assertEquals(List.of(), store.read(view -> keys(view.ranges(), behind)));
+    assertEquals(List.of(), store.read(view -> keys(view.table(RangeRecord.TABLE), behind)));
   }
 
   @Test
@@ -224,13 +232,13 @@ abstract class StoreConformance {
     store.writeOnly(
         tables -> {
           for (int i = 1; i <= 5; i++) {
-            tables.lines().put(line("a", i, ""), mark(i));
+            tables.table(LineRecord.TABLE).put(line("a", i, ""), mark(i));
           }
         });
     List<Long> seen = new ArrayList<>();
     store.read(
         view -> {
-          view.lines()
+          view.table(LineRecord.TABLE)
               .scan(
                   line("a", 2, ""),
                   (key, value) -> {
@@ -246,19 +254,22 @@ abstract class StoreConformance {
   void aVisitorMayReadThisTableAndOthers() {
     store.writeOnly(
         tables -> {
-          tables.lines().put(line("a", 1, ""), mark(1));
-          tables.lines().put(line("a", 2, ""), mark(2));
-          tables.ranges().put(new RangeKey(line("a", 1, ""), 7), range(9));
+          tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(1));
+          tables.table(LineRecord.TABLE).put(line("a", 2, ""), mark(2));
+          tables.table(RangeRecord.TABLE).put(new RangeKey(line("a", 1, ""), 7), range(9));
         });
     List<LineRecord> seen = new ArrayList<>();
     store.read(
         view -> {
-          view.lines()
+          view.table(LineRecord.TABLE)
               .scan(
                   line("a", 1, ""),
                   (key, value) -> {
-                    assertEquals(value, view.lines().get(key));
-                    assertEquals(1, keys(view.ranges(), new RangeKey(line("a", 1, ""), 0)).size());
+                    assertEquals(value, view.table(LineRecord.TABLE).get(key));
+                    assertEquals(
+                        1,
+                        keys(view.table(RangeRecord.TABLE), new RangeKey(line("a", 1, ""), 0))
+                            .size());
                     seen.add(value);
                     return true;
                   });
@@ -269,7 +280,7 @@ abstract class StoreConformance {
 
   @Test
   void aReaderSeesOneMomentAndDoesNotWaitForTheWriter() throws Exception {
-    store.writeOnly(tables -> tables.lines().put(line("a", 1, ""), mark(1)));
+    store.writeOnly(tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(1)));
     CountDownLatch written = new CountDownLatch(1);
     CountDownLatch readingBegan = new CountDownLatch(1);
     CountDownLatch committed = new CountDownLatch(1);
@@ -278,7 +289,7 @@ abstract class StoreConformance {
             () ->
                 store.writeOnly(
                     tables -> {
-                      tables.lines().put(line("a", 1, ""), mark(2));
+                      tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(2));
                       written.countDown();
                       await(readingBegan);
                     }));
@@ -288,10 +299,10 @@ abstract class StoreConformance {
                 store.read(
                     view -> {
                       await(written);
-                      assertEquals(mark(1), view.lines().get(line("a", 1, "")));
+                      assertEquals(mark(1), view.table(LineRecord.TABLE).get(line("a", 1, "")));
                       readingBegan.countDown();
                       await(committed);
-                      assertEquals(mark(1), view.lines().get(line("a", 1, "")));
+                      assertEquals(mark(1), view.table(LineRecord.TABLE).get(line("a", 1, "")));
                       return true;
                     }));
     get(writer);
@@ -302,7 +313,7 @@ abstract class StoreConformance {
 
   @Test
   void writersRunOneAtATime() throws Exception {
-    store.writeOnly(tables -> tables.lines().put(line("a", 1, ""), mark(0)));
+    store.writeOnly(tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(0)));
     Runnable increments =
         () -> {
           for (int i = 0; i < 200; i++) {
@@ -322,7 +333,7 @@ abstract class StoreConformance {
     AtomicReference<Tables> leakedTables = new AtomicReference<>();
     store.read(
         view -> {
-          leaked.set(view.lines());
+          leaked.set(view.table(LineRecord.TABLE));
           return true;
         });
     store.writeOnly(leakedTables::set);
@@ -332,8 +343,11 @@ abstract class StoreConformance {
     assertThrows(IllegalStateException.class, tables::cluster);
     assertThrows(
         IllegalStateException.class, () -> tables.putCluster(ClusterRecord.genesis(CLUSTER_ID)));
-    assertThrows(IllegalStateException.class, () -> tables.lines().put(line("a", 1, ""), mark(1)));
-    assertThrows(IllegalStateException.class, () -> tables.lines().delete(line("a", 1, "")));
+    assertThrows(
+        IllegalStateException.class,
+        () -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(1)));
+    assertThrows(
+        IllegalStateException.class, () -> tables.table(LineRecord.TABLE).delete(line("a", 1, "")));
   }
 
   @Test
@@ -345,10 +359,10 @@ abstract class StoreConformance {
 
   @Test
   void aReadInsideAWriteSeesTheMomentBefore() {
-    store.writeOnly(tables -> tables.lines().put(line("a", 1, ""), mark(1)));
+    store.writeOnly(tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(1)));
     store.writeOnly(
         tables -> {
-          tables.lines().put(line("a", 1, ""), mark(2));
+          tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(2));
           assertEquals(Optional.of(mark(1)), stored(store, line("a", 1, "")));
         });
   }
@@ -363,7 +377,7 @@ abstract class StoreConformance {
 
   @Test
   void closingWaitsForRunningTransactions() throws Exception {
-    store.writeOnly(tables -> tables.lines().put(line("a", 1, ""), mark(1)));
+    store.writeOnly(tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(1)));
     CountDownLatch began = new CountDownLatch(1);
     CountDownLatch goOn = new CountDownLatch(1);
     Future<?> reader =
@@ -373,7 +387,7 @@ abstract class StoreConformance {
                     view -> {
                       began.countDown();
                       await(goOn);
-                      assertEquals(mark(1), view.lines().get(line("a", 1, "")));
+                      assertEquals(mark(1), view.table(LineRecord.TABLE).get(line("a", 1, "")));
                       return true;
                     }));
     await(began);
@@ -404,13 +418,14 @@ abstract class StoreConformance {
   }
 
   private static List<Long> rows(View view) {
-    return List.of(view.namespaces().rows(), view.incarnations().rows());
+    return List.of(
+        view.table(NamespaceRecord.TABLE).rows(), view.table(IncarnationRecord.TABLE).rows());
   }
 
   private static void increment(Tables tables) {
     LineKey key = line("a", 1, "");
-    LineRecord line = tables.lines().get(key);
-    tables.lines().put(key, mark(line == null ? 1 : line.highWaterMark() + 1));
+    LineRecord line = tables.table(LineRecord.TABLE).get(key);
+    tables.table(LineRecord.TABLE).put(key, mark(line == null ? 1 : line.highWaterMark() + 1));
   }
 
   static LineKey line(String tenant, long number, String label) {
@@ -426,7 +441,7 @@ abstract class StoreConformance {
   }
 
   static Optional<LineRecord> stored(Store store, LineKey key) {
-    return store.read(view -> Optional.ofNullable(view.lines().get(key)));
+    return store.read(view -> Optional.ofNullable(view.table(LineRecord.TABLE).get(key)));
   }
 
   static <K extends Comparable<? super K>> List<K> keys(ReadableTable<K, ?> table, K from) {

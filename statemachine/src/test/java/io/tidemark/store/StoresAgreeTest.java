@@ -12,6 +12,7 @@ import io.tidemark.core.Outcome;
 import io.tidemark.core.RandomTraffic;
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.Reply;
+import io.tidemark.core.Subtypes;
 import io.tidemark.core.TransactionOutcome;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.encoding.ReplyEncoding;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -73,21 +75,26 @@ final class StoresAgreeTest {
         LogPosition position = traffic.nextPosition();
         List<Reply> replies = store.write(tables -> ReplicatedState.apply(tables, position, entry));
         traffic.learn(replies);
-        replies.forEach(reply -> met.add(sortOf(reply.outcome())));
+        replies.forEach(reply -> met.add(sortOf(reply.outcome().getClass())));
       }
     }
-    assertEquals(Set.of(Outcome.class.getPermittedSubclasses()), met);
+    assertEquals(
+        Subtypes.recordsOf(Outcome.class).stream()
+            .map(StoresAgreeTest::sortOf)
+            .collect(Collectors.toSet()),
+        met);
   }
 
-  private static Class<?> sortOf(Outcome outcome) {
-    return switch (outcome) {
-      case AccessOutcome ignored -> AccessOutcome.class;
-      case OnceOutcome ignored -> OnceOutcome.class;
-      case TransactionOutcome ignored -> TransactionOutcome.class;
-      case LeaseOutcome ignored -> LeaseOutcome.class;
-      case CompensationOutcome ignored -> CompensationOutcome.class;
-      default -> outcome.getClass();
-    };
+  private static Class<?> sortOf(Class<?> outcome) {
+    return Stream.<Class<?>>of(
+            AccessOutcome.class,
+            OnceOutcome.class,
+            TransactionOutcome.class,
+            LeaseOutcome.class,
+            CompensationOutcome.class)
+        .filter(subject -> subject.isAssignableFrom(outcome))
+        .findFirst()
+        .orElse(outcome);
   }
 
   private static void delete(Path directory) throws IOException {

@@ -15,6 +15,7 @@ import io.tidemark.core.ClusterSecret;
 import io.tidemark.core.Command;
 import io.tidemark.core.Entry;
 import io.tidemark.core.Envelope;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.IncarnationNumber;
 import io.tidemark.core.KeyRecord;
 import io.tidemark.core.LogPosition;
@@ -63,7 +64,7 @@ final class SnapshotRestoreCommandTest {
       apply(
           store,
           1,
-          new Command.RegisterIncarnation(
+          new IncarnationCommand.RegisterIncarnation(
               "process", ClusterSecret.of(new byte[ClusterSecret.BYTES])));
       if (closed) {
         apply(store, 2, new AccessCommand.FoundAccess(OLD_KEY.id(), OLD_KEY.hash()));

@@ -3,12 +3,15 @@ package io.tidemark.jepsen.db;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.IncarnationRecord;
 import io.tidemark.core.LineKey;
 import io.tidemark.core.LineRecord;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceName;
+import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.PeriodLabel;
 import io.tidemark.core.RangeKey;
+import io.tidemark.core.RangeRecord;
 import io.tidemark.core.SequenceRule;
 import io.tidemark.core.TenantId;
 import io.tidemark.core.View;
@@ -41,7 +44,7 @@ public final class StateFile {
     to.put("epoch", view.cluster().epoch());
     to.put("hash", StateHash.of(view));
     ObjectNode incarnations = to.putObject("incarnations");
-    view.incarnations()
+    view.table(IncarnationRecord.TABLE)
         .scan(
             IncarnationNumber.NONE,
             (number, record) -> {
@@ -52,13 +55,13 @@ public final class StateFile {
               return true;
             });
     ObjectNode lines = to.putObject("lines");
-    view.namespaces()
+    view.table(NamespaceRecord.TABLE)
         .scan(
             new NamespaceKey(TenantId.DEFAULT, new NamespaceName("0")),
             (key, record) -> {
               SequenceRule rule = record.rule().sequence();
               LineKey line = new LineKey(key.tenant(), record.number(), PeriodLabel.NONE);
-              LineRecord stored = view.lines().get(line);
+              LineRecord stored = view.table(LineRecord.TABLE).get(line);
               if (rule != null && stored != null) {
                 describe(view, line, stored, rule, lines.putObject(key.name().value()));
               }
@@ -74,7 +77,7 @@ public final class StateFile {
     to.put("mark", stored.highWaterMark());
     to.put("reserved_total", stored.reservedTotal());
     ArrayNode ranges = to.putArray("ranges");
-    view.ranges()
+    view.table(RangeRecord.TABLE)
         .scan(
             new RangeKey(line, 0),
             (key, range) -> {

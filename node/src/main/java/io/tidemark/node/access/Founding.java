@@ -2,8 +2,8 @@ package io.tidemark.node.access;
 
 import io.tidemark.core.AccessCommand;
 import io.tidemark.core.AccessRecord;
+import io.tidemark.core.FeatureLevel;
 import io.tidemark.core.OneRow;
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.RootKey;
 import io.tidemark.core.View;
 import io.tidemark.node.log.Proposer;
@@ -61,8 +61,7 @@ public final class Founding {
       founded.complete(null);
       return;
     }
-    boolean known =
-        state.read(view -> view.cluster().featureLevel() >= ReplicatedState.ACCESS_LEVEL);
+    boolean known = state.read(view -> view.cluster().featureLevel() >= FeatureLevel.ACCESS);
     if (!known) { // Wait until every founding member is registered; each rejected proposal would
       // add a log entry.
       retry();

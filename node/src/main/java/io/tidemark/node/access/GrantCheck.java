@@ -2,8 +2,8 @@ package io.tidemark.node.access;
 
 import io.tidemark.access.Grants;
 import io.tidemark.core.ClusterRoles;
+import io.tidemark.core.FeatureLevel;
 import io.tidemark.core.Outcome.Rejected;
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TenantId;
 import io.tidemark.node.service.Problem;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ final class GrantCheck {
       return Problem.of(misplaced);
     }
     int needed = ClusterRoles.featureLevel(grants);
-    return needed > Math.max(level, ReplicatedState.ACCESS_LEVEL)
+    return needed > Math.max(level, FeatureLevel.ACCESS)
         ? Problem.refused(
             Problem.Code.UNKNOWN_FEATURE,
             ("the roles cluster-auditor and backup need feature level %d, the cluster is at %d;"

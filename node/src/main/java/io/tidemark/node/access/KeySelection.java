@@ -1,6 +1,6 @@
 package io.tidemark.node.access;
 
-import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.FeatureLevel;
 import io.tidemark.core.TokenIssuerRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +46,7 @@ record KeySelection(List<String> keys, List<String> warnings) {
 
   /** Returns advice for an issuer that publishes more keys than can be stored. */
   static String advice(int featureLevel) {
-    return featureLevel < ReplicatedState.REGISTRY_LEVEL
+    return featureLevel < FeatureLevel.REGISTRY
         ? "upgrade every member to raise the limit to " + TokenIssuerRecord.KEYS_MAX
         : "use a JWKS with only the keys that you need";
   }

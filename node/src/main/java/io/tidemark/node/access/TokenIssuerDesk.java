@@ -1,11 +1,11 @@
 package io.tidemark.node.access;
 
 import io.tidemark.core.ClusterRoles;
+import io.tidemark.core.FeatureLevel;
 import io.tidemark.core.IssuerName;
 import io.tidemark.core.IssuerOverlaps;
 import io.tidemark.core.LogPosition;
 import io.tidemark.core.Outcome.Rejected;
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TokenCommand;
 import io.tidemark.core.TokenIssuer;
 import io.tidemark.core.TokenIssuerRecord;
@@ -56,7 +56,7 @@ final class TokenIssuerDesk implements TokenIssuers {
       RequestContext context, IssuerName name, TokenIssuer trusted, String given) {
     int level = tokens.featureLevel();
     Problem refusal = GrantCheck.refusal(context.tenant(), trusted.grants(), level);
-    if (refusal == null && level < ReplicatedState.REGISTRY_LEVEL) {
+    if (refusal == null && level < FeatureLevel.REGISTRY) {
       refusal = overlap(name, trusted);
     }
     if (refusal != null) {

@@ -8,8 +8,8 @@ import io.tidemark.core.CompensationRecord;
 import io.tidemark.core.CompensationState;
 import io.tidemark.core.CompensationTurn;
 import io.tidemark.core.DestinationRecord;
+import io.tidemark.core.FeatureLevel;
 import io.tidemark.core.OneRow;
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TenantId;
 import io.tidemark.core.View;
 import io.tidemark.core.WebhookSecret;
@@ -249,7 +249,7 @@ public final class CompensationCalls {
     try {
       HttpPost.Response response = send(key, known);
       status = response.status();
-      if (state.read(view -> view.cluster().featureLevel()) >= ReplicatedState.REGISTRY_LEVEL) {
+      if (state.read(view -> view.cluster().featureLevel()) >= FeatureLevel.REGISTRY) {
         retryAfterMillis =
             RetryAfter.millis(response.retryAfter(), response.date(), wall.instant());
       }

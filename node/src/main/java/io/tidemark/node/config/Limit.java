@@ -1,6 +1,6 @@
 package io.tidemark.node.config;
 
-import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.WindowCommand;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
 
@@ -14,7 +14,7 @@ public enum Limit {
   LEADERLESS_MILLIS_MAX(100, 600_000),
   HOLD_MILLIS_MAX(1_000, 86_400_000),
   DEMAND_MILLIS(100, 600_000),
-  WINDOW_AHEAD_MILLIS(1_000, ReplicatedState.WINDOW_AHEAD_MILLIS_MAX - 1),
+  WINDOW_AHEAD_MILLIS(1_000, WindowCommand.WINDOW_AHEAD_MILLIS_MAX - 1),
   CLOCK_REPORT_MILLIS(100, 30_000),
   PROPOSAL_MILLIS_MAX(10, 600_000),
   ENTRY_COMMANDS_MAX(1, 10_000),

@@ -1,6 +1,6 @@
 package io.tidemark.node.config;
 
-import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.WindowCommand;
 import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class LimitsCheck {
 
   private static final long WINDOW_AND_REPORT_MILLIS_MAX =
-      ReplicatedState.WINDOW_AHEAD_MILLIS_MAX - 5_000;
+      WindowCommand.WINDOW_AHEAD_MILLIS_MAX - 5_000;
 
   private final Map<String, Setting> settings;
   private final ConfigFaults errors;

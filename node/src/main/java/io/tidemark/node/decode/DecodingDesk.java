@@ -100,7 +100,8 @@ public final class DecodingDesk implements Decoding {
             return new Lookup(result, false, provenance.mayBeBehind() || isDenied(result));
           }
           NamespaceRecord stored =
-              view.namespaces().get(new NamespaceKey(caller.tenant(), namespace.get()));
+              view.table(NamespaceRecord.TABLE)
+                  .get(new NamespaceKey(caller.tenant(), namespace.get()));
           if (stored == null) {
             return new Lookup(
                 Answer.denied(IssuingDesk.unknown(caller.tenant(), namespace.get())), true, true);

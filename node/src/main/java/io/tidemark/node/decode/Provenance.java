@@ -51,7 +51,7 @@ final class Provenance {
 
   /** Returns the node of an incarnation. */
   Optional<NodeName> nodeOf(IncarnationNumber number) {
-    IncarnationRecord known = view.incarnations().get(number);
+    IncarnationRecord known = view.table(IncarnationRecord.TABLE).get(number);
     long ahead = number.value() - view.cluster().nextIncarnation();
     mayBeBehind |= known == null && ahead >= 0 && ahead < INCARNATIONS_AHEAD_MAX;
     return Optional.ofNullable(known).map(IncarnationRecord::node);
@@ -84,7 +84,7 @@ final class Provenance {
     }
     LineKey line = new LineKey(namespace.tenant(), namespace.number(), label);
     Origin[] found = new Origin[1];
-    view.ranges()
+    view.table(RangeRecord.TABLE)
         .scan(
             new RangeKey(line, 0),
             (key, range) -> {
@@ -102,7 +102,7 @@ final class Provenance {
 
   /** Returns whether a value of the line is still unreserved in the applied state. */
   private boolean mayBeReserved(LineKey key, SequenceRule rule, long value) {
-    LineRecord line = view.lines().get(key);
+    LineRecord line = view.table(LineRecord.TABLE).get(key);
     long mark = line == null ? rule.start() : line.highWaterMark();
     return value >= mark && value <= rule.max() && (value - rule.start()) % rule.step() == 0;
   }

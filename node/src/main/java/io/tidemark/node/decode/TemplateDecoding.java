@@ -87,7 +87,7 @@ final class TemplateDecoding {
     int[] scanned = new int[1];
     provenance
         .view()
-        .namespaces()
+        .table(NamespaceRecord.TABLE)
         .scan(
             new NamespaceKey(tenant, new NamespaceName("0")),
             (key, stored) -> {

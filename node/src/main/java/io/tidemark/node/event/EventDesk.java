@@ -3,8 +3,8 @@ package io.tidemark.node.event;
 import io.tidemark.core.EventChain;
 import io.tidemark.core.EventCommand;
 import io.tidemark.core.EventHead;
+import io.tidemark.core.EventOutcome;
 import io.tidemark.core.EventRecord;
-import io.tidemark.core.Outcome;
 import io.tidemark.core.PersonRecord;
 import io.tidemark.core.TenantRecord;
 import io.tidemark.core.View;
@@ -168,7 +168,7 @@ public final class EventDesk implements Events {
     return commands.untilDecided(
         context,
         new EventCommand.ErasePerson(name),
-        (outcome, position) -> outcome instanceof Outcome.Told ? true : null);
+        (outcome, position) -> outcome instanceof EventOutcome.Told ? true : null);
   }
 
   /** Collects the events that the caller may read, and returns the next position. */

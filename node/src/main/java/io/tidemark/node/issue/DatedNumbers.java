@@ -2,6 +2,8 @@ package io.tidemark.node.issue;
 
 import io.tidemark.core.Command;
 import io.tidemark.core.Kind;
+import io.tidemark.core.LineCommand;
+import io.tidemark.core.LineOutcome;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NamespaceRecord;
@@ -131,7 +133,7 @@ public final class DatedNumbers {
                       Instant.ofEpochMilli(span.window().endMillis()))));
     }
     Command command =
-        new Command.ReserveRange(
+        new LineCommand.ReserveRange(
             namespace.name(),
             namespace.generation(),
             span.label(),
@@ -144,7 +146,7 @@ public final class DatedNumbers {
     if (issuers.isDropped()) {
       return Answer.denied(Supply.dropped());
     }
-    if (proposal instanceof Proposal.Decided(_, Outcome.RangeReserved reserved, _)) {
+    if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, _)) {
       IdText text = new IdText();
       context
           .printing()

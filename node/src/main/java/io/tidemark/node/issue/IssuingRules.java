@@ -26,7 +26,7 @@ public final class IssuingRules {
 
   /** Returns the namespace, stored or implicit; empty if it is absent or deleted. */
   public static Optional<NamespaceRecord> find(View view, NamespaceKey key) {
-    NamespaceRecord stored = view.namespaces().get(key);
+    NamespaceRecord stored = view.table(NamespaceRecord.TABLE).get(key);
     if (stored != null && !stored.deleted()) {
       return Optional.of(stored);
     }

@@ -2,6 +2,8 @@ package io.tidemark.node.issue;
 
 import io.tidemark.core.Command;
 import io.tidemark.core.Kind;
+import io.tidemark.core.LineCommand;
+import io.tidemark.core.LineOutcome;
 import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.Outcome;
 import io.tidemark.core.PeriodLabel;
@@ -202,7 +204,7 @@ final class MonotonicIssuer implements Issuer {
     }
     PeriodSpan span = present();
     Command command =
-        new Command.ReserveRange(
+        new LineCommand.ReserveRange(
             namespace.name(),
             namespace.generation(),
             span.label(),
@@ -216,7 +218,7 @@ final class MonotonicIssuer implements Issuer {
   }
 
   private Supply conclude(Proposal proposal, PeriodSpan span, Group group) {
-    if (proposal instanceof Proposal.Decided(_, Outcome.RangeReserved reserved, _)) {
+    if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, _)) {
       if (rule.remainingFrom(reserved.range().end()) == 0) {
         usedUp = span.label();
       }

@@ -4,6 +4,8 @@ import io.tidemark.core.AnswerRecord;
 import io.tidemark.core.Command;
 import io.tidemark.core.IdRange;
 import io.tidemark.core.Kind;
+import io.tidemark.core.LineCommand;
+import io.tidemark.core.LineOutcome;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NamespaceRecord;
@@ -158,8 +160,8 @@ public final class OnceNumbers {
 
   private Command command(
       IssueRequest request, NamespaceRecord namespace, SequenceRule rule, PeriodSpan span) {
-    Command.ReserveRange reservation =
-        new Command.ReserveRange(
+    LineCommand.ReserveRange reservation =
+        new LineCommand.ReserveRange(
             namespace.name(),
             namespace.generation(),
             span.label(),
@@ -322,7 +324,8 @@ public final class OnceNumbers {
   }
 
   private boolean hasRoom(Command command, TenantId tenant) {
-    if (!(command instanceof OnceCommand.BindRef(String ref, Command.ReserveRange reservation))) {
+    if (!(command
+        instanceof OnceCommand.BindRef(String ref, LineCommand.ReserveRange reservation))) {
       return true;
     }
     NamespaceRecord namespace = rules.apply(new NamespaceKey(tenant, reservation.namespace()));
@@ -346,7 +349,7 @@ public final class OnceNumbers {
   private OnceIds idsOf(OnceOutcome outcome, NamespaceRecord namespace, SequenceRule rule) {
     return switch (outcome) {
       case OnceOutcome.Answered(AnswerRecord answer, boolean isReplay, long kept)
-          when answer.outcome() instanceof Outcome.RangeReserved reserved ->
+          when answer.outcome() instanceof LineOutcome.RangeReserved reserved ->
           new OnceIds(
               printed(namespace, rule, reserved.label(), reserved.range(), answer.epoch()),
               isReplay,

@@ -2,9 +2,10 @@ package io.tidemark.node.issue;
 
 import io.tidemark.core.Command;
 import io.tidemark.core.Kind;
+import io.tidemark.core.LineCommand;
 import io.tidemark.core.LineKey;
+import io.tidemark.core.LineOutcome;
 import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.Outcome;
 import io.tidemark.core.RejectionReason;
 import io.tidemark.core.SequenceRule;
 import io.tidemark.node.log.Proposal;
@@ -224,7 +225,7 @@ final class RangeIssuer implements Issuer {
       OpenLine line, long countMin, long wanted, long nowNanos) {
     demand.reserved(nowNanos);
     Command command =
-        new Command.ReserveRange(
+        new LineCommand.ReserveRange(
             namespace.name(),
             namespace.generation(),
             line.label(),
@@ -238,7 +239,7 @@ final class RangeIssuer implements Issuer {
   }
 
   private Supply conclude(Proposal proposal, OpenLine line, long countMin) {
-    if (proposal instanceof Proposal.Decided(_, Outcome.RangeReserved reserved, _)) {
+    if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, _)) {
       line.granted(reserved.period());
       line.usedUpTo(reserved.range().end());
       line.pool()
@@ -268,7 +269,7 @@ final class RangeIssuer implements Issuer {
   /** Records where issuing stopped; the rest of the range is burned. Best effort. */
   private void seal(RangeHolding holding, long taken) {
     Command seal =
-        new Command.SealRange(
+        new LineCommand.SealRange(
             holding.namespaceNumber(),
             holding.label(),
             holding.range().first(),

@@ -6,6 +6,8 @@ import io.tidemark.core.Kind;
 import io.tidemark.core.Outcome;
 import io.tidemark.core.RejectionReason;
 import io.tidemark.core.TimeWindow;
+import io.tidemark.core.WindowCommand;
+import io.tidemark.core.WindowOutcome;
 import io.tidemark.core.WindowOwner;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.service.Problem;
@@ -172,7 +174,8 @@ abstract class WindowLine {
   private CompletableFuture<Supply> propose(Extension extension, int worker, boolean repeated) {
     long expiryNanos = context.expiryNanos();
     Command command =
-        new Command.ExtendWindow(extension.owner(), extension.expectedEnd(), extension.newEnd());
+        new WindowCommand.ExtendWindow(
+            extension.owner(), extension.expectedEnd(), extension.newEnd());
     return context
         .proposer()
         .propose(command, extension.nonce(), RequestContext.ofNode())
@@ -211,7 +214,7 @@ abstract class WindowLine {
       return CompletableFuture.completedFuture(Supply.without(proposal));
     }
     undecided = null;
-    if (outcome instanceof Outcome.WindowExtended(TimeWindow window)) {
+    if (outcome instanceof WindowOutcome.WindowExtended(TimeWindow window)) {
       publish(worker, window, expiryNanos);
       return CompletableFuture.completedFuture(new Supply.Held());
     }

@@ -1,8 +1,8 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.Command;
 import io.tidemark.core.Kind;
-import io.tidemark.core.Outcome;
+import io.tidemark.core.WindowCommand;
+import io.tidemark.core.WindowOutcome;
 import io.tidemark.core.WindowOwner;
 import io.tidemark.core.WorkerClass;
 import io.tidemark.core.WorkerKey;
@@ -108,7 +108,8 @@ public final class WorkerLine extends WindowLine {
             context()
                 .proposer()
                 .propose(
-                    new Command.ReleaseWorker(owned, poisonedEndMillis()), RequestContext.ofNode());
+                    new WindowCommand.ReleaseWorker(owned, poisonedEndMillis()),
+                    RequestContext.ofNode());
       }
     }
   }
@@ -137,7 +138,7 @@ public final class WorkerLine extends WindowLine {
     return context()
         .proposer()
         .propose(
-            new Command.ClaimWorker(workerClass, wantedEndMillis()),
+            new WindowCommand.ClaimWorker(workerClass, wantedEndMillis()),
             claimNonce,
             RequestContext.ofNode())
         .thenApply(proposal -> claimed(proposal, expiryNanos));
@@ -148,7 +149,7 @@ public final class WorkerLine extends WindowLine {
     if (proposal instanceof Proposal.Decided) {
       claimNonce = 0;
     }
-    if (proposal instanceof Proposal.Decided(_, Outcome.WorkerClaimed claim, _)) {
+    if (proposal instanceof Proposal.Decided(_, WindowOutcome.WorkerClaimed claim, _)) {
       synchronized (lock) {
         worker = claim.worker();
         if (counters == null && !released) {

@@ -2,7 +2,8 @@ package io.tidemark.node.lease;
 
 import io.tidemark.core.AgeRecord;
 import io.tidemark.core.ClockReadings;
-import io.tidemark.core.Command;
+import io.tidemark.core.FeatureLevel;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.LeaseCommand;
 import io.tidemark.core.LeaseOutcome;
 import io.tidemark.core.LeaseRecord;
@@ -11,7 +12,6 @@ import io.tidemark.core.NamespaceName;
 import io.tidemark.core.PoolNumberKey;
 import io.tidemark.core.PoolNumberRecord;
 import io.tidemark.core.PoolRecord;
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TimeWindow;
 import io.tidemark.core.View;
 import io.tidemark.node.log.CallerCommands;
@@ -152,7 +152,8 @@ public final class LeaseDesk implements Leases {
   /** Puts the clocks into the log and waits until this node has applied them; null on success. */
   private @Nullable Problem advanceTime() {
     Answer<Boolean> reported =
-        commands.untilDecided(RequestContext.ofNode(), new Command.ReportClock(), (_, _) -> true);
+        commands.untilDecided(
+            RequestContext.ofNode(), new IncarnationCommand.ReportClock(), (_, _) -> true);
     return reported instanceof Answer.Denied<Boolean>(Problem problem)
         ? Problem.unavailable(problem.code(), problem.detail())
         : quorumRead.confirm(sight.deadlineNanos());
@@ -176,7 +177,7 @@ public final class LeaseDesk implements Leases {
   private boolean isOverdue(View view, NamespaceKey key) {
     LeaseRecord lease = held(view, key);
     return lease != null
-        && view.cluster().featureLevel() >= ReplicatedState.REGISTRY_LEVEL
+        && view.cluster().featureLevel() >= FeatureLevel.REGISTRY
         && remainingMillis(view, lease) <= 0;
   }
 
@@ -197,7 +198,7 @@ public final class LeaseDesk implements Leases {
     if (remaining <= 0) {
       // It expires with the next entry or, below level 6, with the next clock reports of a
       // majority.
-      boolean current = view.cluster().featureLevel() >= ReplicatedState.REGISTRY_LEVEL;
+      boolean current = view.cluster().featureLevel() >= FeatureLevel.REGISTRY;
       remaining = current ? 1 : OVERDUE_MILLIS;
     }
     return Optional.of(new Held(lease.holder(), lease.token(), Duration.ofMillis(remaining), true));

@@ -6,7 +6,9 @@ import io.tidemark.core.Entry;
 import io.tidemark.core.Envelope;
 import io.tidemark.core.Fault;
 import io.tidemark.core.FaultHandler;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.NamespaceCommand;
 import io.tidemark.core.NodeName;
 import io.tidemark.core.Outcome;
 import io.tidemark.core.RejectionReason;
@@ -153,7 +155,7 @@ public final class Proposer {
    */
   private boolean queue(Pending pending) {
     if (incarnation.equals(IncarnationNumber.NONE)
-        && !(pending.command instanceof Command.RegisterIncarnation)) {
+        && !(pending.command instanceof IncarnationCommand.RegisterIncarnation)) {
       return refuse(pending, "the node is not registered yet");
     }
     synchronized (lock) {
@@ -277,7 +279,7 @@ public final class Proposer {
 
   private static int weightOf(Command command) {
     return switch (command) {
-      case Command.PutNamespace _, CompensationCommand.Register _ -> TEXT_COMMAND_WEIGHT;
+      case NamespaceCommand.PutNamespace _, CompensationCommand.Register _ -> TEXT_COMMAND_WEIGHT;
       case TransactionCommand.Reserve c -> 1 + TEXT_COMMAND_WEIGHT * c.compensations().size();
       case TransactionCommand.Annul c -> 1 + c.scope().patterns().size() / 2;
       case TokenCommand.PutTokenIssuer c -> TEXT_COMMAND_WEIGHT + JWK_WEIGHT * c.keys().size();

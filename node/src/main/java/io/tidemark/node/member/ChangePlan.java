@@ -1,8 +1,8 @@
 package io.tidemark.node.member;
 
+import io.tidemark.core.FeatureLevel;
 import io.tidemark.core.Membership;
 import io.tidemark.core.NodeName;
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.MemberChange.Verdict;
@@ -158,7 +158,7 @@ final class ChangePlan {
     }
     if (known != null && !known.equals(address.toString())) {
       // An older version would go on counting the votes of whatever runs at the former address.
-      if (featureLevel.getAsInt() < ReplicatedState.REGISTRY_LEVEL) {
+      if (featureLevel.getAsInt() < FeatureLevel.REGISTRY) {
         return new Refused(
             Verdict.UNFIT,
             "node %s is, or was, at %s, and a name keeps its address until all voters are upgraded; finish the upgrade, start it there, or give the node at %s another name"

@@ -64,7 +64,7 @@ final class SightingWatch {
         .current()
         .forEach(
             (node, number) -> {
-              IncarnationRecord incarnation = view.incarnations().get(number);
+              IncarnationRecord incarnation = view.table(IncarnationRecord.TABLE).get(number);
               progress.put(
                   node,
                   new Sighting(

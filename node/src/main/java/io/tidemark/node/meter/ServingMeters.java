@@ -3,6 +3,7 @@ package io.tidemark.node.meter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.NamespaceRecord;
 import io.tidemark.node.issue.Confirmation;
 import io.tidemark.node.issue.Issuers;
 import io.tidemark.node.issue.PeriodClock;
@@ -103,7 +104,7 @@ public final class ServingMeters {
             key ->
                 state.read(
                     view ->
-                        Optional.ofNullable(view.namespaces().get(key))
+                        Optional.ofNullable(view.table(NamespaceRecord.TABLE).get(key))
                             .flatMap(stored -> outlook.listed(view, stored).line())
                             .stream()));
   }

@@ -68,12 +68,13 @@ public final class DocumentDesk implements Documents {
 
   /** Returns whether the document has a number, even in a deleted namespace. */
   private static boolean isKnown(View view, NamespaceKey key, String ref) {
-    NamespaceRecord namespace = view.namespaces().get(key);
+    NamespaceRecord namespace = view.table(NamespaceRecord.TABLE).get(key);
     return namespace != null && view.table(RefRecord.TABLE).get(RefKey.of(namespace, ref)) != null;
   }
 
   private Answer<Document> find(View view, RequestContext context, NamespaceName name, String ref) {
-    NamespaceRecord namespace = view.namespaces().get(new NamespaceKey(context.tenant(), name));
+    NamespaceRecord namespace =
+        view.table(NamespaceRecord.TABLE).get(new NamespaceKey(context.tenant(), name));
     if (namespace == null || namespace.deleted()) {
       return Answer.denied(IssuingDesk.unknown(context.tenant(), name));
     }

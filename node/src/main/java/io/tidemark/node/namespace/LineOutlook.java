@@ -3,15 +3,16 @@ package io.tidemark.node.namespace;
 import io.tidemark.core.Command;
 import io.tidemark.core.EpochFloor;
 import io.tidemark.core.FieldFault;
+import io.tidemark.core.LineCommand;
 import io.tidemark.core.LineKey;
 import io.tidemark.core.LineRecord;
+import io.tidemark.core.LineStarts;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.NamespaceRule;
 import io.tidemark.core.PeriodLabel;
 import io.tidemark.core.RangeKey;
 import io.tidemark.core.RangeRecord;
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.SequenceRule;
 import io.tidemark.core.TenantId;
 import io.tidemark.core.View;
@@ -80,7 +81,7 @@ public final class LineOutlook {
       return new Listed(namespace, OptionalLong.empty());
     }
     LineKey key = key(namespace, span.get().label());
-    LineRecord line = view.lines().get(key);
+    LineRecord line = view.table(LineRecord.TABLE).get(key);
     long mark =
         line == null
             ? namespace.firstValueOf(
@@ -123,7 +124,8 @@ public final class LineOutlook {
       Problem unknown = refusal(name, rule);
       return Answer.denied(unknown != null ? unknown : withoutSecret(name));
     }
-    LineRecord line = stored == null ? null : view.lines().get(key(stored, span.get().label()));
+    LineRecord line =
+        stored == null ? null : view.table(LineRecord.TABLE).get(key(stored, span.get().label()));
     SequencePrinter printer = printing.of(tenant, name, sequence);
     SequenceRule bounded = sequence.bounded();
     boolean asserted =
@@ -133,9 +135,8 @@ public final class LineOutlook {
             ? line.highWaterMark()
             : asserted
                 ? sequence.start()
-                : view.cluster()
-                    .floor()
-                    .firstValueOf(sequence, span.get().label(), span.get().proposed());
+                : LineStarts.firstValueOf(
+                    view.cluster().floor(), sequence, span.get().label(), span.get().proposed());
     List<String> warnings = new ArrayList<>();
     if (line == null || bounded.remainingFrom(value) == 0) {
       explainSkipped(view, sequence, stored, line, value).ifPresent(warnings::add);
@@ -162,7 +163,7 @@ public final class LineOutlook {
     if (namespace == null || rule == null || span.isEmpty()) {
       return ended;
     }
-    LineRecord line = view.lines().get(key(namespace, span.get().label()));
+    LineRecord line = view.table(LineRecord.TABLE).get(key(namespace, span.get().label()));
     long mark =
         line == null
             ? namespace.firstValueOf(
@@ -224,7 +225,7 @@ public final class LineOutlook {
       @Nullable NamespaceRecord namespace, NamespaceName name, Optional<String> period, long to) {
     SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
     if (rule == null || (rule.reset() == Reset.NONE && period.isEmpty())) {
-      return Answer.of(new Command.RaiseHighWaterMark(name, PeriodLabel.NONE, to));
+      return Answer.of(new LineCommand.RaiseHighWaterMark(name, PeriodLabel.NONE, to));
     }
     Optional<Period> parsed = period.flatMap(label -> Period.parse(rule.recurrence(), label));
     Optional<PeriodCalendar> calendar = PeriodCalendar.of(rule);
@@ -244,12 +245,12 @@ public final class LineOutlook {
               List.of(new FieldFault("period", detail))));
     }
     PeriodSpan span = calendar.get().spanOf(parsed.get());
-    return Answer.of(new Command.RaiseHighWaterMark(name, span.label(), to, span.proposed()));
+    return Answer.of(new LineCommand.RaiseHighWaterMark(name, span.label(), to, span.proposed()));
   }
 
   private Optional<PeriodSpan> present(View view, SequenceRule rule) {
     long replicated = view.cluster().replicatedTimeMillis();
-    long latest = replicated + ReplicatedState.PERIOD_AHEAD_MILLIS_MAX;
+    long latest = replicated + LineCommand.PERIOD_AHEAD_MILLIS_MAX;
     long now = replicated == 0 ? wall.millis() : Math.clamp(wall.millis(), replicated, latest);
     return PeriodCalendar.of(rule).map(calendar -> calendar.at(now));
   }
@@ -262,7 +263,7 @@ public final class LineOutlook {
       View view, LineKey line, SequenceRule rule, long left) {
     long now = view.cluster().replicatedTimeMillis();
     long[] passedAndTaken = {-1, 0};
-    view.ranges()
+    view.table(RangeRecord.TABLE)
         .scan(
             new RangeKey(line, 0),
             (key, range) -> {

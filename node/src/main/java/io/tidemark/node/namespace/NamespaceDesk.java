@@ -4,9 +4,12 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.Command;
 import io.tidemark.core.EpochFloor;
 import io.tidemark.core.FieldFault;
+import io.tidemark.core.LineOutcome;
 import io.tidemark.core.LogPosition;
+import io.tidemark.core.NamespaceCommand;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceName;
+import io.tidemark.core.NamespaceOutcome;
 import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.NamespaceRule;
 import io.tidemark.core.NodeName;
@@ -101,9 +104,9 @@ public final class NamespaceDesk implements Namespaces {
         guard ->
             commands.untilDecided(
                 context,
-                new Command.PutNamespace(name, rule, guard, asserted),
+                new NamespaceCommand.PutNamespace(name, rule, guard, asserted),
                 (outcome, position) ->
-                    outcome instanceof Outcome.NamespacePut(var namespace, boolean created)
+                    outcome instanceof NamespaceOutcome.NamespacePut(var namespace, boolean created)
                         ? inForce(namespace, created, position)
                         : null));
   }
@@ -154,9 +157,9 @@ public final class NamespaceDesk implements Namespaces {
         guard ->
             commands.untilDecided(
                 context,
-                new Command.DeleteNamespace(name, guard),
+                new NamespaceCommand.DeleteNamespace(name, guard),
                 (outcome, position) ->
-                    outcome instanceof Outcome.NamespaceDeleted(var tombstone)
+                    outcome instanceof NamespaceOutcome.NamespaceDeleted(var tombstone)
                         ? inForce(tombstone, false, position)
                         : null));
   }
@@ -198,7 +201,7 @@ public final class NamespaceDesk implements Namespaces {
               outcome instanceof OnceOutcome.Answered answered
                   ? answered.answer().outcome()
                   : outcome;
-          if (done instanceof Outcome.HighWaterMarkRaised(long from, long raised)) {
+          if (done instanceof LineOutcome.HighWaterMarkRaised(long from, long raised)) {
             peers.applied(position, IN_FORCE_MILLIS_MAX).join();
             return new Raised(from, raised, again);
           }
@@ -230,7 +233,7 @@ public final class NamespaceDesk implements Namespaces {
   }
 
   private static @Nullable NamespaceRecord live(View view, TenantId tenant, NamespaceName name) {
-    NamespaceRecord stored = view.namespaces().get(new NamespaceKey(tenant, name));
+    NamespaceRecord stored = view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, name));
     return stored == null || stored.deleted() ? null : stored;
   }
 
@@ -243,7 +246,8 @@ public final class NamespaceDesk implements Namespaces {
     }
     return state.read(
         view -> {
-          NamespaceRecord stored = view.namespaces().get(new NamespaceKey(tenant, name));
+          NamespaceRecord stored =
+              view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, name));
           return stored == null || stored.deleted()
               ? Answer.denied(IssuingDesk.unknown(tenant, name))
               : Answer.of(outlook.listed(view, stored));
@@ -277,7 +281,7 @@ public final class NamespaceDesk implements Namespaces {
     TenantId tenant = caller.tenant();
     List<NamespaceRecord> found = new ArrayList<>();
     NamespaceName from = after == null ? new NamespaceName("0") : after;
-    view.namespaces()
+    view.table(NamespaceRecord.TABLE)
         .scan(
             new NamespaceKey(tenant, from),
             (key, stored) -> {

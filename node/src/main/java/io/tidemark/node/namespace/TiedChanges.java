@@ -66,7 +66,8 @@ final class TiedChanges {
   private Precondition asStored(TenantId tenant, NamespaceName name, Precondition requested) {
     return state.read(
         view -> {
-          NamespaceRecord stored = view.namespaces().get(new NamespaceKey(tenant, name));
+          NamespaceRecord stored =
+              view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, name));
           if (stored != null && !stored.deleted()) {
             return new Precondition.AtGeneration(stored.generation());
           }

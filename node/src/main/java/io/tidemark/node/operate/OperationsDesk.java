@@ -1,6 +1,6 @@
 package io.tidemark.node.operate;
 
-import io.tidemark.core.Command;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.LogPosition;
 import io.tidemark.core.NodeName;
 import io.tidemark.node.log.CallerCommands;
@@ -63,7 +63,7 @@ public final class OperationsDesk implements ClusterOperations {
     long begun = nanos.getAsLong();
     return commands.once(
         context,
-        new Command.ReportClock(),
+        new IncarnationCommand.ReportClock(),
         (_, position) -> new Commit(position, log.leader(), nanos.getAsLong() - begun));
   }
 

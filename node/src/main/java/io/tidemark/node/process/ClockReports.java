@@ -1,6 +1,6 @@
 package io.tidemark.node.process;
 
-import io.tidemark.core.Command;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.RejectionReason;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.Proposal;
@@ -66,7 +66,7 @@ public final class ClockReports {
       requested = false;
       var _ =
           proposer
-              .propose(new Command.ReportClock(), RequestContext.ofNode())
+              .propose(new IncarnationCommand.ReportClock(), RequestContext.ofNode())
               .thenAccept(
                   proposal -> {
                     if (wasRequested && !(proposal instanceof Proposal.Decided)) {

@@ -1,9 +1,9 @@
 package io.tidemark.node.process;
 
 import io.tidemark.core.AgeRecord;
-import io.tidemark.core.Command;
+import io.tidemark.core.FeatureLevel;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.NodeName;
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TransactionDeadline;
 import io.tidemark.core.View;
 import io.tidemark.node.log.Proposal;
@@ -103,12 +103,12 @@ public final class ExtraClockReports {
   }
 
   private CompletableFuture<Proposal> report() {
-    return proposer.proposeLater(new Command.ReportClock(), RequestContext.ofNode());
+    return proposer.proposeLater(new IncarnationCommand.ReportClock(), RequestContext.ofNode());
   }
 
   /** Returns the earliest deadline of an open transaction, if it has passed. */
   private static long overdue(View view, long majorityMillis) {
-    if (view.cluster().featureLevel() < ReplicatedState.REGISTRY_LEVEL) {
+    if (view.cluster().featureLevel() < FeatureLevel.REGISTRY) {
       return NOTHING_DUE; // One node's report can't advance replicated time.
     }
     long ahead = Math.max(0, majorityMillis - view.cluster().replicatedTimeMillis());

@@ -1,9 +1,9 @@
 package io.tidemark.node.process;
 
 import io.tidemark.core.ClusterSecret;
-import io.tidemark.core.Command;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.Outcome;
+import io.tidemark.core.IncarnationOutcome;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.service.RequestContext;
@@ -60,14 +60,19 @@ public final class Registration {
   private void attempt() {
     var _ =
         proposer
-            .propose(new Command.RegisterIncarnation(processNonce, offer), RequestContext.ofNode())
+            .propose(
+                new IncarnationCommand.RegisterIncarnation(processNonce, offer),
+                RequestContext.ofNode())
             .thenAccept(this::conclude);
   }
 
   private void conclude(Proposal proposal) {
     if (proposal
         instanceof
-        Proposal.Decided(_, Outcome.IncarnationRegistered(IncarnationNumber number, _), _)) {
+        Proposal.Decided(
+            _,
+            IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, _),
+            _)) {
       proposer.register(number);
       trouble = "";
       registered.complete(number);

@@ -1,7 +1,7 @@
 package io.tidemark.node.transaction;
 
+import io.tidemark.core.FeatureLevel;
 import io.tidemark.core.Outcome.Rejected;
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TransactionAttempts;
 import io.tidemark.core.TransactionKey;
 import io.tidemark.core.TransactionRecord;
@@ -63,7 +63,7 @@ public final class AttemptCheck {
 
   /** Returns whether all members understand commands that carry an attempt or a scope. */
   boolean isReplicated() {
-    return state.read(view -> view.cluster().featureLevel() >= ReplicatedState.REGISTRY_LEVEL);
+    return state.read(view -> view.cluster().featureLevel() >= FeatureLevel.REGISTRY);
   }
 
   private Optional<TransactionRecord> stored(TransactionKey key) {

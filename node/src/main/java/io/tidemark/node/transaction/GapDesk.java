@@ -94,7 +94,8 @@ public final class GapDesk implements Gaps {
 
   private static Answer<Subject> subject(
       View view, RequestContext context, NamespaceName name, Optional<String> period) {
-    NamespaceRecord namespace = view.namespaces().get(new NamespaceKey(context.tenant(), name));
+    NamespaceRecord namespace =
+        view.table(NamespaceRecord.TABLE).get(new NamespaceKey(context.tenant(), name));
     if (namespace == null || namespace.deleted()) {
       return Answer.denied(IssuingDesk.unknown(context.tenant(), name));
     }
@@ -144,7 +145,7 @@ public final class GapDesk implements Gaps {
 
   private Report report(View view, Subject subject, int limit, long from) {
     LineKey line = subject.line();
-    LineRecord stored = view.lines().get(line);
+    LineRecord stored = view.table(LineRecord.TABLE).get(line);
     NamespaceRecord namespace = subject.namespace();
     Sum sum = new Sum(printing.of(namespace.tenant(), namespace.name(), subject.rule()));
     view.table(GapRecord.TABLE)

@@ -345,7 +345,8 @@ public final class TransactionDesk implements Transactions {
 
   /** Returns the current period of a namespace. */
   private static Answer<Place> place(View view, RequestContext context, NamespaceName name) {
-    NamespaceRecord namespace = view.namespaces().get(new NamespaceKey(context.tenant(), name));
+    NamespaceRecord namespace =
+        view.table(NamespaceRecord.TABLE).get(new NamespaceKey(context.tenant(), name));
     if (namespace == null || namespace.deleted()) {
       return Answer.denied(IssuingDesk.unknown(context.tenant(), name));
     }

@@ -34,7 +34,9 @@ final class TransactionPrinting {
   static boolean isKnownTo(View view, TenantId tenant, TransactionRecord row) {
     return row.items().stream()
         .filter(TransactionItem::isNumbered)
-        .map(item -> view.namespaces().get(new NamespaceKey(tenant, item.namespace())))
+        .map(
+            item ->
+                view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, item.namespace())))
         .allMatch(namespace -> namespace != null && namespace.isFrozen());
   }
 
@@ -61,7 +63,8 @@ final class TransactionPrinting {
   }
 
   private Numbers numbers(View view, TenantId tenant, TransactionItem item) {
-    NamespaceRecord namespace = view.namespaces().get(new NamespaceKey(tenant, item.namespace()));
+    NamespaceRecord namespace =
+        view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, item.namespace()));
     SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
     if (!item.isNumbered() || namespace == null || rule == null) {
       return new Numbers(item.namespace(), item.count(), item.early(), Optional.empty(), List.of());

@@ -14,9 +14,9 @@ import io.tidemark.access.NamePattern;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
 import io.tidemark.core.AccessCommand;
+import io.tidemark.core.FeatureLevel;
 import io.tidemark.core.KeyRecord;
 import io.tidemark.core.NamespaceName;
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TenantId;
 import io.tidemark.core.TenantLimits;
 import io.tidemark.core.View;
@@ -244,7 +244,7 @@ final class AccessDeskTest {
 
   @Test
   void rolesThatOlderMembersCannotDecodeNeverReachTheLog() {
-    FeatureLevels.set(node, ReplicatedState.ACCESS_LEVEL);
+    FeatureLevels.set(node, FeatureLevel.ACCESS);
     var applied = stored().read(view -> view.cluster().applied());
     for (Role role : List.of(Role.CLUSTER_AUDITOR, Role.BACKUP)) {
       Problem refused = problem(create(root, new Grants(List.of(new Grant(role)))));
@@ -255,7 +255,7 @@ final class AccessDeskTest {
 
   @Test
   void aTenantGetsNoNewClusterWideCredentialEvenAtLevel5() {
-    FeatureLevels.set(node, ReplicatedState.ACCESS_LEVEL);
+    FeatureLevels.set(node, FeatureLevel.ACCESS);
     granted(desk.putTenant(root, ACME, TenantLimits.NONE));
     RequestContext there = new RequestContext(root.caller().in(ACME), "request-2");
     Grants operator = new Grants(List.of(new Grant(Role.OPERATOR)));

@@ -6,9 +6,9 @@ import io.tidemark.access.KeyId;
 import io.tidemark.access.KeyText;
 import io.tidemark.core.AccessRecord;
 import io.tidemark.core.ClusterSecret;
+import io.tidemark.core.FeatureLevel;
 import io.tidemark.core.IncarnationNumber;
 import io.tidemark.core.KeyRecord;
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.SigningKeyRecord;
 import io.tidemark.core.TenantId;
 import io.tidemark.core.TenantLimits;
@@ -164,7 +164,7 @@ final class FakeAccessState implements AccessState, TokenState, Freshness {
 
   @Override
   public int featureLevel() {
-    return ReplicatedState.FEATURE_LEVEL;
+    return FeatureLevel.LATEST;
   }
 
   @Override

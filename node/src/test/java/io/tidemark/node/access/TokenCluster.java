@@ -10,6 +10,7 @@ import io.tidemark.access.Role;
 import io.tidemark.core.AccessCommand;
 import io.tidemark.core.AccessOutcome;
 import io.tidemark.core.Command;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.Outcome;
 import io.tidemark.core.TenantId;
 import io.tidemark.core.View;
@@ -48,7 +49,7 @@ final class TokenCluster {
   private final StoredAccess access = new StoredAccess(state);
 
   TokenCluster() {
-    node.outcomeOf(new Command.ReportClock());
+    node.outcomeOf(new IncarnationCommand.ReportClock());
     gate = gate();
     desk = desk(gate);
     root = draw();
@@ -143,7 +144,7 @@ final class TokenCluster {
   void passMillis(long millis) {
     node.ticker.advanceMillis(millis);
     node.clock.stepMillis(millis);
-    node.outcomeOf(new Command.ReportClock());
+    node.outcomeOf(new IncarnationCommand.ReportClock());
     gate.sweep();
   }
 

@@ -14,8 +14,8 @@ import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Role;
 import io.tidemark.core.AccessCommand;
+import io.tidemark.core.FeatureLevel;
 import io.tidemark.core.IssuerName;
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TenantId;
 import io.tidemark.core.TenantLimits;
 import io.tidemark.core.TokenCommand;
@@ -85,7 +85,7 @@ final class TrustedIssuersTest {
 
   /** Stores an entry as a version without any of the checks did. */
   private void putAtLevel5(String name, TenantId tenant, TokenIssuer trusted) {
-    FeatureLevels.set(cluster.node, ReplicatedState.ACCESS_LEVEL);
+    FeatureLevels.set(cluster.node, FeatureLevel.ACCESS);
     cluster
         .node
         .proposer
@@ -94,7 +94,7 @@ final class TrustedIssuersTest {
                 new IssuerName(name), trusted, PublishedKeys.in(jwks(1))),
             new RequestContext(cluster.rootContext().caller().in(tenant), "r"))
         .join();
-    FeatureLevels.set(cluster.node, ReplicatedState.REGISTRY_LEVEL);
+    FeatureLevels.set(cluster.node, FeatureLevel.REGISTRY);
   }
 
   private Caller caller(String subject, int keyNumber) throws JOSEException {
@@ -129,7 +129,7 @@ final class TrustedIssuersTest {
   @Test
   void anOverlapIsRefusedBeforeAndAfterTheUpgrade() {
     granted(put("a", Role.ADMIN, "ops/*", jwks(1)));
-    for (int level : List.of(ReplicatedState.ACCESS_LEVEL, ReplicatedState.REGISTRY_LEVEL)) {
+    for (int level : List.of(FeatureLevel.ACCESS, FeatureLevel.REGISTRY)) {
       FeatureLevels.set(cluster.node, level);
       Problem refused = problem(put("b", Role.READER, "ops/ann", jwks(1)));
       assertEquals(Problem.Code.RULE_INVALID, refused.code());
@@ -197,13 +197,13 @@ final class TrustedIssuersTest {
             cluster.node.proposer,
             cluster.node.ticker);
     refresh.look();
-    FeatureLevels.set(cluster.node, ReplicatedState.ACCESS_LEVEL);
+    FeatureLevels.set(cluster.node, FeatureLevel.ACCESS);
     cluster.passMillis(600_000);
     refresh.look();
     await().until(() -> stored.issuers().getFirst().keys().size() == 16);
     assertContains("upgrade every member", warningsOfFirst());
 
-    FeatureLevels.set(cluster.node, ReplicatedState.REGISTRY_LEVEL);
+    FeatureLevels.set(cluster.node, FeatureLevel.REGISTRY);
     cluster.passMillis(600_000);
     refresh.look();
     await().until(() -> stored.issuers().getFirst().keys().size() == 26);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Command;
+import io.tidemark.core.LineCommand;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.SequenceMode;
 import io.tidemark.core.SequenceRule;
@@ -146,9 +146,9 @@ class DatedNumbersTest {
     for (int value = 1; value <= Demand.BUSY_REQUESTS; value++) {
       assertEquals("2026-12/" + value, TestingNode.id(usual(1)));
     }
-    int reserved = cluster.node(1).log.submitted(Command.ReserveRange.class).size();
+    int reserved = cluster.node(1).log.submitted(LineCommand.ReserveRange.class).size();
     assertEquals("2026-12/6", issued(1, "2026-12-31"));
-    assertEquals(reserved, cluster.node(1).log.submitted(Command.ReserveRange.class).size());
+    assertEquals(reserved, cluster.node(1).log.submitted(LineCommand.ReserveRange.class).size());
   }
 
   @Test
@@ -167,7 +167,7 @@ class DatedNumbersTest {
     Problem closed = refused(1, "2026-11-30");
     assertEquals(Problem.Code.PERIOD_NOT_OPEN, closed.code());
     assertTrue(closed.detail().contains("late"), closed.detail());
-    assertEquals(List.of(), cluster.node(1).log.submitted(Command.ReserveRange.class));
+    assertEquals(List.of(), cluster.node(1).log.submitted(LineCommand.ReserveRange.class));
   }
 
   @Test

@@ -12,14 +12,15 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Command;
 import io.tidemark.core.Kind;
+import io.tidemark.core.LineCommand;
 import io.tidemark.core.LogPosition;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.NamespaceRule;
 import io.tidemark.core.SequenceMode;
 import io.tidemark.core.SequenceRule;
+import io.tidemark.core.WindowCommand;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.TestingClock;
@@ -163,13 +164,13 @@ final class IssuersTest {
       pass(step);
       issuers.replenish();
     }
-    int extended = node.log.submitted(Command.ExtendWindow.class).size();
+    int extended = node.log.submitted(WindowCommand.ExtendWindow.class).size();
     assertTrue(extended > 3);
     for (int i = 0; i < 10; i++) {
       pass(step);
       issuers.replenish();
     }
-    assertEquals(extended, node.log.submitted(Command.ExtendWindow.class).size());
+    assertEquals(extended, node.log.submitted(WindowCommand.ExtendWindow.class).size());
   }
 
   /** A node that was cut off would else stay empty where it is asked seldom. */
@@ -190,10 +191,10 @@ final class IssuersTest {
     issuers.replenish();
     assertTrue(sequence.remaining() > 0);
     assertNotNull(snowflake.tryIssue(1));
-    int submitted = node.log.submitted(Command.ReserveRange.class).size();
+    int submitted = node.log.submitted(LineCommand.ReserveRange.class).size();
     node.ticker.advanceMillis(25);
     issuers.replenish();
-    assertEquals(submitted, node.log.submitted(Command.ReserveRange.class).size());
+    assertEquals(submitted, node.log.submitted(LineCommand.ReserveRange.class).size());
   }
 
   /** However long a leader is missed, only what is in use is remembered. */
@@ -354,7 +355,7 @@ final class IssuersTest {
     issuers.drop();
     issuers.drop();
     assertEquals(6, node.range(orders, 6).sealedEnd());
-    assertEquals(1, node.log.submitted(Command.ReleaseWorker.class).size());
+    assertEquals(1, node.log.submitted(WindowCommand.ReleaseWorker.class).size());
     assertNull(issuers.ofNamespace(key("orders")));
     assertNull(uuids.tryIssue(1));
     assertEquals(Problem.Code.DRAINING, problem(node.issue(uuids, 1)).code());

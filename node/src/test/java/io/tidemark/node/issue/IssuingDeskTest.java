@@ -13,9 +13,10 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Command;
 import io.tidemark.core.Kind;
+import io.tidemark.core.LineCommand;
 import io.tidemark.core.LogPosition;
+import io.tidemark.core.NamespaceCommand;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NamespaceRecord;
@@ -183,8 +184,8 @@ final class IssuingDeskTest {
     assertEquals(1, node.log.readCount());
     assertEquals(
         List.of(1L, 2L),
-        node.log.submitted(Command.ReserveRange.class).stream()
-            .map(Command.ReserveRange::generation)
+        node.log.submitted(LineCommand.ReserveRange.class).stream()
+            .map(LineCommand.ReserveRange::generation)
             .toList());
   }
 
@@ -195,7 +196,7 @@ final class IssuingDeskTest {
     catchUp("orders");
     var _ =
         node.outcomeOf(
-            new Command.DeleteNamespace(new NamespaceName("orders"), Precondition.none()));
+            new NamespaceCommand.DeleteNamespace(new NamespaceName("orders"), Precondition.none()));
     readsCatchUp("orders");
     assertEquals(Problem.Code.NAMESPACE_NOT_FOUND, problem(issue(of("orders"))).code());
   }

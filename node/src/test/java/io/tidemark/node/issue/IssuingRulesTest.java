@@ -12,6 +12,7 @@ import io.tidemark.access.SecretHash;
 import io.tidemark.core.AccessCommand;
 import io.tidemark.core.AccessOutcome;
 import io.tidemark.core.Command;
+import io.tidemark.core.NamespaceCommand;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NamespaceRule;
@@ -92,13 +93,13 @@ final class IssuingRulesTest {
 
   private void storeSequence() {
     byRoot(
-        new Command.PutNamespace(
+        new NamespaceCommand.PutNamespace(
             NamespaceName.DEFAULT, NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none()));
     issuers.ruleChanged(DEFAULT, 1);
   }
 
   private void deleteSequence() {
-    byRoot(new Command.DeleteNamespace(NamespaceName.DEFAULT, Precondition.none()));
+    byRoot(new NamespaceCommand.DeleteNamespace(NamespaceName.DEFAULT, Precondition.none()));
     issuers.ruleChanged(DEFAULT, 2);
   }
 

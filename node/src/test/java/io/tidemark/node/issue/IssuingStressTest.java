@@ -3,12 +3,12 @@ package io.tidemark.node.issue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Command;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.Kind;
 import io.tidemark.core.NamespaceKey;
+import io.tidemark.core.NamespaceOutcome;
 import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.NamespaceRule;
-import io.tidemark.core.Outcome;
 import io.tidemark.core.SequenceMode;
 import io.tidemark.core.SequenceRule;
 import io.tidemark.layout.Bits128;
@@ -163,7 +163,8 @@ final class IssuingStressTest {
         (entry, replies) ->
             replies.forEach(
                 reply -> {
-                  if (reply.outcome() instanceof Outcome.NamespacePut(NamespaceRecord put, _)) {
+                  if (reply.outcome()
+                      instanceof NamespaceOutcome.NamespacePut(NamespaceRecord put, _)) {
                     issuers.ruleChanged(put.key(), put.generation());
                   }
                 }));
@@ -214,7 +215,11 @@ final class IssuingStressTest {
     while (!done.get()) {
       cluster.ticker.advanceMillis(1);
       cluster.nodes.forEach(node -> node.clock.stepMillis(1));
-      var _ = cluster.node(3).proposer.propose(new Command.ReportClock(), RequestContext.ofNode());
+      var _ =
+          cluster
+              .node(3)
+              .proposer
+              .propose(new IncarnationCommand.ReportClock(), RequestContext.ofNode());
       for (TestingNode node : cluster.nodes.subList(0, 2)) {
         int held = node.log.held();
         if (held > 0) {

@@ -9,12 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Command;
 import io.tidemark.core.Form;
 import io.tidemark.core.Kind;
 import io.tidemark.core.NamespaceRule;
 import io.tidemark.core.SnowflakeRule;
 import io.tidemark.core.TimeWindow;
+import io.tidemark.core.WindowCommand;
 import io.tidemark.core.WorkerClass;
 import io.tidemark.core.WorkerKey;
 import io.tidemark.core.WorkerRecord;
@@ -59,7 +59,9 @@ final class LayoutsTest {
 
   private WorkerRecord stored(WorkerClass workerClass, int number) {
     WorkerRecord record =
-        node.log.store().read(view -> view.workers().get(new WorkerKey(workerClass, number)));
+        node.log
+            .store()
+            .read(view -> view.table(WorkerRecord.TABLE).get(new WorkerKey(workerClass, number)));
     if (record == null) {
       throw new AssertionError("worker %d was never claimed".formatted(number));
     }
@@ -86,16 +88,16 @@ final class LayoutsTest {
   void aClassIsClaimedWhenALayoutOfItIsFirstUsedAndOnceForAllOfThem() {
     issue(put("a", SnowflakeLayout.DEFAULT), 1);
     issue(put("b", SnowflakePreset.TWITTER.layout()), 1);
-    assertEquals(1, node.log.submitted(Command.ClaimWorker.class).size());
+    assertEquals(1, node.log.submitted(WindowCommand.ClaimWorker.class).size());
     issue(put("c", SnowflakePreset.SONYFLAKE.layout()), 1);
     issue(put("d", SnowflakePreset.INSTAGRAM.layout()), 1);
     assertEquals(
         List.of(new WorkerClass(1, 10), new WorkerClass(10, 16), new WorkerClass(1, 13)),
-        node.log.submitted(Command.ClaimWorker.class).stream()
-            .map(Command.ClaimWorker::workerClass)
+        node.log.submitted(WindowCommand.ClaimWorker.class).stream()
+            .map(WindowCommand.ClaimWorker::workerClass)
             .toList());
     issuers.drop();
-    assertEquals(3, node.log.submitted(Command.ReleaseWorker.class).size());
+    assertEquals(3, node.log.submitted(WindowCommand.ReleaseWorker.class).size());
   }
 
   @Test

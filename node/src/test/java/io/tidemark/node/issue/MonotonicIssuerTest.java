@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Command;
+import io.tidemark.core.LineCommand;
 import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.SequenceMode;
 import io.tidemark.core.SequenceRule;
@@ -47,8 +47,8 @@ final class MonotonicIssuerTest {
     return new SequenceRule(SequenceMode.MONOTONIC, 1, 1, max, 1, 100);
   }
 
-  private List<Command.ReserveRange> reservations() {
-    return node.log.submitted(Command.ReserveRange.class);
+  private List<LineCommand.ReserveRange> reservations() {
+    return node.log.submitted(LineCommand.ReserveRange.class);
   }
 
   /** Asks one after the other, so that they arrive in this order behind a held reservation. */

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Command;
+import io.tidemark.core.LineCommand;
 import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.NamespaceRule;
 import io.tidemark.core.SequenceMode;
@@ -43,8 +43,8 @@ final class RangeDemandTest {
     return new RangeIssuer(namespace, rule, PeriodCalendar.of(rule).orElseThrow(), on.context);
   }
 
-  private List<Command.ReserveRange> reservations() {
-    return node.log.submitted(Command.ReserveRange.class);
+  private List<LineCommand.ReserveRange> reservations() {
+    return node.log.submitted(LineCommand.ReserveRange.class);
   }
 
   /** An hour of one request a minute, asked of nodes in turn. */
@@ -217,7 +217,7 @@ final class RangeDemandTest {
       assertTrue(Long.parseLong(ids.getFirst()) > expected, "values rise");
       expected = Long.parseLong(ids.getLast());
     }
-    for (Command.ReserveRange asked : fresh.log.submitted(Command.ReserveRange.class)) {
+    for (LineCommand.ReserveRange asked : fresh.log.submitted(LineCommand.ReserveRange.class)) {
       assertTrue(asked.countWanted() <= 1_000, "asked " + asked);
     }
   }

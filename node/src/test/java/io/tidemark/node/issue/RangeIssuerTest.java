@@ -11,11 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Command;
+import io.tidemark.core.LineCommand;
 import io.tidemark.core.LineKey;
+import io.tidemark.core.LineOutcome;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.Outcome;
 import io.tidemark.core.PeriodLabel;
 import io.tidemark.core.RangeRecord;
 import io.tidemark.core.SequenceMode;
@@ -68,8 +68,8 @@ final class RangeIssuerTest {
     return LongStream.rangeClosed(first, last).mapToObj(Long::toString).toList();
   }
 
-  private List<Command.ReserveRange> reservations() {
-    return node.log.submitted(Command.ReserveRange.class);
+  private List<LineCommand.ReserveRange> reservations() {
+    return node.log.submitted(LineCommand.ReserveRange.class);
   }
 
   @Test
@@ -100,9 +100,9 @@ final class RangeIssuerTest {
     RangeIssuer issuer = busy(TENS);
     assertInstanceOf(IdRun.class, ids(node.issue(issuer, 9)));
     assertEquals(
-        Outcome.HighWaterMarkRaised.class,
+        LineOutcome.HighWaterMarkRaised.class,
         node.outcomeOf(
-                new Command.RaiseHighWaterMark(
+                new LineCommand.RaiseHighWaterMark(
                     new NamespaceName("orders"), PeriodLabel.NONE, 1_000))
             .getClass());
     List<String> torn = ids(node.issue(issuer, 30));

@@ -1,6 +1,7 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.Command;
+import io.tidemark.core.IncarnationCommand;
+import io.tidemark.core.IncarnationOutcome;
 import io.tidemark.core.Outcome;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.TestingClock;
@@ -43,8 +44,8 @@ final class TestingCluster {
       if (!node.log.isReachable() || (last >= begun && last <= now)) {
         continue;
       }
-      Outcome outcome = node.outcomeOf(new Command.ReportClock());
-      if (!(outcome instanceof Outcome.ClockReported)) {
+      Outcome outcome = node.outcomeOf(new IncarnationCommand.ReportClock());
+      if (!(outcome instanceof IncarnationOutcome.ClockReported)) {
         throw new AssertionError("clock not reported: " + outcome);
       }
     }

@@ -2,11 +2,15 @@ package io.tidemark.node.issue;
 
 import io.tidemark.core.ClusterSecret;
 import io.tidemark.core.Command;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.IncarnationOutcome;
 import io.tidemark.core.LineKey;
 import io.tidemark.core.LineRecord;
+import io.tidemark.core.NamespaceCommand;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceName;
+import io.tidemark.core.NamespaceOutcome;
 import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.NamespaceRule;
 import io.tidemark.core.NodeName;
@@ -83,9 +87,10 @@ public final class TestingNode {
     this.proposer = new Proposer(log, new NodeName(name), clock, limits, faults, 1_000);
     Outcome outcome =
         outcomeOf(
-            new Command.RegisterIncarnation(
+            new IncarnationCommand.RegisterIncarnation(
                 "process of " + name, new ClusterSecret("5e".repeat(ClusterSecret.BYTES))));
-    if (!(outcome instanceof Outcome.IncarnationRegistered(IncarnationNumber number, _))) {
+    if (!(outcome
+        instanceof IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, _))) {
       throw new AssertionError("not registered: " + outcome);
     }
     proposer.register(number);
@@ -144,7 +149,7 @@ public final class TestingNode {
     @Override
     public long highWaterMark(LineKey key) {
       return log.store()
-          .read(view -> Optional.ofNullable(view.lines().get(key)))
+          .read(view -> Optional.ofNullable(view.table(LineRecord.TABLE).get(key)))
           .map(LineRecord::highWaterMark)
           .orElse(0L);
     }
@@ -167,8 +172,9 @@ public final class TestingNode {
   /** Creates or changes a namespace. */
   public NamespaceRecord put(String name, NamespaceRule rule) {
     Outcome outcome =
-        outcomeOf(new Command.PutNamespace(new NamespaceName(name), rule, Precondition.none()));
-    if (outcome instanceof Outcome.NamespacePut(NamespaceRecord namespace, _)) {
+        outcomeOf(
+            new NamespaceCommand.PutNamespace(new NamespaceName(name), rule, Precondition.none()));
+    if (outcome instanceof NamespaceOutcome.NamespacePut(NamespaceRecord namespace, _)) {
       return namespace;
     }
     throw new AssertionError("not put: " + outcome);
@@ -185,7 +191,7 @@ public final class TestingNode {
     log.store()
         .read(
             view -> {
-              NamespaceRecord stored = view.namespaces().get(key);
+              NamespaceRecord stored = view.table(NamespaceRecord.TABLE).get(key);
               return stored != null && !stored.deleted() && found.add(stored);
             });
     return found.isEmpty() ? null : found.getFirst();
@@ -198,7 +204,7 @@ public final class TestingNode {
 
   /** The stored mark of a line. */
   public long highWaterMark(NamespaceRecord namespace) {
-    LineRecord line = log.store().read(view -> view.lines().get(lineOf(namespace)));
+    LineRecord line = log.store().read(view -> view.table(LineRecord.TABLE).get(lineOf(namespace)));
     if (line == null) {
       throw new AssertionError("nothing reserved for " + namespace.name());
     }
@@ -208,7 +214,9 @@ public final class TestingNode {
   /** The stored range that starts at a value. */
   public RangeRecord range(NamespaceRecord namespace, long first) {
     RangeRecord range =
-        log.store().read(view -> view.ranges().get(new RangeKey(lineOf(namespace), first)));
+        log.store()
+            .read(
+                view -> view.table(RangeRecord.TABLE).get(new RangeKey(lineOf(namespace), first)));
     if (range == null) {
       throw new AssertionError("no range of %s from %d".formatted(namespace.name(), first));
     }

@@ -11,11 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Command;
 import io.tidemark.core.Envelope;
 import io.tidemark.core.Fault;
 import io.tidemark.core.Kind;
 import io.tidemark.core.NodeName;
+import io.tidemark.core.WindowCommand;
 import io.tidemark.core.WindowOwner;
 import io.tidemark.layout.Bits128;
 import io.tidemark.layout.UlidLayout;
@@ -52,7 +52,7 @@ final class TimeLineTest {
   private List<Envelope> extensions() {
     return node.log.submitted().stream()
         .flatMap(entry -> entry.envelopes().stream())
-        .filter(envelope -> envelope.command() instanceof Command.ExtendWindow)
+        .filter(envelope -> envelope.command() instanceof WindowCommand.ExtendWindow)
         .toList();
   }
 
@@ -201,7 +201,7 @@ final class TimeLineTest {
     clone.register(node.context.incarnation());
     var _ =
         clone.propose(
-            new Command.ExtendWindow(
+            new WindowCommand.ExtendWindow(
                 new WindowOwner.TimeLine(node.context.incarnation()),
                 0,
                 TestingClock.START_MILLIS + 10_000),

@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Command;
 import io.tidemark.core.IncarnationNumber;
 import io.tidemark.core.Kind;
 import io.tidemark.core.TimeWindow;
+import io.tidemark.core.WindowCommand;
 import io.tidemark.core.WorkerClass;
 import io.tidemark.core.WorkerKey;
 import io.tidemark.core.WorkerRecord;
@@ -57,7 +57,8 @@ final class WorkerLineTest {
 
   private WorkerRecord stored(int number) {
     WorkerKey key = new WorkerKey(new WorkerClass(TWO_WORKERS.timeUnitMillis(), 1), number);
-    WorkerRecord record = cluster.node(1).log.store().read(view -> view.workers().get(key));
+    WorkerRecord record =
+        cluster.node(1).log.store().read(view -> view.table(WorkerRecord.TABLE).get(key));
     if (record == null) {
       throw new AssertionError("worker %d was never claimed".formatted(number));
     }
@@ -68,7 +69,7 @@ final class WorkerLineTest {
   void aNumberIsClaimedWhenItIsFirstNeededAndStampsOnlyInItsWindow() {
     TestingNode node = cluster.node(1);
     WorkerLine line = line(node);
-    assertEquals(List.of(), node.log.submitted(Command.ClaimWorker.class));
+    assertEquals(List.of(), node.log.submitted(WindowCommand.ClaimWorker.class));
     List<Long> ids = issue(node, line, 1_000);
     TimeWindow window = stored(0).window();
     for (long id : ids) {
@@ -218,7 +219,8 @@ final class WorkerLineTest {
                           }))
               .toList();
       drops.forEach(drop -> assertTrue(get(drop)));
-      List<Command.ReleaseWorker> released = node.log.submitted(Command.ReleaseWorker.class);
+      List<WindowCommand.ReleaseWorker> released =
+          node.log.submitted(WindowCommand.ReleaseWorker.class);
       assertEquals(1, released.size());
       assertTrue(released.getFirst().usedUntilMillis() > TestingClock.START_MILLIS);
     }

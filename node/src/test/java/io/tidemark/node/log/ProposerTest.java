@@ -9,12 +9,14 @@ import io.tidemark.core.Command;
 import io.tidemark.core.Entry;
 import io.tidemark.core.Envelope;
 import io.tidemark.core.Fault;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.IncarnationOutcome;
 import io.tidemark.core.LogPosition;
+import io.tidemark.core.NamespaceCommand;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NamespaceRule;
 import io.tidemark.core.NodeName;
-import io.tidemark.core.Outcome;
 import io.tidemark.core.Precondition;
 import io.tidemark.core.Reply;
 import io.tidemark.core.SequenceRule;
@@ -33,7 +35,7 @@ import org.junit.jupiter.api.Test;
 final class ProposerTest {
 
   private static final NodeLimits LIMITS = NodeLimits.DEFAULT;
-  private static final Command CLOCK = new Command.ReportClock();
+  private static final Command CLOCK = new IncarnationCommand.ReportClock();
 
   private final TestingTicker ticker = new TestingTicker();
   private final FakeLog log = new FakeLog(ticker, "n1");
@@ -48,11 +50,15 @@ final class ProposerTest {
   private void register(String processNonce) {
     Proposal proposal =
         proposer
-            .propose(new Command.RegisterIncarnation(processNonce), RequestContext.ofNode())
+            .propose(
+                new IncarnationCommand.RegisterIncarnation(processNonce), RequestContext.ofNode())
             .join();
     if (proposal
         instanceof
-        Proposal.Decided(_, Outcome.IncarnationRegistered(IncarnationNumber number, _), _)) {
+        Proposal.Decided(
+            _,
+            IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, _),
+            _)) {
       proposer.register(number);
     }
   }
@@ -73,7 +79,9 @@ final class ProposerTest {
     assertEquals(TestingClock.START_MILLIS + 7, proposer.lastDecidedMillis());
     assertEquals(
         new Proposal.Decided(
-            new LogPosition(1, 2), new Outcome.ClockReported(), TestingClock.START_MILLIS + 7),
+            new LogPosition(1, 2),
+            new IncarnationOutcome.ClockReported(),
+            TestingClock.START_MILLIS + 7),
         proposal);
     assertEquals(
         RequestContext.ofNode(),
@@ -165,7 +173,7 @@ final class ProposerTest {
     register("p");
     log.always(Fate.HOLD);
     Command put =
-        new Command.PutNamespace(
+        new NamespaceCommand.PutNamespace(
             new NamespaceName("a"), NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none());
     for (int i = 0; i < 26; i++) {
       var _ = proposer.propose(put, RequestContext.ofNode());
@@ -189,7 +197,7 @@ final class ProposerTest {
     assertEquals(1 + LIMITS.entriesInFlightMax() + more, sum(entrySizes()));
 
     Command put =
-        new Command.PutNamespace(
+        new NamespaceCommand.PutNamespace(
             new NamespaceName("a"), NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none());
     var _ = holdUp(put);
     for (int i = 0; i < 100; i++) {
@@ -223,7 +231,7 @@ final class ProposerTest {
     register("p");
     var _ = holdUp(CLOCK);
     Command put =
-        new Command.PutNamespace(
+        new NamespaceCommand.PutNamespace(
             new NamespaceName("a"), NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none());
     List<CompletableFuture<Proposal>> waiting =
         IntStream.range(0, LIMITS.queuedCommandsMax())
@@ -306,7 +314,8 @@ final class ProposerTest {
   }
 
   private static Reply reply(long incarnation, long nonce) {
-    return new Reply(new IncarnationNumber(incarnation), nonce, 0, new Outcome.ClockReported());
+    return new Reply(
+        new IncarnationNumber(incarnation), nonce, 0, new IncarnationOutcome.ClockReported());
   }
 
   @Test
@@ -328,7 +337,10 @@ final class ProposerTest {
   void aSupersededProcessHalts() {
     register("p");
     Proposer successor = proposer(log, 5_000);
-    var _ = successor.propose(new Command.RegisterIncarnation("q"), RequestContext.ofNode()).join();
+    var _ =
+        successor
+            .propose(new IncarnationCommand.RegisterIncarnation("q"), RequestContext.ofNode())
+            .join();
     assertInstanceOf(
         Proposal.Decided.class, proposer.propose(CLOCK, RequestContext.ofNode()).join());
     assertEquals(List.of(Fault.Cause.SUPERSEDED), faults.causes());

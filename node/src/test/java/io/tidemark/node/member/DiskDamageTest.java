@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Command;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.log.Submission;
 import io.tidemark.snapshot.StateHash;
@@ -169,7 +169,7 @@ class DiskDamageTest {
     while (committed < commands) {
       List<CompletableFuture<Submission>> pending = new ArrayList<>();
       for (int i = 0; i < 100; i++) {
-        pending.add(cluster.leader().submit(new Command.ReportClock()));
+        pending.add(cluster.leader().submit(new IncarnationCommand.ReportClock()));
       }
       for (CompletableFuture<Submission> one : pending) {
         committed += one.get() instanceof Submission.Committed ? 1 : 0;

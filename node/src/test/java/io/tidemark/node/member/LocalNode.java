@@ -5,10 +5,11 @@ import io.tidemark.core.Command;
 import io.tidemark.core.Entry;
 import io.tidemark.core.Envelope;
 import io.tidemark.core.Fault;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.IncarnationOutcome;
 import io.tidemark.core.LogPosition;
 import io.tidemark.core.NodeName;
-import io.tidemark.core.Outcome;
 import io.tidemark.core.Reply;
 import io.tidemark.core.TenantId;
 import io.tidemark.node.config.HostPort;
@@ -137,11 +138,14 @@ final class LocalNode implements AutoCloseable, SelfReport, Duty, AppliedListene
   void register() throws Exception {
     Submission submission =
         member()
-            .submit(entry(new Command.RegisterIncarnation(member().processNonce())), SUBMIT_MILLIS)
+            .submit(
+                entry(new IncarnationCommand.RegisterIncarnation(member().processNonce())),
+                SUBMIT_MILLIS)
             .get();
     if (submission instanceof Submission.Committed committed
         && committed.replies().getFirst().outcome()
-            instanceof Outcome.IncarnationRegistered(IncarnationNumber number, long ignored)) {
+            instanceof
+            IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, long ignored)) {
       incarnation = number;
       member().registered(number);
     } else {

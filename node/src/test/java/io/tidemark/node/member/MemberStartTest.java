@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.access.KeyText;
-import io.tidemark.core.Command;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.NodeName;
 import io.tidemark.core.RootKey;
 import io.tidemark.node.access.KeyDraw;
@@ -257,7 +257,8 @@ class MemberStartTest {
     cluster.startAll();
     for (int i = 0; i < 20; i++) {
       assertInstanceOf(
-          Submission.Committed.class, cluster.leader().submit(new Command.ReportClock()).get());
+          Submission.Committed.class,
+          cluster.leader().submit(new IncarnationCommand.ReportClock()).get());
     }
     requireSeen(node);
     cluster.close();

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.Command;
 import io.tidemark.core.Fault;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.NodeName;
 import io.tidemark.core.Store;
 import io.tidemark.core.View;
@@ -408,7 +408,7 @@ class MembershipTest {
   }
 
   private static boolean commits(LocalNode node) throws Exception {
-    return node.submit(new Command.ReportClock()).get() instanceof Submission.Committed;
+    return node.submit(new IncarnationCommand.ReportClock()).get() instanceof Submission.Committed;
   }
 
   private static void requireCommits(LocalNode node) {

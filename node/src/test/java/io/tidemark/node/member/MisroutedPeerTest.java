@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.tidemark.core.Command;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.LogPosition;
 import io.tidemark.core.NodeName;
 import io.tidemark.node.config.HostPort;
@@ -169,7 +169,8 @@ class MisroutedPeerTest {
 
   private void assertNoQuorum(LocalCluster cluster, LocalNode leader) {
     var read = leader.member().readPoint(5_000);
-    assertFalse(leader.submit(new Command.ReportClock()).join() instanceof Submission.Committed);
+    assertFalse(
+        leader.submit(new IncarnationCommand.ReportClock()).join() instanceof Submission.Committed);
     assertInstanceOf(ReadPoint.Unreachable.class, read.join());
     await(() -> cluster.leaderNow().isEmpty());
   }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Command;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.Move;
@@ -294,7 +294,10 @@ class MoveTest {
   }
 
   private static void awaitCommit(LocalNode node) {
-    await(() -> node.submit(new Command.ReportClock()).get() instanceof Submission.Committed);
+    await(
+        () ->
+            node.submit(new IncarnationCommand.ReportClock()).get()
+                instanceof Submission.Committed);
   }
 
   private static void await(Callable<Boolean> condition) {

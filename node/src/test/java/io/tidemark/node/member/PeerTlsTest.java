@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Command;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.PeerTlsMode;
@@ -79,7 +79,10 @@ class PeerTlsTest {
   private static void requireCommits(LocalNode node) {
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
-        .until(() -> node.submit(new Command.ReportClock()).get() instanceof Submission.Committed);
+        .until(
+            () ->
+                node.submit(new IncarnationCommand.ReportClock()).get()
+                    instanceof Submission.Committed);
   }
 
   @Test

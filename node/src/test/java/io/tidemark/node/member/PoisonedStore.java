@@ -2,6 +2,7 @@ package io.tidemark.node.member;
 
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceName;
+import io.tidemark.core.NamespaceRecord;
 import io.tidemark.core.Store;
 import io.tidemark.core.Tables;
 import io.tidemark.core.TenantId;
@@ -26,7 +27,8 @@ final class PoisonedStore implements Store {
     return store.write(
         tables -> {
           R result = change.apply(tables);
-          if (tables.namespaces().get(new NamespaceKey(TenantId.DEFAULT, POISON)) != null) {
+          if (tables.table(NamespaceRecord.TABLE).get(new NamespaceKey(TenantId.DEFAULT, POISON))
+              != null) {
             throw new IllegalStateException("a bug");
           }
           return result;

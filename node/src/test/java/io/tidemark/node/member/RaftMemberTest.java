@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Command;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.core.IncarnationNumber;
 import io.tidemark.core.LogPosition;
 import io.tidemark.core.NodeName;
@@ -157,7 +157,8 @@ class RaftMemberTest {
     cluster.node(3).close();
     Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> left.member().leader() == null);
     assertTrue(left.member().leaderlessSinceNanos() <= System.nanoTime());
-    assertInstanceOf(Submission.Refused.class, left.submit(new Command.ReportClock()).get());
+    assertInstanceOf(
+        Submission.Refused.class, left.submit(new IncarnationCommand.ReportClock()).get());
     assertInstanceOf(ReadPoint.Unreachable.class, left.member().readPoint(500).get());
     cluster.node(1).start().get(60, TimeUnit.SECONDS);
     Awaitility.await().atMost(LocalCluster.WAIT_MAX).until(() -> commits(left));
@@ -178,7 +179,7 @@ class RaftMemberTest {
         .pollInterval(Duration.ofMillis(20))
         .until(
             () -> {
-              var _ = leader.submit(new Command.ReportClock());
+              var _ = leader.submit(new IncarnationCommand.ReportClock());
               return leader.member().leader() == null;
             });
   }
@@ -235,7 +236,9 @@ class RaftMemberTest {
     Submission submission =
         cluster
             .node(1)
-            .submit(new Command.RegisterIncarnation("x".repeat(EntryEncoding.ENTRY_BYTES_MAX)))
+            .submit(
+                new IncarnationCommand.RegisterIncarnation(
+                    "x".repeat(EntryEncoding.ENTRY_BYTES_MAX)))
             .get();
     assertInstanceOf(Submission.Refused.class, submission);
   }
@@ -250,11 +253,11 @@ class RaftMemberTest {
   }
 
   private static boolean commits(LocalNode node) throws Exception {
-    return node.submit(new Command.ReportClock()).get() instanceof Submission.Committed;
+    return node.submit(new IncarnationCommand.ReportClock()).get() instanceof Submission.Committed;
   }
 
   private static LogPosition requireCommits(LocalNode node) throws Exception {
-    Submission submission = node.submit(new Command.ReportClock()).get();
+    Submission submission = node.submit(new IncarnationCommand.ReportClock()).get();
     if (submission instanceof Submission.Committed committed) {
       assertEquals(node.incarnation(), committed.replies().getFirst().incarnation());
       return committed.position();

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Command;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.replica.RaftSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ class RaftStorageFilesTest {
       cluster.startAll();
       LocalNode node = cluster.node(1);
       for (int i = 0; i < 5; i++) {
-        node.submit(new Command.ReportClock()).get();
+        node.submit(new IncarnationCommand.ReportClock()).get();
       }
       long last = node.member().raftState().lastIndex();
       String id = node.member().clusterId();

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Command;
 import io.tidemark.core.Fault;
 import io.tidemark.core.Kind;
 import io.tidemark.core.LogPosition;
+import io.tidemark.core.NamespaceCommand;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NamespaceRule;
 import io.tidemark.core.NodeName;
@@ -176,7 +176,7 @@ class SkippedEntryTest {
 
   private static CompletableFuture<Submission> put(LocalNode node, String name) {
     return node.submit(
-        new Command.PutNamespace(
+        new NamespaceCommand.PutNamespace(
             new NamespaceName(name), NamespaceRule.of(Kind.UUID4), Precondition.none()));
   }
 

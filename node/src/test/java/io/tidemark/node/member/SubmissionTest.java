@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Command;
 import io.tidemark.core.Entry;
+import io.tidemark.core.IncarnationCommand;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.Submission;
 import java.nio.file.Path;
@@ -70,7 +70,7 @@ class SubmissionTest {
     Semaphore inFlight = new Semaphore(IN_FLIGHT_MAX);
     while (!stopped && node.isRunning()) {
       inFlight.acquireUninterruptibly();
-      Entry entry = node.entry(new Command.ReportClock());
+      Entry entry = node.entry(new IncarnationCommand.ReportClock());
       try {
         CompletableFuture<Submission> submission =
             node.member().submit(entry, LocalNode.SUBMIT_MILLIS);

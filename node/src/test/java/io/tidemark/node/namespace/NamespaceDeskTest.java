@@ -22,6 +22,8 @@ import io.tidemark.core.FieldFault;
 import io.tidemark.core.Form;
 import io.tidemark.core.IncarnationNumber;
 import io.tidemark.core.Kind;
+import io.tidemark.core.LineCommand;
+import io.tidemark.core.NamespaceCommand;
 import io.tidemark.core.NamespaceKey;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NamespaceRecord;
@@ -155,7 +157,7 @@ final class NamespaceDeskTest {
             });
     Answer<Change> answer = put(NamespaceRule.of(Kind.KSUID), Precondition.none());
     assertEquals(Problem.Code.UNKNOWN_FEATURE, problem(answer).code());
-    assertEquals(List.of(), noncesOf(Command.PutNamespace.class));
+    assertEquals(List.of(), noncesOf(NamespaceCommand.PutNamespace.class));
     granted(put(NamespaceRule.of(Kind.ULID), Precondition.none()));
   }
 
@@ -230,9 +232,9 @@ final class NamespaceDeskTest {
     assertEquals(2, granted(delete(Precondition.none())).namespace().generation());
     for (Class<? extends Command> kind :
         List.of(
-            Command.PutNamespace.class,
-            Command.RaiseHighWaterMark.class,
-            Command.DeleteNamespace.class)) {
+            NamespaceCommand.PutNamespace.class,
+            LineCommand.RaiseHighWaterMark.class,
+            NamespaceCommand.DeleteNamespace.class)) {
       List<Long> nonces = noncesOf(kind);
       assertEquals(2, nonces.size());
       assertEquals(1, nonces.stream().distinct().count());
@@ -246,11 +248,12 @@ final class NamespaceDeskTest {
     node.log.next(Fate.LOSE_REPLY);
     node.log.onApplied(
         (entry, replies) -> {
-          if (entry.envelopes().getFirst().command() instanceof Command.RaiseHighWaterMark raise
+          if (entry.envelopes().getFirst().command() instanceof LineCommand.RaiseHighWaterMark raise
               && raise.to() == 5_000
-              && node.log.submitted(Command.RaiseHighWaterMark.class).size() == 1) {
+              && node.log.submitted(LineCommand.RaiseHighWaterMark.class).size() == 1) {
             var _ =
-                other.outcomeOf(new Command.RaiseHighWaterMark(ORDERS, PeriodLabel.NONE, 9_000));
+                other.outcomeOf(
+                    new LineCommand.RaiseHighWaterMark(ORDERS, PeriodLabel.NONE, 9_000));
           }
         });
     Problem problem = problem(raise(5_000));
@@ -265,12 +268,13 @@ final class NamespaceDeskTest {
     node.log.next(Fate.LOSE_REPLY);
     node.log.onApplied(
         (entry, replies) -> {
-          if (entry.envelopes().getFirst().command() instanceof Command.PutNamespace put
+          if (entry.envelopes().getFirst().command() instanceof NamespaceCommand.PutNamespace put
               && put.rule().equals(described("mine"))
               && stored().generation() == 2) {
             var _ =
                 other.outcomeOf(
-                    new Command.PutNamespace(ORDERS, described("theirs"), Precondition.none()));
+                    new NamespaceCommand.PutNamespace(
+                        ORDERS, described("theirs"), Precondition.none()));
           }
         });
     Problem problem = problem(put(described("mine"), condition));
@@ -297,7 +301,8 @@ final class NamespaceDeskTest {
         later(() -> desk.put(CONTEXT, ORDERS, described("mine"), Precondition.none()));
     await().until(() -> node.log.held() == 1);
     var _ =
-        other.outcomeOf(new Command.PutNamespace(ORDERS, described("theirs"), Precondition.none()));
+        other.outcomeOf(
+            new NamespaceCommand.PutNamespace(ORDERS, described("theirs"), Precondition.none()));
     node.log.release(0);
     assertEquals(3, granted(get(mine)).namespace().generation());
     assertEquals(described("mine"), stored().rule());
@@ -312,7 +317,10 @@ final class NamespaceDeskTest {
     NamespaceRecord stored =
         node.log
             .store()
-            .read(view -> view.namespaces().get(new NamespaceKey(TenantId.DEFAULT, ORDERS)));
+            .read(
+                view ->
+                    view.table(NamespaceRecord.TABLE)
+                        .get(new NamespaceKey(TenantId.DEFAULT, ORDERS)));
     if (stored == null) {
       throw new AssertionError("not stored");
     }
@@ -328,8 +336,8 @@ final class NamespaceDeskTest {
         });
     Problem unknown = problem(put(RULE, Precondition.none()));
     assertEquals(Problem.Effect.UNKNOWN, unknown.effect());
-    assertEquals(3, noncesOf(Command.PutNamespace.class).size());
-    assertEquals(1, noncesOf(Command.PutNamespace.class).stream().distinct().count());
+    assertEquals(3, noncesOf(NamespaceCommand.PutNamespace.class).size());
+    assertEquals(1, noncesOf(NamespaceCommand.PutNamespace.class).stream().distinct().count());
 
     node.log.always(
         () -> {
@@ -347,7 +355,9 @@ final class NamespaceDeskTest {
     node.log.always(
         () -> {
           node.ticker.advanceMillis(node.limits.requestMillisMax());
-          return noncesOf(Command.PutNamespace.class).size() < 3 ? Fate.LOSE_ENTRY : Fate.COMMIT;
+          return noncesOf(NamespaceCommand.PutNamespace.class).size() < 3
+              ? Fate.LOSE_ENTRY
+              : Fate.COMMIT;
         });
     assertTrue(granted(put(RULE, Precondition.none())).created());
   }
@@ -393,7 +403,7 @@ final class NamespaceDeskTest {
     }
     var _ =
         node.outcomeOf(
-            new Command.DeleteNamespace(new NamespaceName("ns-20"), Precondition.none()));
+            new NamespaceCommand.DeleteNamespace(new NamespaceName("ns-20"), Precondition.none()));
     expected.remove("ns-20");
 
     List<String> listed = new ArrayList<>();
@@ -577,12 +587,12 @@ final class NamespaceDeskTest {
     Problem refused =
         problem(run(() -> desk.put(CONTEXT, ORDERS, RULE, Precondition.none(), true)));
     assertEquals("never_issued", refused.faults().getFirst().field());
-    assertEquals(List.of(), noncesOf(Command.PutNamespace.class));
+    assertEquals(List.of(), noncesOf(NamespaceCommand.PutNamespace.class));
   }
 
   @Test
   void whereNothingWasRestoredAWordIsNotEvenProposed() {
     granted(run(() -> desk.put(CONTEXT, ORDERS, RULE, Precondition.none(), true)));
-    assertFalse(node.log.submitted(Command.PutNamespace.class).getFirst().neverIssued());
+    assertFalse(node.log.submitted(NamespaceCommand.PutNamespace.class).getFirst().neverIssued());
   }
 }

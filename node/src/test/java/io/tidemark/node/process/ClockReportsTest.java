@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.ClusterSecret;
-import io.tidemark.core.Command;
+import io.tidemark.core.IncarnationCommand;
+import io.tidemark.core.NamespaceCommand;
 import io.tidemark.core.NamespaceName;
 import io.tidemark.core.NodeName;
 import io.tidemark.core.Precondition;
@@ -66,7 +67,7 @@ final class ClockReportsTest {
       pass(50);
       var _ =
           proposer.propose(
-              new Command.DeleteNamespace(new NamespaceName("none"), Precondition.none()),
+              new NamespaceCommand.DeleteNamespace(new NamespaceName("none"), Precondition.none()),
               RequestContext.ofNode());
     }
     assertEquals(before, reports());
@@ -140,7 +141,7 @@ final class ClockReportsTest {
   }
 
   private int reports() {
-    return log.submitted(Command.ReportClock.class).size();
+    return log.submitted(IncarnationCommand.ReportClock.class).size();
   }
 
   /** Lets time pass in steps, on the scheduler and on the clock. */

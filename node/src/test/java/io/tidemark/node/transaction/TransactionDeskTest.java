@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.ClusterRecord;
+import io.tidemark.core.FeatureLevel;
 import io.tidemark.core.LogPosition;
 import io.tidemark.core.NamespaceName;
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.SequenceMode;
 import io.tidemark.core.SequenceRule;
 import io.tidemark.core.TenantId;
@@ -258,7 +258,7 @@ final class TransactionDeskTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {ReplicatedState.ACCESS_LEVEL, ReplicatedState.REGISTRY_LEVEL})
+  @ValueSource(ints = {FeatureLevel.ACCESS, FeatureLevel.REGISTRY})
   void anAttemptIsCheckedAtEveryLevelButLoggedOnlyWhenAllMembersUnderstandIt(int level) {
     setFeatureLevel(level);
     long attempt = reserve("a", true).attempt();

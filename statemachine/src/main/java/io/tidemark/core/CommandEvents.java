@@ -1,0 +1,295 @@
+package io.tidemark.core;
+
+import io.tidemark.access.Grant;
+import io.tidemark.access.NamePattern;
+import io.tidemark.core.EventChain.Actor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/**
+ * Derives audit events from the outcomes of commands. It records changes made by users and
+ * applications, not housekeeping such as clock reports.
+ */
+final class CommandEvents {
+
+  private static final long MINUTE_MILLIS = 60_000;
+
+  /** How many lines one reservation tells of, so that more leave than come. */
+  private static final int MINUTES_BY_COMMAND_MAX = 2;
+
+  /** How many lines a report of a clock tells of. */
+  static final int MINUTES_BY_CLOCK_MAX = 100;
+
+  private CommandEvents() {}
+
+  /** Tells what came of a command that has changed something. */
+  static void tell(Transition transition, Envelope envelope, Outcome outcome) {
+    Actor actor = EventRules.actor(transition, envelope);
+    switch (outcome) {
+      case NamespaceOutcome.NamespacePut o -> {
+        NamespaceRecord namespace = o.namespace();
+        EventText facts = new EventText().put("generation", namespace.generation());
+        add(transition, actor, "namespace." + changed(o.created()), namespace.name(), facts);
+      }
+      case NamespaceOutcome.NamespaceDeleted o ->
+          add(transition, actor, "namespace.deleted", o.tombstone().name(), new EventText());
+      case LineOutcome.HighWaterMarkRaised o -> raised(transition, actor, envelope.command(), o);
+      case LineOutcome.RangeReserved o
+          when envelope.command() instanceof LineCommand.ReserveRange c ->
+          reserved(transition, "", envelope.tenant(), c.namespace(), o);
+      case IncarnationOutcome.IncarnationRegistered o ->
+          EventRules.started(transition, actor, envelope.proposer(), o.number());
+      case AccessOutcome o -> access(transition, actor, envelope.command(), o);
+      case OnceOutcome.Answered o when !o.again() ->
+          answered(transition, actor, envelope.command(), o.answer().outcome());
+      case OnceOutcome.RefBound o when !o.again() -> bound(transition, actor, envelope, o);
+      case TransactionOutcome.Stands o when !o.again() -> transaction(transition, actor, o);
+      case CompensationOutcome o -> compensation(transition, actor, envelope.command(), o);
+      case LeaseOutcome.Leased o when !o.renewed() ->
+          lease(transition, actor, "lease.acquired", envelope.command(), o.lease().token());
+      case LeaseOutcome.Released o
+          when o.wasHeld() && envelope.command() instanceof LeaseCommand.Release c ->
+          lease(transition, actor, "lease.released", c, c.token());
+      default -> {}
+    }
+  }
+
+  /** Tells what nodes reserved in minutes that are over. */
+  static void endMinutes(Transition transition, int countMax) {
+    if (transition.featureLevel() < ReservedRecord.TABLE.featureLevel()) {
+      return;
+    }
+    long minute = transition.replicatedTimeMillis() / MINUTE_MILLIS;
+    List<ReservedKey> over = new ArrayList<>();
+    transition
+        .view()
+        .table(ReservedRecord.TABLE)
+        .scanAll((key, row) -> key.minute() < minute && over.add(key) && over.size() < countMax);
+    for (ReservedKey key : over) {
+      ReservedRecord reserved = transition.view().table(ReservedRecord.TABLE).get(key);
+      if (reserved != null) {
+        transition.delete(ReservedRecord.TABLE, key, reserved);
+        EventChain.add(
+            transition,
+            key.by().isEmpty()
+                ? EventRules.ofCluster(transition, key.line().tenant())
+                : new Actor(key.line().tenant(), key.by(), "", transition.replicatedTimeMillis()),
+            key.by().isEmpty() ? "ids.reserved" : "ids.issued",
+            reserved.namespace().value(),
+            values(key.line().label(), reserved.first(), reserved.last(), reserved.count()));
+      }
+    }
+  }
+
+  /**
+   * Sums up what is given within a minute.
+   *
+   * @param by who asked for it; empty for nodes, which issue it from memory
+   */
+  private static void reserved(
+      Transition transition,
+      String by,
+      TenantId tenant,
+      NamespaceName namespace,
+      LineOutcome.RangeReserved outcome) {
+    if (transition.featureLevel() < ReservedRecord.TABLE.featureLevel()) {
+      return;
+    }
+    endMinutes(transition, MINUTES_BY_COMMAND_MAX);
+    LineKey line = new LineKey(tenant, outcome.namespaceNumber(), outcome.label());
+    long minute = transition.replicatedTimeMillis() / MINUTE_MILLIS;
+    ReservedKey key = new ReservedKey(minute, line, by);
+    ReservedRecord known = transition.view().table(ReservedRecord.TABLE).get(key);
+    IdRange range = outcome.range();
+    long first = known == null ? range.first() : known.first();
+    long count = (known == null ? 0 : known.count()) + range.count();
+    transition.put(
+        ReservedRecord.TABLE,
+        key,
+        new ReservedRecord(namespace, first, range.end() - range.step(), count));
+  }
+
+  private static void raised(
+      Transition transition,
+      Actor actor,
+      Command command,
+      LineOutcome.HighWaterMarkRaised outcome) {
+    if (command instanceof LineCommand.RaiseHighWaterMark raise) {
+      EventText facts =
+          new EventText()
+              .putIfAny("period", raise.label().value())
+              .put("from", outcome.from())
+              .put("to", outcome.to());
+      add(transition, actor, "sequence.raised", raise.namespace(), facts);
+    }
+  }
+
+  private static void answered(
+      Transition transition, Actor actor, Command command, Outcome outcome) {
+    if (!(command instanceof OnceCommand.Once once)) {
+      return;
+    }
+    switch (outcome) {
+      case LineOutcome.HighWaterMarkRaised o -> raised(transition, actor, once.command(), o);
+      case LineOutcome.RangeReserved o when once.command() instanceof LineCommand.ReserveRange c ->
+          reserved(transition, actor.principal(), actor.tenant(), c.namespace(), o);
+      default -> {}
+    }
+  }
+
+  private static void bound(
+      Transition transition, Actor actor, Envelope envelope, OnceOutcome.RefBound outcome) {
+    if (envelope.command() instanceof OnceCommand.BindRef bind) {
+      RefRecord ref = outcome.ref();
+      reserved(
+          transition,
+          actor.principal(),
+          actor.tenant(),
+          bind.reservation().namespace(),
+          new LineOutcome.RangeReserved(
+              outcome.namespaceNumber(),
+              ref.label(),
+              new IdRange(ref.value(), ref.value() + 1, 1),
+              0));
+    } else if (envelope.command() instanceof OnceCommand.EraseRef erase) {
+      EventText facts =
+          new EventText()
+              .putIfAny("period", outcome.ref().label().value())
+              .put("number", outcome.ref().value());
+      add(transition, actor, "ref.erased", erase.namespace(), facts);
+    }
+  }
+
+  private static void transaction(
+      Transition transition, Actor actor, TransactionOutcome.Stands outcome) {
+    TransactionRecord transaction = outcome.transaction();
+    List<EventText> numbers =
+        transaction.items().stream()
+            .filter(TransactionItem::isNumbered)
+            .map(
+                item ->
+                    new EventText()
+                        .put("namespace", item.namespace().value())
+                        .putAll(values(item.label(), item.range())))
+            .toList();
+    String action =
+        transaction.state() == TransactionState.OPEN
+            ? "opened"
+            : transaction.state().name().toLowerCase(Locale.ROOT);
+    EventChain.add(
+        transition,
+        actor,
+        "transaction." + action,
+        transaction.id(),
+        numbers.isEmpty() ? none() : new EventText().put("numbers", numbers));
+  }
+
+  /** Only how it ends: attempts that fail are no news, and are followed by others. */
+  private static void compensation(
+      Transition transition, Actor actor, Command command, CompensationOutcome outcome) {
+    switch (outcome) {
+      case CompensationOutcome.Stands o when !o.again() -> {
+        CompensationState state = o.compensation().state();
+        boolean ended = state.isOver() || state == CompensationState.DEAD;
+        String action =
+            command instanceof CompensationCommand.Retry
+                ? "retried"
+                : ended ? state.name().toLowerCase(Locale.ROOT) : "";
+        if (!action.isEmpty()) {
+          EventText facts = new EventText().put("transaction", o.compensation().transaction());
+          add(transition, actor, "compensation." + action, o.key().id(), facts);
+        }
+      }
+      case CompensationOutcome.Stands ignored -> {}
+      case CompensationOutcome.DestinationPut o ->
+          add(transition, actor, "destination." + changed(o.created()), o.name(), none());
+      case CompensationOutcome.DestinationDeleted o ->
+          add(transition, actor, "destination.deleted", o.name(), none());
+    }
+  }
+
+  private static void lease(
+      Transition transition, Actor actor, String action, Command command, long token) {
+    NamespaceName name =
+        switch (command) {
+          case LeaseCommand.Acquire c -> c.lease();
+          case LeaseCommand.Release c -> c.lease();
+          default -> throw new BrokenInvariantException("%s leases nothing".formatted(command));
+        };
+    add(transition, actor, action, name, new EventText().put("token", token));
+  }
+
+  private static void access(
+      Transition transition, Actor actor, Command command, AccessOutcome outcome) {
+    switch (outcome) {
+      case AccessOutcome.KeyStored o when command instanceof AccessCommand.ResetRootKey ->
+          add(transition, actor, "access.reset", o.key().id(), none());
+      case AccessOutcome.KeyStored o -> {
+        boolean created = command instanceof AccessCommand.CreateKey;
+        EventText facts = created ? grants(o.key()) : none();
+        add(transition, actor, created ? "key.created" : "key.rotated", o.key().id(), facts);
+      }
+      case AccessOutcome.KeyRevoked o -> add(transition, actor, "key.revoked", o.id(), none());
+      case AccessOutcome.AccessSet o -> {
+        EventText facts = new EventText();
+        if (command instanceof AccessCommand.FoundAccess c) {
+          facts.put("root_key", c.id().value());
+        }
+        String mode = o.access().mode().name().toLowerCase(Locale.ROOT);
+        EventChain.add(transition, actor, "access.changed", mode, facts);
+      }
+      case AccessOutcome.TenantStored o ->
+          add(transition, actor, "tenant." + changed(o.created()), o.tenant().name(), none());
+      case AccessOutcome.TenantDeleted o ->
+          add(transition, actor, "tenant.deleted", o.tenant(), none());
+      case TokenOutcome.TokenIssuerStored o ->
+          add(transition, actor, "token_issuer." + changed(o.created()), o.issuer().name(), none());
+      case TokenOutcome.TokenIssuerDeleted o ->
+          add(transition, actor, "token_issuer.deleted", o.name(), none());
+      case AccessOutcome.KeyUseNoted ignored -> {}
+      case AccessOutcome.AllowanceTaken ignored -> {}
+      case TokenOutcome.SigningKeyRegistered ignored -> {}
+    }
+  }
+
+  private static EventText grants(KeyRecord key) {
+    return new EventText()
+        .put(
+            "grants",
+            key.grants().list().stream().map(CommandEvents::text).collect(Collectors.joining("; ")))
+        .put("ends", key.endMillis());
+  }
+
+  private static String text(Grant grant) {
+    return grant.role().word()
+        + " "
+        + grant.namespaces().stream().map(NamePattern::text).collect(Collectors.joining(","));
+  }
+
+  private static EventText values(PeriodLabel label, IdRange range) {
+    return values(label, range.first(), range.end() - range.step(), range.count());
+  }
+
+  private static EventText values(PeriodLabel label, long first, long last, long count) {
+    return new EventText()
+        .putIfAny("period", label.value())
+        .put("first", first)
+        .put("last", last)
+        .put("count", count);
+  }
+
+  private static String changed(boolean created) {
+    return created ? "created" : "changed";
+  }
+
+  private static void add(
+      Transition transition, Actor actor, String action, Object object, EventText facts) {
+    EventChain.add(transition, actor, action, object.toString(), facts);
+  }
+
+  private static EventText none() {
+    return new EventText();
+  }
+}

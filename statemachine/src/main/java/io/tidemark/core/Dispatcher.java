@@ -1,0 +1,120 @@
+package io.tidemark.core;
+
+import io.tidemark.core.Outcome.Rejected;
+
+/**
+ * Checks that the proposer may submit a command, and routes the command to the rules of its
+ * subject.
+ */
+final class Dispatcher {
+
+  private Dispatcher() {}
+
+  static Outcome decide(Transition transition, Envelope envelope) {
+    int needed = Math.max(envelope.featureLevel(), envelope.command().featureLevel());
+    if (needed > transition.featureLevel() || envelope.command() instanceof Command.Unrecognized) {
+      return Rejected.of(
+          RejectionReason.UNKNOWN_FEATURE,
+          "the command needs feature level %d, the cluster is at %d; upgrade every member first"
+              .formatted(needed, transition.featureLevel()));
+    }
+    boolean registers = envelope.command() instanceof IncarnationCommand.RegisterIncarnation;
+    if (!transition.admits(envelope.proposer())) {
+      return IncarnationRules.notAMember(transition, envelope);
+    }
+    if (!registers && !transition.isCurrent(envelope)) {
+      return IncarnationRules.superseded(transition, envelope);
+    }
+    transition.reportClock(envelope.proposer(), envelope.clockMillis());
+    return switch (envelope.command()) {
+      case IncarnationCommand c -> incarnation(transition, envelope, c);
+      case NamespaceCommand c -> namespace(transition, envelope, c);
+      case LineCommand c -> line(transition, envelope, c);
+      case WindowCommand c -> window(transition, envelope, c);
+      case AccessCommand c -> access(transition, envelope, c);
+      case OnceCommand c -> OnceRules.decide(transition, envelope, c);
+      case TransactionCommand c -> TransactionRules.decide(transition, envelope, c);
+      case LeaseCommand c -> LeaseRules.decide(transition, envelope, c);
+      case EventCommand c -> EventRules.decide(transition, envelope, c);
+      case CompensationCommand c -> compensation(transition, envelope, c);
+      default ->
+          throw new BrokenInvariantException(
+              "no rule decides " + envelope.command().getClass().getName());
+    };
+  }
+
+  private static Outcome incarnation(
+      Transition transition, Envelope envelope, IncarnationCommand command) {
+    return switch (command) {
+      case IncarnationCommand.RegisterIncarnation c ->
+          IncarnationRules.register(transition, envelope, c);
+      case IncarnationCommand.ReportClock _ -> cleanUp(transition);
+    };
+  }
+
+  /** Removes expired state on each clock report, so that an idle cluster is cleaned up too. */
+  private static Outcome cleanUp(Transition transition) {
+    TransactionEnds.endOver(transition, TransactionEnds.COUNT_BY_CLOCK_MAX);
+    CommandEvents.endMinutes(transition, CommandEvents.MINUTES_BY_CLOCK_MAX);
+    EventChain.forgetSome(transition, EventChain.FORGOTTEN_BY_CLOCK_MAX);
+    transition.answers().forget(OnceRules.FORGOTTEN_BY_CLOCK_MIN);
+    return new IncarnationOutcome.ClockReported();
+  }
+
+  private static Outcome namespace(
+      Transition transition, Envelope envelope, NamespaceCommand command) {
+    return switch (command) {
+      case NamespaceCommand.PutNamespace c ->
+          NamespaceRules.put(transition, envelope, c, LineRules::leftUnder);
+      case NamespaceCommand.DeleteNamespace c -> NamespaceRules.delete(transition, envelope, c);
+    };
+  }
+
+  private static Outcome line(Transition transition, Envelope envelope, LineCommand command) {
+    return switch (command) {
+      case LineCommand.ReserveRange c -> LineRules.reserve(transition, envelope, c);
+      case LineCommand.SealRange c -> RangeHistory.seal(transition, envelope, c);
+      case LineCommand.RaiseHighWaterMark c -> LineRules.raise(transition, envelope, c);
+    };
+  }
+
+  private static Outcome window(Transition transition, Envelope envelope, WindowCommand command) {
+    return switch (command) {
+      case WindowCommand.ExtendWindow c -> WindowRules.extend(transition, envelope, c);
+      case WindowCommand.ClaimWorker c -> WindowRules.claim(transition, envelope, c);
+      case WindowCommand.ReleaseWorker c -> WindowRules.release(transition, envelope, c);
+    };
+  }
+
+  private static Outcome access(Transition transition, Envelope envelope, AccessCommand command) {
+    return switch (command) {
+      case AccessCommand.CreateKey c -> AccessRules.create(transition, envelope, c);
+      case AccessCommand.RotateKey c -> AccessRules.rotate(transition, envelope, c);
+      case AccessCommand.RevokeKey c -> AccessRules.revoke(transition, envelope, c);
+      case AccessCommand.SetAccessMode c -> AccessRules.setMode(transition, envelope, c);
+      case AccessCommand.ResetRootKey c -> AccessRules.resetRoot(transition, envelope, c);
+      case AccessCommand.FoundAccess c -> AccessRules.found(transition, envelope, c);
+      case AccessCommand.NoteKeyUse c -> AccessRules.noteUse(transition, c);
+      case AccessCommand.TakeAllowance c -> TenantRules.takeAllowance(transition, envelope, c);
+      case AccessCommand.PutTenant c -> TenantRules.put(transition, envelope, c);
+      case AccessCommand.DeleteTenant c -> TenantRules.delete(transition, envelope, c);
+      case TokenCommand c -> TokenRules.decide(transition, envelope, c);
+    };
+  }
+
+  private static Outcome compensation(
+      Transition transition, Envelope envelope, CompensationCommand command) {
+    return switch (command) {
+      case CompensationCommand.Register c ->
+          TransactionCompensations.register(transition, envelope, c);
+      case CompensationCommand.BeginCall c -> CompensationRules.begin(transition, envelope, c);
+      case CompensationCommand.EndCall c -> CompensationRules.end(transition, envelope, c);
+      case CompensationCommand.Retry c -> CompensationRules.retry(transition, envelope, c);
+      case CompensationCommand.Dismiss c ->
+          TransactionCompensations.dismiss(transition, envelope, c);
+      case CompensationCommand.PutDestination c -> DestinationRules.put(transition, envelope, c);
+      case CompensationCommand.DeleteDestination c ->
+          DestinationRules.delete(transition, envelope, c);
+    };
+  }
+}
