@@ -13,13 +13,18 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitCallTarget;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.domain.PackageMatcher;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.state.Transition;
 import java.io.Serializable;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -36,6 +41,30 @@ final class LayeringTest {
     "io.tidemark.period..",
     "io.tidemark.template.."
   };
+
+  private static final String CORE = "io.tidemark.core";
+
+  /** The subjects of the core, lowest first. Each may use only those before it. */
+  private static final List<String> SUBJECTS =
+      List.of(
+          "value",
+          "fault",
+          "command",
+          "state",
+          "event",
+          "incarnation",
+          "window",
+          "access",
+          "namespace",
+          "line",
+          "document",
+          "compensation",
+          "transaction",
+          "lease",
+          "tenant",
+          "restore");
+
+  private static final int FILES_MAX = 30;
 
   private static final String[] PORTS = {"io.tidemark.node.log..", "io.tidemark.node.peer.."};
 
@@ -185,6 +214,68 @@ final class LayeringTest {
   @ArchTest
   static final ArchRule packagesFormNoCycles =
       slices().matching("io.tidemark.(**)").should().beFreeOfCycles();
+
+  @ArchTest
+  static void subjectsOfTheCoreUseOnlyLowerOnes(JavaClasses classes) {
+    for (int i = 0; i < SUBJECTS.size(); i++) {
+      Stream<String> higher = SUBJECTS.stream().skip(i + 1L).map(name -> CORE + "." + name);
+      noClasses()
+          .that()
+          .resideInAPackage(CORE + "." + SUBJECTS.get(i))
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(Stream.concat(Stream.of(CORE), higher).toArray(String[]::new))
+          .check(classes);
+    }
+  }
+
+  @ArchTest
+  static void everyPackageOfTheCoreIsAListedSubjectAndSmall(JavaClasses classes) {
+    JavaPackage core = classes.getPackage(CORE);
+    for (JavaPackage subject : core.getSubpackagesInTree()) {
+      assertTrue(SUBJECTS.contains(subject.getRelativeName()), subject.getName());
+    }
+    for (JavaPackage each :
+        Stream.concat(Stream.of(core), core.getSubpackages().stream()).toList()) {
+      long files = each.getClasses().stream().filter(JavaClass::isTopLevelClass).count();
+      assertTrue(files <= FILES_MAX, each.getName() + " has " + files + " files");
+    }
+  }
+
+  /** Transition is public only because the rules that write through it span several packages. */
+  @ArchTest
+  static final ArchRule onlyTheCoreUsesTransition =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage(CORE + "..")
+          .should()
+          .dependOnClassesThat(type(Transition.class));
+
+  /** The root interfaces span packages and can't be sealed, so the compiler doesn't check this. */
+  @ArchTest
+  static void everySubjectIsSealedDispatchedAndEncoded(JavaClasses classes) {
+    assertHandles(classes.get(CORE + ".Dispatcher"), classes.get(Command.class));
+    assertHandles(classes.get("io.tidemark.encoding.CommandEncoding"), classes.get(Command.class));
+    assertHandles(classes.get("io.tidemark.encoding.OutcomeEncoding"), classes.get(Outcome.class));
+  }
+
+  private static void assertHandles(JavaClass handler, JavaClass root) {
+    Set<JavaClass> used = new HashSet<>();
+    handler.getDirectDependenciesFromSelf().forEach(each -> used.add(each.getTargetClass()));
+    // A case may only pass the matched value on.
+    handler
+        .getMethodCallsFromSelf()
+        .forEach(call -> used.addAll(call.getTarget().getRawParameterTypes()));
+    for (JavaClass subject : root.getSubclasses()) {
+      boolean builtIn = subject.getEnclosingClass().filter(root::equals).isPresent();
+      assertTrue(builtIn || subject.reflect().isSealed(), subject.getName() + " is not sealed");
+      assertTrue(
+          builtIn
+              || used.contains(subject)
+              || subject.getSubclasses().stream().anyMatch(used::contains),
+          handler.getName() + " does not handle " + subject.getName());
+    }
+  }
 
   /** A rule says nothing of a package that was renamed. */
   @ArchTest

@@ -1,6 +1,6 @@
 package io.tidemark.redis;
 
-import io.tidemark.core.NamespaceName;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Problem;

@@ -3,7 +3,7 @@ package io.tidemark.redis;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tidemark.core.NamespaceName;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.edge.AccessLog;
 import io.tidemark.http.edge.Errors;
 import io.tidemark.http.edge.LoggedAs;

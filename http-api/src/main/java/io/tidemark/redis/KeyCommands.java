@@ -1,7 +1,7 @@
 package io.tidemark.redis;
 
 import io.tidemark.access.Permission;
-import io.tidemark.core.NamespaceName;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Caller;
 import io.tidemark.node.service.Credential;

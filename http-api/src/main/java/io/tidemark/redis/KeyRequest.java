@@ -1,7 +1,7 @@
 package io.tidemark.redis;
 
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.layout.DecimalText;
 import io.tidemark.node.service.IssueRequest;
 import java.util.HashSet;

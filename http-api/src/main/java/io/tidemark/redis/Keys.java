@@ -1,6 +1,6 @@
 package io.tidemark.redis;
 
-import io.tidemark.core.NamespaceName;
+import io.tidemark.core.value.NamespaceName;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 

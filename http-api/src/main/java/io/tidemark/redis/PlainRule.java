@@ -1,10 +1,10 @@
 package io.tidemark.redis;
 
-import io.tidemark.core.Kind;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.NamespaceRule;
-import io.tidemark.core.SequenceMode;
-import io.tidemark.core.SequenceRule;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.Problem;

@@ -1,10 +1,10 @@
 package io.tidemark.redis;
 
 import io.tidemark.access.Permission;
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.Precondition;
-import io.tidemark.core.SequenceRule;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.edge.WaitingCalls;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.Answer;

@@ -1,8 +1,8 @@
 package io.tidemark.redis;
 
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.SequenceRule;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.Problem;
 

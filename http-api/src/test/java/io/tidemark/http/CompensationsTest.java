@@ -4,7 +4,7 @@ import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Compensation;
+import io.tidemark.core.compensation.Compensation;
 import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.node.service.Compensations.Phase;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Role;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
 import java.io.IOException;
 import java.util.List;

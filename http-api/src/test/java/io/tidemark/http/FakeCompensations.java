@@ -1,8 +1,8 @@
 package io.tidemark.http;
 
-import io.tidemark.core.Compensation;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.WebhookSecret;
+import io.tidemark.core.compensation.Compensation;
+import io.tidemark.core.compensation.WebhookSecret;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Compensations;
 import io.tidemark.node.service.Destinations;

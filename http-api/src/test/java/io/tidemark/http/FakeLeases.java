@@ -1,6 +1,6 @@
 package io.tidemark.http;
 
-import io.tidemark.core.NamespaceName;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Leases;
 import io.tidemark.node.service.Problem;

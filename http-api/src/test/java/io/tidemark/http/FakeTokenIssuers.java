@@ -1,8 +1,8 @@
 package io.tidemark.http;
 
-import io.tidemark.core.IssuerName;
-import io.tidemark.core.TokenIssuer;
-import io.tidemark.core.TokenIssuerRecord;
+import io.tidemark.core.access.IssuerName;
+import io.tidemark.core.access.TokenIssuer;
+import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.node.service.AccessControl.Changed;
 import io.tidemark.node.service.AccessControl.InForce;
 import io.tidemark.node.service.Answer;

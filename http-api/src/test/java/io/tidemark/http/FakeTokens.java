@@ -1,6 +1,6 @@
 package io.tidemark.http;
 
-import io.tidemark.core.TenantId;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Credential;
 import io.tidemark.node.service.Problem;

@@ -1,7 +1,7 @@
 package io.tidemark.http;
 
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.TransactionState;
+import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Gaps;
 import io.tidemark.node.service.Problem;

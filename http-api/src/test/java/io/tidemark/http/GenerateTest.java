@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tidemark.core.Kind;
-import io.tidemark.core.NamespaceName;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.node.service.IssueRequest;

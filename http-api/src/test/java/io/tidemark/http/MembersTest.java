@@ -4,7 +4,7 @@ import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.peer.MemberChange;

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.access.AccessMode;
-import io.tidemark.core.IdRange;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.Kind;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.PendingMember;

@@ -3,7 +3,7 @@ package io.tidemark.http;
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.core.Kind;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.node.service.Decoding.Reading;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

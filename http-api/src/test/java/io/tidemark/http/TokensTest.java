@@ -4,7 +4,7 @@ import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.tidemark.access.Grants;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.Set;

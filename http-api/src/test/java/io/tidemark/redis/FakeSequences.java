@@ -1,15 +1,15 @@
 package io.tidemark.redis;
 
 import io.tidemark.access.Permission;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.NamespaceRule;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.Precondition;
-import io.tidemark.core.SequenceMode;
-import io.tidemark.core.SequenceRule;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.http.edge.FakeAdmission;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.Answer;

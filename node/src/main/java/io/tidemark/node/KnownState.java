@@ -1,7 +1,7 @@
 package io.tidemark.node;
 
-import io.tidemark.core.LineKey;
-import io.tidemark.core.LineRecord;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.LineRecord;
 import io.tidemark.node.issue.AppliedState;
 import io.tidemark.node.log.StateReader;
 

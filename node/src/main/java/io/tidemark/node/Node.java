@@ -1,11 +1,11 @@
 package io.tidemark.node;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.Fault;
-import io.tidemark.core.FaultHandler;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.fault.FaultHandler;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.access.StartingGate;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.identity.StartRefusedException;

@@ -1,14 +1,14 @@
 package io.tidemark.node;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.ClusterSecret;
-import io.tidemark.core.FaultHandler;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.RootKey;
+import io.tidemark.core.access.RootKey;
+import io.tidemark.core.fault.FaultHandler;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.layout.InstanceField;
 import io.tidemark.node.access.AccessService;
 import io.tidemark.node.access.Founding;

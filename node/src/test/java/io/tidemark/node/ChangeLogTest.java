@@ -2,18 +2,18 @@ package io.tidemark.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.core.Command;
-import io.tidemark.core.Envelope;
-import io.tidemark.core.IncarnationCommand;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.IncarnationOutcome;
-import io.tidemark.core.LineCommand;
-import io.tidemark.core.LineOutcome;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.PeriodLabel;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.incarnation.IncarnationOutcome;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TenantId;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,41 @@
 package io.tidemark.core;
 
-import io.tidemark.core.Outcome.Rejected;
+import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.AccessRules;
+import io.tidemark.core.access.TokenCommand;
+import io.tidemark.core.access.TokenRules;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.compensation.CompensationCommand;
+import io.tidemark.core.compensation.CompensationRules;
+import io.tidemark.core.compensation.DestinationRules;
+import io.tidemark.core.document.OnceCommand;
+import io.tidemark.core.document.OnceRules;
+import io.tidemark.core.event.EventChain;
+import io.tidemark.core.event.EventCommand;
+import io.tidemark.core.event.EventRules;
+import io.tidemark.core.fault.BrokenInvariantException;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.incarnation.IncarnationOutcome;
+import io.tidemark.core.incarnation.IncarnationRules;
+import io.tidemark.core.lease.LeaseCommand;
+import io.tidemark.core.lease.LeaseRules;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineRules;
+import io.tidemark.core.line.RangeHistory;
+import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.namespace.NamespaceRules;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.tenant.TenantRules;
+import io.tidemark.core.transaction.TransactionCommand;
+import io.tidemark.core.transaction.TransactionCompensations;
+import io.tidemark.core.transaction.TransactionEnds;
+import io.tidemark.core.transaction.TransactionRules;
+import io.tidemark.core.window.WindowCommand;
+import io.tidemark.core.window.WindowRules;
 
 /**
  * Checks that the proposer may submit a command, and routes the command to the rules of its

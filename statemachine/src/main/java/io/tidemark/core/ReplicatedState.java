@@ -1,6 +1,21 @@
 package io.tidemark.core;
 
-import io.tidemark.core.Outcome.Rejected;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.event.EventRules;
+import io.tidemark.core.event.PersonRecord;
+import io.tidemark.core.fault.BrokenInvariantException;
+import io.tidemark.core.fault.LaterLevelException;
+import io.tidemark.core.namespace.NamespaceRules;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.Membership;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -5,18 +5,18 @@ import io.tidemark.access.Grants;
 import io.tidemark.access.KeyId;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.SecretHash;
-import io.tidemark.core.AccessCommand;
-import io.tidemark.core.AccessOutcome;
-import io.tidemark.core.AccessRecord;
-import io.tidemark.core.Command;
-import io.tidemark.core.KeyRecord;
-import io.tidemark.core.OneRow;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.TenantId;
-import io.tidemark.core.TenantLimits;
-import io.tidemark.core.TenantRecord;
-import io.tidemark.core.TokenCommand;
-import io.tidemark.core.TokenOutcome;
+import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.AccessOutcome;
+import io.tidemark.core.access.AccessRecord;
+import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.TenantLimits;
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.access.TokenCommand;
+import io.tidemark.core.access.TokenOutcome;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.value.TenantId;
 
 /** Encodes the commands, outcomes and records of access control. */
 final class AccessEncoding {

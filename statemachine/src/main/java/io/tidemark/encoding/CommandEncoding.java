@@ -1,19 +1,19 @@
 package io.tidemark.encoding;
 
-import io.tidemark.core.AccessCommand;
-import io.tidemark.core.ClusterSecret;
-import io.tidemark.core.Command;
-import io.tidemark.core.CompensationCommand;
-import io.tidemark.core.EventCommand;
-import io.tidemark.core.IncarnationCommand;
-import io.tidemark.core.LeaseCommand;
-import io.tidemark.core.LineCommand;
-import io.tidemark.core.NamespaceCommand;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.OnceCommand;
-import io.tidemark.core.PeriodLabel;
-import io.tidemark.core.TransactionCommand;
-import io.tidemark.core.WindowCommand;
+import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.compensation.CompensationCommand;
+import io.tidemark.core.document.OnceCommand;
+import io.tidemark.core.event.EventCommand;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.lease.LeaseCommand;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.transaction.TransactionCommand;
+import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.window.WindowCommand;
 
 /** Encodes a command as an array of its type name and its fields, in fixed order. */
 final class CommandEncoding {

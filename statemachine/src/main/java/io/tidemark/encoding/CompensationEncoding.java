@@ -1,20 +1,20 @@
 package io.tidemark.encoding;
 
-import io.tidemark.core.Command;
-import io.tidemark.core.Compensation;
-import io.tidemark.core.CompensationCommand;
-import io.tidemark.core.CompensationKey;
-import io.tidemark.core.CompensationOutcome;
-import io.tidemark.core.CompensationRecord;
-import io.tidemark.core.CompensationTurn;
-import io.tidemark.core.DestinationRecord;
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.OneRow;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.TenantId;
-import io.tidemark.core.TransactionAttempts;
-import io.tidemark.core.WebhookSecret;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.compensation.Compensation;
+import io.tidemark.core.compensation.CompensationCommand;
+import io.tidemark.core.compensation.CompensationKey;
+import io.tidemark.core.compensation.CompensationOutcome;
+import io.tidemark.core.compensation.CompensationRecord;
+import io.tidemark.core.compensation.CompensationTurn;
+import io.tidemark.core.compensation.DestinationRecord;
+import io.tidemark.core.compensation.WebhookSecret;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.transaction.TransactionAttempts;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
 
 /** Encodes the commands, outcomes and records of compensations and their destinations. */
 final class CompensationEncoding {

@@ -1,9 +1,9 @@
 package io.tidemark.encoding;
 
-import io.tidemark.core.Entry;
-import io.tidemark.core.Envelope;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.TenantId;
 import java.util.List;
 
 /**
@@ -45,7 +45,7 @@ public final class EntryEncoding {
 
   /**
    * Decodes an entry. A command of an unknown type becomes {@link
-   * io.tidemark.core.Command.Unrecognized}.
+   * io.tidemark.core.command.Command.Unrecognized}.
    *
    * @throws MalformedEncodingException if the bytes are not an entry
    * @throws UnsupportedVersionException if a later version wrote them

@@ -1,15 +1,15 @@
 package io.tidemark.encoding;
 
-import io.tidemark.core.Command;
-import io.tidemark.core.EventCommand;
-import io.tidemark.core.EventHead;
-import io.tidemark.core.EventRecord;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.OneRow;
-import io.tidemark.core.PersonRecord;
-import io.tidemark.core.ReservedKey;
-import io.tidemark.core.ReservedRecord;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.event.EventCommand;
+import io.tidemark.core.event.EventRecord;
+import io.tidemark.core.event.PersonRecord;
+import io.tidemark.core.line.ReservedKey;
+import io.tidemark.core.line.ReservedRecord;
+import io.tidemark.core.state.EventHead;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
 
 /** Encodes events and their related commands and records. */
 final class EventEncoding {

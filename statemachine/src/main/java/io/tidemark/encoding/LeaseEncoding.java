@@ -1,17 +1,17 @@
 package io.tidemark.encoding;
 
-import io.tidemark.core.Command;
-import io.tidemark.core.LeaseCommand;
-import io.tidemark.core.LeaseEnd;
-import io.tidemark.core.LeaseOutcome;
-import io.tidemark.core.LeaseRecord;
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.OneRow;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.PoolNumberKey;
-import io.tidemark.core.PoolNumberRecord;
-import io.tidemark.core.PoolRecord;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.lease.LeaseCommand;
+import io.tidemark.core.lease.LeaseEnd;
+import io.tidemark.core.lease.LeaseOutcome;
+import io.tidemark.core.lease.LeaseRecord;
+import io.tidemark.core.lease.PoolNumberKey;
+import io.tidemark.core.lease.PoolNumberRecord;
+import io.tidemark.core.lease.PoolRecord;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
 
 /** Encodes the commands, outcomes and records of leases. */
 final class LeaseEncoding {

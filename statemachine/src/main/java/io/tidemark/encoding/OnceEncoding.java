@@ -1,23 +1,23 @@
 package io.tidemark.encoding;
 
-import io.tidemark.core.AgeRecord;
-import io.tidemark.core.AnswerBatch;
-import io.tidemark.core.AnswerCount;
-import io.tidemark.core.AnswerKey;
-import io.tidemark.core.AnswerRecord;
-import io.tidemark.core.Command;
-import io.tidemark.core.LineCommand;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.OnceCommand;
-import io.tidemark.core.OnceOutcome;
-import io.tidemark.core.OneRow;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.RangeKey;
-import io.tidemark.core.RefKey;
-import io.tidemark.core.RefOfValue;
-import io.tidemark.core.RefRecord;
-import io.tidemark.core.RequestHash;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.document.OnceCommand;
+import io.tidemark.core.document.OnceOutcome;
+import io.tidemark.core.document.RefKey;
+import io.tidemark.core.document.RefOfValue;
+import io.tidemark.core.document.RefRecord;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.RangeKey;
+import io.tidemark.core.state.AgeRecord;
+import io.tidemark.core.state.AnswerBatch;
+import io.tidemark.core.state.AnswerCount;
+import io.tidemark.core.state.AnswerKey;
+import io.tidemark.core.state.AnswerRecord;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.RequestHash;
+import io.tidemark.core.value.TenantId;
 
 /** Encodes the commands, outcomes and records of idempotent requests and refs. */
 final class OnceEncoding {

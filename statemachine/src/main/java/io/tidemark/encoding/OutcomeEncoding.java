@@ -1,16 +1,16 @@
 package io.tidemark.encoding;
 
-import io.tidemark.core.AccessOutcome;
-import io.tidemark.core.CompensationOutcome;
-import io.tidemark.core.EventOutcome;
-import io.tidemark.core.IncarnationOutcome;
-import io.tidemark.core.LeaseOutcome;
-import io.tidemark.core.LineOutcome;
-import io.tidemark.core.NamespaceOutcome;
-import io.tidemark.core.OnceOutcome;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.TransactionOutcome;
-import io.tidemark.core.WindowOutcome;
+import io.tidemark.core.access.AccessOutcome;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.compensation.CompensationOutcome;
+import io.tidemark.core.document.OnceOutcome;
+import io.tidemark.core.event.EventOutcome;
+import io.tidemark.core.incarnation.IncarnationOutcome;
+import io.tidemark.core.lease.LeaseOutcome;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.namespace.NamespaceOutcome;
+import io.tidemark.core.transaction.TransactionOutcome;
+import io.tidemark.core.window.WindowOutcome;
 
 /** Encodes an outcome as an array of its type name and its fields, in fixed order. */
 final class OutcomeEncoding {

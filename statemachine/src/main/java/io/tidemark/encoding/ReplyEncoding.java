@@ -1,6 +1,6 @@
 package io.tidemark.encoding;
 
-import io.tidemark.core.Reply;
+import io.tidemark.core.command.Reply;
 import java.util.List;
 
 /**

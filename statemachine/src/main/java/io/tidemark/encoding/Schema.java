@@ -1,6 +1,6 @@
 package io.tidemark.encoding;
 
-import io.tidemark.core.TableId;
+import io.tidemark.core.state.TableId;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;

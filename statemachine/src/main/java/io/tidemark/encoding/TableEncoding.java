@@ -1,20 +1,20 @@
 package io.tidemark.encoding;
 
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.IncarnationRecord;
-import io.tidemark.core.LineKey;
-import io.tidemark.core.LineRecord;
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.PeriodLabel;
-import io.tidemark.core.RangeKey;
-import io.tidemark.core.RangeRecord;
-import io.tidemark.core.TableId;
-import io.tidemark.core.TenantId;
-import io.tidemark.core.WorkerClass;
-import io.tidemark.core.WorkerKey;
-import io.tidemark.core.WorkerRecord;
+import io.tidemark.core.incarnation.IncarnationRecord;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.line.RangeKey;
+import io.tidemark.core.line.RangeRecord;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.state.TableId;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.core.window.WorkerClass;
+import io.tidemark.core.window.WorkerKey;
+import io.tidemark.core.window.WorkerRecord;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 

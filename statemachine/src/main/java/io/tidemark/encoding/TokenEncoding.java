@@ -1,15 +1,15 @@
 package io.tidemark.encoding;
 
 import io.tidemark.access.KeyId;
-import io.tidemark.core.Command;
-import io.tidemark.core.IssuerName;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.SigningKeyRecord;
-import io.tidemark.core.TenantId;
-import io.tidemark.core.TokenCommand;
-import io.tidemark.core.TokenIssuer;
-import io.tidemark.core.TokenIssuerRecord;
-import io.tidemark.core.TokenOutcome;
+import io.tidemark.core.access.IssuerName;
+import io.tidemark.core.access.SigningKeyRecord;
+import io.tidemark.core.access.TokenCommand;
+import io.tidemark.core.access.TokenIssuer;
+import io.tidemark.core.access.TokenIssuerRecord;
+import io.tidemark.core.access.TokenOutcome;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.value.TenantId;
 
 /** Encodes the commands, outcomes and records of tokens. */
 final class TokenEncoding {

@@ -1,25 +1,25 @@
 package io.tidemark.encoding;
 
 import io.tidemark.access.NamePattern;
-import io.tidemark.core.Command;
-import io.tidemark.core.FeatureLevel;
-import io.tidemark.core.GapRecord;
-import io.tidemark.core.IssueScope;
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.OneRow;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.PromisedRecord;
-import io.tidemark.core.RangeKey;
-import io.tidemark.core.TenantId;
-import io.tidemark.core.TransactionAttempts;
-import io.tidemark.core.TransactionCommand;
-import io.tidemark.core.TransactionDeadline;
-import io.tidemark.core.TransactionItem;
-import io.tidemark.core.TransactionKey;
-import io.tidemark.core.TransactionOfValues;
-import io.tidemark.core.TransactionOutcome;
-import io.tidemark.core.TransactionRecord;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.line.RangeKey;
+import io.tidemark.core.namespace.PromisedRecord;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.transaction.IssueScope;
+import io.tidemark.core.transaction.TransactionAttempts;
+import io.tidemark.core.transaction.TransactionCommand;
+import io.tidemark.core.transaction.TransactionDeadline;
+import io.tidemark.core.transaction.TransactionItem;
+import io.tidemark.core.transaction.TransactionKey;
+import io.tidemark.core.transaction.TransactionOfValues;
+import io.tidemark.core.transaction.TransactionOutcome;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
 import java.util.List;
 
 /** Encodes the commands, outcomes and records of transactions. */

@@ -2,12 +2,12 @@ package io.tidemark.encoding;
 
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Role;
-import io.tidemark.core.CompensationState;
-import io.tidemark.core.GapRecord;
-import io.tidemark.core.Kind;
-import io.tidemark.core.RejectionReason;
-import io.tidemark.core.SequenceMode;
-import io.tidemark.core.TransactionState;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.compensation.CompensationState;
+import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.layout.SnowflakeLayout.FieldOrder;
 import io.tidemark.layout.UuidRendering;
 import io.tidemark.period.Reset;

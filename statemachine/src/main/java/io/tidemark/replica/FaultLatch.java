@@ -1,10 +1,10 @@
 package io.tidemark.replica;
 
-import io.tidemark.core.BrokenInvariantException;
-import io.tidemark.core.Fault;
-import io.tidemark.core.FaultHandler;
-import io.tidemark.core.LaterLevelException;
-import io.tidemark.core.LogPosition;
+import io.tidemark.core.fault.BrokenInvariantException;
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.fault.FaultHandler;
+import io.tidemark.core.fault.LaterLevelException;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.encoding.EncodingException;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.store.StoreFailedException;

@@ -1,8 +1,8 @@
 package io.tidemark.replica;
 
-import io.tidemark.core.Store;
-import io.tidemark.core.Tables;
-import io.tidemark.core.View;
+import io.tidemark.core.state.Store;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.View;
 import io.tidemark.replica.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.tidemark.replica;
 
-import io.tidemark.core.LogPosition;
+import io.tidemark.core.value.LogPosition;
 import java.nio.ByteBuffer;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;

@@ -1,6 +1,6 @@
 package io.tidemark.replica;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.snapshot.SnapshotSummary;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;

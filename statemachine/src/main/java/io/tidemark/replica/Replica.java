@@ -1,16 +1,16 @@
 package io.tidemark.replica;
 
-import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.Entry;
-import io.tidemark.core.Fault;
-import io.tidemark.core.LaterLevelException;
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.Membership;
 import io.tidemark.core.ReplicatedState;
-import io.tidemark.core.Reply;
-import io.tidemark.core.Store;
-import io.tidemark.core.Tables;
-import io.tidemark.core.View;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.fault.LaterLevelException;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.Store;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.Membership;
 import io.tidemark.encoding.UnsupportedVersionException;
 import io.tidemark.replica.disk.RaftFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;

@@ -1,13 +1,13 @@
 package io.tidemark.replica;
 
-import io.tidemark.core.Entry;
-import io.tidemark.core.Fault;
-import io.tidemark.core.FaultHandler;
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.Membership;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.Reply;
-import io.tidemark.core.View;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.fault.FaultHandler;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.encoding.EncodingException;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.replica.disk.DurableFiles;

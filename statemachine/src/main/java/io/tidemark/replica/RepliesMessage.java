@@ -1,6 +1,6 @@
 package io.tidemark.replica;
 
-import io.tidemark.core.Reply;
+import io.tidemark.core.command.Reply;
 import io.tidemark.encoding.ReplyEncoding;
 import java.util.List;
 import org.apache.ratis.protocol.Message;

@@ -1,7 +1,7 @@
 package io.tidemark.replica;
 
-import io.tidemark.core.Restoration;
-import io.tidemark.core.Store;
+import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.state.Store;
 import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.replica.disk.SnapshotStorage;

@@ -1,7 +1,7 @@
 package io.tidemark.replica;
 
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.Membership;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.Membership;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.tidemark.replica;
 
-import io.tidemark.core.BrokenInvariantException;
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.View;
+import io.tidemark.core.fault.BrokenInvariantException;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.encoding.Schema;
 import io.tidemark.encoding.TableEncoding;
 import io.tidemark.replica.disk.SnapshotStorage;

@@ -1,6 +1,6 @@
 package io.tidemark.replica;
 
-import io.tidemark.core.Store;
+import io.tidemark.core.state.Store;
 import java.nio.file.Path;
 
 /** Port: creates the store that holds the live state. */

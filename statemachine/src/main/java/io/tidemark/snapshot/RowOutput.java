@@ -1,6 +1,6 @@
 package io.tidemark.snapshot;
 
-import io.tidemark.core.View;
+import io.tidemark.core.state.View;
 import io.tidemark.encoding.RecordEncoding;
 import io.tidemark.encoding.Schema;
 import java.io.DataOutputStream;

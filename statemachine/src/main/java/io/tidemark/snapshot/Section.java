@@ -1,8 +1,8 @@
 package io.tidemark.snapshot;
 
-import io.tidemark.core.ReadableTable;
-import io.tidemark.core.Tables;
-import io.tidemark.core.View;
+import io.tidemark.core.state.ReadableTable;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.View;
 import io.tidemark.encoding.EncodedRows;
 import io.tidemark.encoding.Schema;
 import io.tidemark.encoding.TableEncoding;

@@ -1,6 +1,6 @@
 package io.tidemark.snapshot;
 
-import io.tidemark.core.Sha256;
+import io.tidemark.core.value.Sha256;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

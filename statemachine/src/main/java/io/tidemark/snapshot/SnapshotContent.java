@@ -1,7 +1,7 @@
 package io.tidemark.snapshot;
 
-import io.tidemark.core.AccessRecord;
-import io.tidemark.core.ClusterRecord;
+import io.tidemark.core.access.AccessRecord;
+import io.tidemark.core.state.ClusterRecord;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package io.tidemark.snapshot;
 
-import io.tidemark.core.Store;
-import io.tidemark.core.View;
+import io.tidemark.core.state.Store;
+import io.tidemark.core.state.View;
 import io.tidemark.encoding.Schema;
 import java.io.DataInputStream;
 import java.io.EOFException;

@@ -1,7 +1,7 @@
 package io.tidemark.snapshot;
 
-import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.LogPosition;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.value.LogPosition;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

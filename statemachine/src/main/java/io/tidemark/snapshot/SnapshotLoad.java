@@ -1,8 +1,8 @@
 package io.tidemark.snapshot;
 
-import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.Store;
-import io.tidemark.core.Tables;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.Store;
+import io.tidemark.core.state.Tables;
 import io.tidemark.encoding.Schema;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.tidemark.snapshot;
 
-import io.tidemark.core.LogPosition;
+import io.tidemark.core.value.LogPosition;
 
 /**
  * Describes a verified snapshot file.

@@ -1,7 +1,7 @@
 package io.tidemark.snapshot;
 
-import io.tidemark.core.Sha256;
-import io.tidemark.core.View;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.Sha256;
 import io.tidemark.encoding.Schema;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;

@@ -1,6 +1,6 @@
 package io.tidemark.store;
 
-import io.tidemark.core.ClusterRecord;
+import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.encoding.RecordEncoding;
 import io.tidemark.encoding.Schema;
 import io.tidemark.encoding.TableEncoding;

@@ -1,9 +1,9 @@
 package io.tidemark.store;
 
-import io.tidemark.core.RequestIndex;
-import io.tidemark.core.Store;
-import io.tidemark.core.Tables;
-import io.tidemark.core.View;
+import io.tidemark.core.state.RequestIndex;
+import io.tidemark.core.state.Store;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.View;
 import io.tidemark.encoding.Schema;
 import java.io.IOException;
 import java.nio.ByteBuffer;

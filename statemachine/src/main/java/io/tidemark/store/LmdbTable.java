@@ -1,6 +1,6 @@
 package io.tidemark.store;
 
-import io.tidemark.core.Table;
+import io.tidemark.core.state.Table;
 import io.tidemark.encoding.EncodedRows;
 import io.tidemark.encoding.TableEncoding;
 import java.util.function.BiConsumer;

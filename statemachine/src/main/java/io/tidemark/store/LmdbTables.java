@@ -1,12 +1,12 @@
 package io.tidemark.store;
 
-import io.tidemark.core.AnswerBatch;
-import io.tidemark.core.BrokenInvariantException;
-import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.RequestIndex;
-import io.tidemark.core.Table;
-import io.tidemark.core.TableId;
-import io.tidemark.core.Tables;
+import io.tidemark.core.fault.BrokenInvariantException;
+import io.tidemark.core.state.AnswerBatch;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.RequestIndex;
+import io.tidemark.core.state.Table;
+import io.tidemark.core.state.TableId;
+import io.tidemark.core.state.Tables;
 import io.tidemark.encoding.RecordEncoding;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;

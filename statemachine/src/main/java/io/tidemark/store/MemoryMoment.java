@@ -1,6 +1,6 @@
 package io.tidemark.store;
 
-import io.tidemark.core.ClusterRecord;
+import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.encoding.Schema;
 import java.util.Collections;
 import java.util.List;

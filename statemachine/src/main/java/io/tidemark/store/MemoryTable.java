@@ -1,6 +1,6 @@
 package io.tidemark.store;
 
-import io.tidemark.core.Table;
+import io.tidemark.core.state.Table;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;

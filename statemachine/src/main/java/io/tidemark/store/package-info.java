@@ -1,4 +1,4 @@
-/** The implementations of {@link io.tidemark.core.Store}: one on LMDB and one in memory. */
+/** The implementations of {@link io.tidemark.core.state.Store}: one on LMDB and one in memory. */
 @NullMarked
 package io.tidemark.store;
 

@@ -1,6 +1,18 @@
 package io.tidemark.core;
 
-import io.tidemark.core.Outcome.Rejected;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineRules;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRules;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NamespaceName;
 import java.util.List;
 
 /**

@@ -5,8 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.WindowOutcome.WorkerClaimed;
-import io.tidemark.core.WindowOutcome.WorkerReleased;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.window.WindowCommand;
+import io.tidemark.core.window.WindowOutcome.WorkerClaimed;
+import io.tidemark.core.window.WindowOutcome.WorkerReleased;
+import io.tidemark.core.window.WindowOwner;
+import io.tidemark.core.window.WorkerClass;
 import org.junit.jupiter.api.Test;
 
 /**

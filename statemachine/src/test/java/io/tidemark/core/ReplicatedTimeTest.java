@@ -2,6 +2,12 @@ package io.tidemark.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.incarnation.IncarnationOutcome;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NodeName;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

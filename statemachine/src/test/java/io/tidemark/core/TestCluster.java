@@ -4,7 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.tidemark.core.Outcome.Rejected;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.incarnation.IncarnationOutcome;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.encoding.Schema;
 import io.tidemark.encoding.TableEncoding;
 import io.tidemark.store.MemoryStore;
@@ -20,23 +36,23 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A replicated state with voters n1, n2 and n3, to which processes propose one by one. */
-final class TestCluster {
+public final class TestCluster {
 
-  static final String ID = "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab";
-  static final long BEGIN_MILLIS = 1_800_000_000_000L;
+  public static final String ID = "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab";
+  public static final long BEGIN_MILLIS = 1_800_000_000_000L;
 
-  final MemoryStore store = new MemoryStore();
+  public final MemoryStore store = new MemoryStore();
   private long nowMillis = BEGIN_MILLIS;
   private long index;
   private long lastNonce;
 
-  TestCluster() {
+  public TestCluster() {
     store.writeOnly(tables -> ReplicatedState.begin(tables, ID));
     changeVoters("n1", "n2", "n3");
   }
 
   /** A cluster whose replicated time is known, because all voters have reported. */
-  static TestCluster withTime() {
+  public static TestCluster withTime() {
     TestCluster cluster = new TestCluster();
     cluster.start("n1");
     cluster.start("n2");
@@ -44,12 +60,12 @@ final class TestCluster {
     return cluster;
   }
 
-  long nowMillis() {
+  public long nowMillis() {
     return nowMillis;
   }
 
   /** Lets time pass on every node, and every voter report it. */
-  void passMillis(long millis) {
+  public void passMillis(long millis) {
     nowMillis += millis;
     for (NodeName voter : cluster().voters()) {
       apply(
@@ -64,11 +80,11 @@ final class TestCluster {
   }
 
   /** Starts a process of the node: registers a new incarnation. */
-  TestProcess start(String node) {
+  public TestProcess start(String node) {
     return start(node, "process-" + ++lastNonce);
   }
 
-  TestProcess start(String node, String processNonce) {
+  public TestProcess start(String node, String processNonce) {
     NodeName name = new NodeName(node);
     Outcome outcome = register(name, processNonce);
     return new TestProcess(
@@ -77,7 +93,7 @@ final class TestCluster {
         assertInstanceOf(IncarnationOutcome.IncarnationRegistered.class, outcome).number());
   }
 
-  Outcome register(NodeName node, String processNonce) {
+  public Outcome register(NodeName node, String processNonce) {
     return apply(
             envelope(
                 node,
@@ -88,7 +104,7 @@ final class TestCluster {
         .outcome();
   }
 
-  void changeVoters(String... nodes) {
+  public void changeVoters(String... nodes) {
     Set<NodeName> voters = new HashSet<>();
     for (String node : nodes) {
       voters.add(new NodeName(node));
@@ -100,15 +116,15 @@ final class TestCluster {
     store.writeOnly(tables -> ReplicatedState.changeMembers(tables, nextPosition(), members));
   }
 
-  LogPosition nextPosition() {
+  public LogPosition nextPosition() {
     return new LogPosition(1, index++);
   }
 
-  long nextNonce() {
+  public long nextNonce() {
     return ++lastNonce;
   }
 
-  Envelope envelope(
+  public Envelope envelope(
       NodeName node, IncarnationNumber incarnation, long clockMillis, long nonce, Command command) {
     return new Envelope(
         node,
@@ -122,40 +138,40 @@ final class TestCluster {
         command);
   }
 
-  Reply apply(Envelope envelope) {
+  public Reply apply(Envelope envelope) {
     return apply(List.of(envelope)).get(0);
   }
 
   /** Applies one entry; what the record counts must be what the tables hold. */
-  List<Reply> apply(List<Envelope> envelopes) {
+  public List<Reply> apply(List<Envelope> envelopes) {
     List<Reply> replies =
         store.write(tables -> ReplicatedState.apply(tables, nextPosition(), new Entry(envelopes)));
     assertEquals(rows(), cluster().rows(), "rows counted");
     return replies;
   }
 
-  ClusterRecord cluster() {
+  public ClusterRecord cluster() {
     return store.read(View::cluster);
   }
 
   /** What the query finds, if anything. */
-  <R> Optional<R> find(Function<View, @Nullable R> query) {
+  public <R> Optional<R> find(Function<View, @Nullable R> query) {
     return store.read(view -> Optional.ofNullable(query.apply(view)));
   }
 
   /** Breaks the state on purpose. */
-  void corrupt(Consumer<Tables> change) {
+  public void corrupt(Consumer<Tables> change) {
     store.writeOnly(change);
   }
 
   /** Lowers the limit of rows until the state is nearly full. */
-  void fillUp() {
+  public void fillUp() {
     long rows = cluster().rows();
     changeCluster(rows, Math.max(5, rows));
   }
 
   /** Raises the limit of rows again. */
-  void makeRoom() {
+  public void makeRoom() {
     changeCluster(cluster().rows(), 1_000_000);
   }
 
@@ -163,14 +179,14 @@ final class TestCluster {
    * Lowers the limit of rows until one more row makes the state nearly full; the rows must be one
    * less than a multiple of four.
    */
-  void fillUpButForOneRow() {
+  public void fillUpButForOneRow() {
     long rows = cluster().rows();
     changeCluster(rows, (rows + 1) / 4 * 5);
     assertFalse(cluster().isNearlyFull());
   }
 
   /** As in a cluster that older versions formed. */
-  void changeFeatureLevel(int level) {
+  public void changeFeatureLevel(int level) {
     ClusterRecord c = cluster();
     corrupt(
         tables ->
@@ -192,7 +208,7 @@ final class TestCluster {
                     c.lineage())));
   }
 
-  void changeNextIncarnation(long next) {
+  public void changeNextIncarnation(long next) {
     ClusterRecord c = cluster();
     corrupt(
         tables ->
@@ -236,12 +252,12 @@ final class TestCluster {
                     c.lineage())));
   }
 
-  static void assertRejected(RejectionReason reason, Outcome outcome) {
+  public static void assertRejected(RejectionReason reason, Outcome outcome) {
     assertEquals(reason, assertInstanceOf(Rejected.class, outcome, outcome::toString).reason());
   }
 
   /** Whatever the case is about, a rejection must have changed no row. */
-  Outcome assertRejectedWithoutTrace(RejectionReason reason, Supplier<Outcome> proposal) {
+  public Outcome assertRejectedWithoutTrace(RejectionReason reason, Supplier<Outcome> proposal) {
     Map<String, String> before = dump();
     Outcome outcome = proposal.get();
     assertRejected(reason, outcome);

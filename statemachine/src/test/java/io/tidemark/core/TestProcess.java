@@ -2,34 +2,51 @@ package io.tidemark.core;
 
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-/** A process that proposes to a {@link TestCluster}; its clock is the cluster's. */
-record TestProcess(TestCluster cluster, NodeName node, IncarnationNumber incarnation) {
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.namespace.NamespaceOutcome;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.PeriodLabel;
 
-  Outcome propose(Command command) {
+/** A process that proposes to a {@link TestCluster}; its clock is the cluster's. */
+public record TestProcess(TestCluster cluster, NodeName node, IncarnationNumber incarnation) {
+
+  public Outcome propose(Command command) {
     return propose(cluster.nextNonce(), command);
   }
 
   /** Proposes with a nonce of its own: the same again is a retry. */
-  Outcome propose(long nonce, Command command) {
+  public Outcome propose(long nonce, Command command) {
     return cluster.apply(envelope(nonce, command)).outcome();
   }
 
-  Outcome proposeAt(long clockMillis, Command command) {
+  public Outcome proposeAt(long clockMillis, Command command) {
     return cluster
         .apply(cluster.envelope(node, incarnation, clockMillis, cluster.nextNonce(), command))
         .outcome();
   }
 
-  Envelope envelope(long nonce, Command command) {
+  public Envelope envelope(long nonce, Command command) {
     return cluster.envelope(node, incarnation, cluster.nowMillis(), nonce, command);
   }
 
-  <O extends Outcome> O granted(Class<O> type, Command command) {
+  public <O extends Outcome> O granted(Class<O> type, Command command) {
     Outcome outcome = propose(command);
     return assertInstanceOf(type, outcome, outcome::toString);
   }
 
-  NamespaceRecord put(String namespace, NamespaceRule rule) {
+  public NamespaceRecord put(String namespace, NamespaceRule rule) {
     return granted(
             NamespaceOutcome.NamespacePut.class,
             new NamespaceCommand.PutNamespace(
@@ -37,15 +54,16 @@ record TestProcess(TestCluster cluster, NodeName node, IncarnationNumber incarna
         .namespace();
   }
 
-  NamespaceRecord put(String namespace, SequenceRule rule) {
+  public NamespaceRecord put(String namespace, SequenceRule rule) {
     return put(namespace, NamespaceRule.of(rule));
   }
 
-  IdRange reserve(NamespaceRecord namespace, long count) {
+  public IdRange reserve(NamespaceRecord namespace, long count) {
     return granted(LineOutcome.RangeReserved.class, reserveCommand(namespace, 1, count)).range();
   }
 
-  static LineCommand.ReserveRange reserveCommand(NamespaceRecord namespace, long min, long wanted) {
+  public static LineCommand.ReserveRange reserveCommand(
+      NamespaceRecord namespace, long min, long wanted) {
     return new LineCommand.ReserveRange(
         namespace.name(), namespace.generation(), PeriodLabel.NONE, min, wanted);
   }

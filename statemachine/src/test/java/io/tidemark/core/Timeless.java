@@ -1,5 +1,7 @@
 package io.tidemark.core;
 
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.value.LogPosition;
 import java.util.Collections;
 
 /** What a refused command may not change of the cluster's record: all but place and time. */

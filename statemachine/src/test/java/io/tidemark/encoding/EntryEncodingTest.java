@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Command;
-import io.tidemark.core.Entry;
-import io.tidemark.core.Envelope;
-import io.tidemark.core.IncarnationCommand;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.incarnation.IncarnationCommand;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;

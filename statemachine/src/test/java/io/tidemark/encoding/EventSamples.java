@@ -1,14 +1,14 @@
 package io.tidemark.encoding;
 
-import io.tidemark.core.Command;
-import io.tidemark.core.EventCommand;
-import io.tidemark.core.EventHead;
-import io.tidemark.core.EventRecord;
-import io.tidemark.core.LineKey;
-import io.tidemark.core.PeriodLabel;
-import io.tidemark.core.PersonRecord;
-import io.tidemark.core.ReservedKey;
-import io.tidemark.core.ReservedRecord;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.event.EventCommand;
+import io.tidemark.core.event.EventRecord;
+import io.tidemark.core.event.PersonRecord;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.ReservedKey;
+import io.tidemark.core.line.ReservedRecord;
+import io.tidemark.core.state.EventHead;
+import io.tidemark.core.value.PeriodLabel;
 import java.util.List;
 
 /** One value of each type that is about events, with no two fields alike. */

@@ -7,30 +7,35 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.tidemark.core.AnswerCount;
-import io.tidemark.core.Command;
-import io.tidemark.core.CompensationCommand;
-import io.tidemark.core.Entry;
-import io.tidemark.core.Envelope;
-import io.tidemark.core.EventOutcome;
-import io.tidemark.core.FeatureLevel;
-import io.tidemark.core.GapRecord;
-import io.tidemark.core.IncarnationCommand;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.NamespaceCommand;
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceRule;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.OneRow;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.Precondition;
-import io.tidemark.core.RangeKey;
-import io.tidemark.core.RejectionReason;
-import io.tidemark.core.Reply;
-import io.tidemark.core.SequenceMode;
-import io.tidemark.core.SequenceRule;
 import io.tidemark.core.Subtypes;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.AccessOutcome;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.compensation.CompensationCommand;
+import io.tidemark.core.document.OnceCommand;
+import io.tidemark.core.document.OnceOutcome;
+import io.tidemark.core.event.EventCommand;
+import io.tidemark.core.event.EventOutcome;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.line.RangeKey;
+import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.AnswerCount;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.TenantId;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -507,7 +512,17 @@ final class GoldenFilesTest {
         name, GoldenFile.diagnosticOf(bytes), value, HexFormat.of().formatHex(bytes), reader);
   }
 
+  /** Golden files keep their names when a record is renamed. */
   private static String nameOf(Object value) {
-    return value.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+    return switch (value) {
+      case AccessCommand.FoundAccess _ -> "foundaccess";
+      case AccessCommand.TakeAllowance _ -> "takeallowance";
+      case AccessOutcome.AllowanceTaken _ -> "allowancetaken";
+      case EventCommand.TellBackup _ -> "tellbackup";
+      case EventCommand.TellRefusals _ -> "tellrefusals";
+      case OnceCommand.Once _ -> "once";
+      case OnceOutcome.Answered _ -> "answered";
+      default -> value.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+    };
   }
 }

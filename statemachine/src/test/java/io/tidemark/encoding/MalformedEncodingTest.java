@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.tidemark.core.Entry;
+import io.tidemark.core.command.Entry;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;

@@ -1,8 +1,8 @@
 package io.tidemark.encoding;
 
-import io.tidemark.core.FeatureLevel;
-import io.tidemark.core.TableId;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.state.TableId;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.TenantId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,21 +1,21 @@
 package io.tidemark.encoding;
 
-import io.tidemark.core.AgeRecord;
-import io.tidemark.core.AnswerBatch;
-import io.tidemark.core.AnswerKey;
-import io.tidemark.core.AnswerRecord;
-import io.tidemark.core.Command;
-import io.tidemark.core.IdRange;
-import io.tidemark.core.LineCommand;
-import io.tidemark.core.LineOutcome;
-import io.tidemark.core.OnceCommand;
-import io.tidemark.core.OnceOutcome;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.PeriodLabel;
-import io.tidemark.core.RefKey;
-import io.tidemark.core.RefOfValue;
-import io.tidemark.core.RefRecord;
-import io.tidemark.core.RequestHash;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.document.OnceCommand;
+import io.tidemark.core.document.OnceOutcome;
+import io.tidemark.core.document.RefKey;
+import io.tidemark.core.document.RefOfValue;
+import io.tidemark.core.document.RefRecord;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.state.AgeRecord;
+import io.tidemark.core.state.AnswerBatch;
+import io.tidemark.core.state.AnswerKey;
+import io.tidemark.core.state.AnswerRecord;
+import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.RequestHash;
 import java.util.List;
 
 /** One value of each type that is about what takes effect once, with no two fields alike. */

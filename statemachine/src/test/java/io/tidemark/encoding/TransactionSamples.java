@@ -1,21 +1,21 @@
 package io.tidemark.encoding;
 
 import io.tidemark.access.NamePattern;
-import io.tidemark.core.Command;
-import io.tidemark.core.CompensationCommand;
-import io.tidemark.core.GapRecord;
-import io.tidemark.core.IdRange;
-import io.tidemark.core.IssueScope;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.PromisedRecord;
-import io.tidemark.core.TransactionCommand;
-import io.tidemark.core.TransactionDeadline;
-import io.tidemark.core.TransactionItem;
-import io.tidemark.core.TransactionKey;
-import io.tidemark.core.TransactionOfValues;
-import io.tidemark.core.TransactionOutcome;
-import io.tidemark.core.TransactionRecord;
-import io.tidemark.core.TransactionState;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.compensation.CompensationCommand;
+import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.namespace.PromisedRecord;
+import io.tidemark.core.transaction.IssueScope;
+import io.tidemark.core.transaction.TransactionCommand;
+import io.tidemark.core.transaction.TransactionDeadline;
+import io.tidemark.core.transaction.TransactionItem;
+import io.tidemark.core.transaction.TransactionKey;
+import io.tidemark.core.transaction.TransactionOfValues;
+import io.tidemark.core.transaction.TransactionOutcome;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.IdRange;
 import java.util.List;
 import java.util.stream.Stream;
 

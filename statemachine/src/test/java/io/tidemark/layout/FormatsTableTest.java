@@ -3,7 +3,7 @@ package io.tidemark.layout;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Kind;
+import io.tidemark.core.namespace.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Entry;
-import io.tidemark.core.LogPosition;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.store.LmdbStore;
 import java.io.File;

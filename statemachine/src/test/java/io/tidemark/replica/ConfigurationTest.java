@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.tidemark.replica;
 
-import io.tidemark.core.Store;
-import io.tidemark.core.Tables;
-import io.tidemark.core.View;
+import io.tidemark.core.state.Store;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.View;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;

@@ -4,10 +4,10 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.tidemark.core.Entry;
-import io.tidemark.core.Fault.Cause;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.LogPosition;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.fault.Fault.Cause;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.Witness;

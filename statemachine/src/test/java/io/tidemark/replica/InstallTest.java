@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.Fault.Cause;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.View;
+import io.tidemark.core.fault.Fault.Cause;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.store.LmdbStore;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.ReplicatedState;
-import io.tidemark.core.Store;
-import io.tidemark.core.Tables;
-import io.tidemark.core.View;
+import io.tidemark.core.state.Store;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.View;
 import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.store.LmdbStore;
 import java.io.IOException;

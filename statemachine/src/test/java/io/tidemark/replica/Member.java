@@ -1,11 +1,11 @@
 package io.tidemark.replica;
 
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.snapshot.StateHash;
 import io.tidemark.store.MemoryStore;
 import java.io.IOException;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Fault;
-import io.tidemark.core.IncarnationOutcome;
-import io.tidemark.core.Reply;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.incarnation.IncarnationOutcome;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

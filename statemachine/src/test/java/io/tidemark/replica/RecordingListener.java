@@ -1,11 +1,11 @@
 package io.tidemark.replica;
 
-import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.Entry;
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.Membership;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.Reply;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.snapshot.SnapshotSummary;
 import java.io.IOException;
 import java.util.List;

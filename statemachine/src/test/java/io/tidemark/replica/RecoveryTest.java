@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.Fault;
-import io.tidemark.core.LogPosition;
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.replica.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Fault;
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.Membership;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.RaftFiles;

@@ -4,8 +4,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NodeName;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

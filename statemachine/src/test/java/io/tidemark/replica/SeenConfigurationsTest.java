@@ -3,9 +3,9 @@ package io.tidemark.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.Membership;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NodeName;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.LogPosition;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.store.MemoryStore;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;

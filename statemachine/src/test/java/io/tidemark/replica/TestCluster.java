@@ -2,8 +2,8 @@ package io.tidemark.replica;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.core.Entry;
-import io.tidemark.core.Reply;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Reply;
 import io.tidemark.encoding.ReplyEncoding;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.Outcome;
+import io.tidemark.core.command.Outcome;
 import java.util.function.Consumer;
 
 /** What a process does once it knows what became of a command, or has given up. */

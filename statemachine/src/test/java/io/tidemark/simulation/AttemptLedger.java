@@ -1,11 +1,11 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.Command;
-import io.tidemark.core.CompensationCommand;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.TransactionAttempts;
-import io.tidemark.core.TransactionCommand;
-import io.tidemark.core.TransactionOutcome;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.compensation.CompensationCommand;
+import io.tidemark.core.transaction.TransactionAttempts;
+import io.tidemark.core.transaction.TransactionCommand;
+import io.tidemark.core.transaction.TransactionOutcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.Envelope;
-import io.tidemark.core.TransactionAttempts;
-import io.tidemark.core.TransactionCommand;
-import io.tidemark.core.TransactionKey;
-import io.tidemark.core.TransactionRecord;
-import io.tidemark.core.TransactionState;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.transaction.TransactionAttempts;
+import io.tidemark.core.transaction.TransactionCommand;
+import io.tidemark.core.transaction.TransactionKey;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionState;
 
 /** A core that doesn't distinguish the attempts of a transaction. */
 final class BrokenAttempts {

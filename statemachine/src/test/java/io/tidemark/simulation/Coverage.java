@@ -1,6 +1,6 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.RejectionReason;
+import io.tidemark.core.command.RejectionReason;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;

@@ -1,11 +1,11 @@
 package io.tidemark.simulation;
 
 import io.tidemark.core.ComposedCommands;
-import io.tidemark.core.Entry;
-import io.tidemark.core.LogPosition;
 import io.tidemark.core.ReplicatedState;
-import io.tidemark.core.Reply;
-import io.tidemark.core.Tables;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.value.LogPosition;
 import java.util.List;
 
 /** Port: the core as a replica calls it, so that a broken core can stand in for the real one. */

@@ -1,13 +1,13 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.EventChain;
-import io.tidemark.core.EventHead;
-import io.tidemark.core.EventRecord;
-import io.tidemark.core.LeaseOutcome;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.Reply;
-import io.tidemark.core.TransactionOutcome;
-import io.tidemark.core.TransactionState;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.event.EventChain;
+import io.tidemark.core.event.EventRecord;
+import io.tidemark.core.lease.LeaseOutcome;
+import io.tidemark.core.state.EventHead;
+import io.tidemark.core.transaction.TransactionOutcome;
+import io.tidemark.core.transaction.TransactionState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

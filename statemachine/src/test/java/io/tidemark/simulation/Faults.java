@@ -1,6 +1,6 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.LineKey;
+import io.tidemark.core.line.LineKey;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,16 +1,16 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.IncarnationCommand;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.IncarnationOutcome;
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.Reply;
-import io.tidemark.core.TenantId;
-import io.tidemark.core.WindowCommand;
-import io.tidemark.core.WorkerClass;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.incarnation.IncarnationOutcome;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.core.window.WindowCommand;
+import io.tidemark.core.window.WorkerClass;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

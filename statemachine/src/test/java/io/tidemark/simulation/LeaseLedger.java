@@ -1,12 +1,12 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.Envelope;
-import io.tidemark.core.LeaseCommand;
-import io.tidemark.core.LeaseOutcome;
-import io.tidemark.core.LeaseRecord;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.Reply;
-import io.tidemark.core.TimeWindow;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.lease.LeaseCommand;
+import io.tidemark.core.lease.LeaseOutcome;
+import io.tidemark.core.lease.LeaseRecord;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TimeWindow;
 import java.util.HashMap;
 import java.util.Map;
 

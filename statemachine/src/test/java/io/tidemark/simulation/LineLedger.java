@@ -1,14 +1,14 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.IdRange;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.LineCommand;
-import io.tidemark.core.LineKey;
-import io.tidemark.core.LineRecord;
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.TenantId;
-import io.tidemark.core.TimeWindow;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.core.value.TimeWindow;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;

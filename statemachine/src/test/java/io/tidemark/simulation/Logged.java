@@ -1,8 +1,8 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.Entry;
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NodeName;
 import java.util.Set;
 
 /** A committed entry of the log. */

@@ -1,6 +1,6 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

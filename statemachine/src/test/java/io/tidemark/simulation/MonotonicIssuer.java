@@ -1,12 +1,12 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.LineCommand;
-import io.tidemark.core.LineKey;
-import io.tidemark.core.LineOutcome;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.PeriodLabel;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.PeriodLabel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

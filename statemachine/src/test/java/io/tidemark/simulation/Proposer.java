@@ -1,16 +1,16 @@
 package io.tidemark.simulation;
 
 import io.tidemark.access.Principal;
-import io.tidemark.core.Command;
 import io.tidemark.core.ComposedCommands;
-import io.tidemark.core.Entry;
-import io.tidemark.core.Envelope;
-import io.tidemark.core.LineCommand;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.RejectionReason;
-import io.tidemark.core.Reply;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,9 +1,9 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.Entry;
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.Reply;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NodeName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,16 +1,16 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.IdRange;
-import io.tidemark.core.LineCommand;
-import io.tidemark.core.LineKey;
-import io.tidemark.core.LineOutcome;
-import io.tidemark.core.LineRecord;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.PeriodLabel;
-import io.tidemark.core.SequenceRule;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.period.Reset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.BrokenInvariantException;
-import io.tidemark.core.LineKey;
-import io.tidemark.core.Membership;
 import io.tidemark.core.ReplicatedState;
-import io.tidemark.core.Reply;
-import io.tidemark.core.Tables;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.fault.BrokenInvariantException;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.value.Membership;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

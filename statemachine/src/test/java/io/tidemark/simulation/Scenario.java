@@ -1,7 +1,7 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.value.IncarnationNumber;
 import java.util.List;
 
 /**

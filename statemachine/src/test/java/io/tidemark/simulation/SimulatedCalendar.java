@@ -1,8 +1,8 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.NodeName;
-import io.tidemark.core.PeriodLabel;
-import io.tidemark.core.TimeWindow;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TimeWindow;
 import io.tidemark.period.Reset;
 import java.time.LocalDate;
 

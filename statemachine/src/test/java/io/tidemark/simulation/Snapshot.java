@@ -1,7 +1,7 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.ClusterRecord;
 import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.state.ClusterRecord;
 
 /**
  * A copy of a replica's rows on its disk.

@@ -1,11 +1,11 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.Outcome;
-import io.tidemark.core.WindowCommand;
-import io.tidemark.core.WindowOutcome;
-import io.tidemark.core.WindowOwner;
-import io.tidemark.core.WorkerClass;
-import io.tidemark.core.WorkerKey;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.window.WindowCommand;
+import io.tidemark.core.window.WindowOutcome;
+import io.tidemark.core.window.WindowOwner;
+import io.tidemark.core.window.WorkerClass;
+import io.tidemark.core.window.WorkerKey;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

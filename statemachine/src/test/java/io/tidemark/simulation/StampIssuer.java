@@ -1,6 +1,6 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.WindowOwner;
+import io.tidemark.core.window.WindowOwner;
 
 /** Issues what UUIDv7 and ULID carry: (incarnation, millisecond, counter). */
 final class StampIssuer {

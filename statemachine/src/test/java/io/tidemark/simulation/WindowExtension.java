@@ -1,11 +1,11 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.Outcome;
-import io.tidemark.core.RejectionReason;
-import io.tidemark.core.TimeWindow;
-import io.tidemark.core.WindowCommand;
-import io.tidemark.core.WindowOutcome;
-import io.tidemark.core.WindowOwner;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.value.TimeWindow;
+import io.tidemark.core.window.WindowCommand;
+import io.tidemark.core.window.WindowOutcome;
+import io.tidemark.core.window.WindowOwner;
 import org.jspecify.annotations.Nullable;
 
 /**

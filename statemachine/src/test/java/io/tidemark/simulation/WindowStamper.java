@@ -1,6 +1,6 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.TimeWindow;
+import io.tidemark.core.value.TimeWindow;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;

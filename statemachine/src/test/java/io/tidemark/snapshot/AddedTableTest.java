@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.ReadableTable;
 import io.tidemark.core.ReplicatedState;
-import io.tidemark.core.Store;
-import io.tidemark.core.Tables;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.state.ReadableTable;
+import io.tidemark.core.state.Store;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.encoding.Notes;
 import io.tidemark.encoding.Schema;
 import io.tidemark.store.LmdbStore;

@@ -1,8 +1,8 @@
 package io.tidemark.snapshot;
 
-import io.tidemark.core.Store;
-import io.tidemark.core.Tables;
-import io.tidemark.core.View;
+import io.tidemark.core.state.Store;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.View;
 import java.util.function.Function;
 
 /** Counts the write transactions of another store. Used by one thread. */

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.LineRecord;
-import io.tidemark.core.Store;
-import io.tidemark.core.Tables;
+import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.state.Store;
+import io.tidemark.core.state.Tables;
 import io.tidemark.encoding.TableEncoding;
 import java.io.IOException;
 import java.nio.ByteBuffer;

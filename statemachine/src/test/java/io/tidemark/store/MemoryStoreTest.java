@@ -1,6 +1,6 @@
 package io.tidemark.store;
 
-import io.tidemark.core.Store;
+import io.tidemark.core.state.Store;
 
 final class MemoryStoreTest extends StoreConformance {
 

@@ -2,18 +2,18 @@ package io.tidemark.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.core.AccessOutcome;
-import io.tidemark.core.CompensationOutcome;
-import io.tidemark.core.Entry;
-import io.tidemark.core.LeaseOutcome;
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.OnceOutcome;
-import io.tidemark.core.Outcome;
 import io.tidemark.core.RandomTraffic;
 import io.tidemark.core.ReplicatedState;
-import io.tidemark.core.Reply;
 import io.tidemark.core.Subtypes;
-import io.tidemark.core.TransactionOutcome;
+import io.tidemark.core.access.AccessOutcome;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.compensation.CompensationOutcome;
+import io.tidemark.core.document.OnceOutcome;
+import io.tidemark.core.lease.LeaseOutcome;
+import io.tidemark.core.transaction.TransactionOutcome;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.encoding.ReplyEncoding;
 import io.tidemark.snapshot.StateHash;

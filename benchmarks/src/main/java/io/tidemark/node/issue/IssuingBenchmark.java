@@ -2,8 +2,8 @@ package io.tidemark.node.issue;
 
 import com.github.f4b6a3.ulid.UlidCreator;
 import com.github.f4b6a3.uuid.UuidCreator;
-import io.tidemark.core.IdRange;
-import io.tidemark.core.PeriodLabel;
+import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.layout.SnowflakeLayout;
 import io.tidemark.layout.SnowflakePreset;
 import io.tidemark.layout.StampCounter;

@@ -1,6 +1,6 @@
 package io.tidemark.tools.bench;
 
-import io.tidemark.core.Sha256;
+import io.tidemark.core.value.Sha256;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -1,6 +1,6 @@
 package io.tidemark.tools.certs;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.NodeUri;
 import io.tidemark.node.config.TlsFiles;
 import io.tidemark.node.tls.CertificateAuthority;

@@ -1,6 +1,6 @@
 package io.tidemark.tools.certs;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.tls.HostNames;
 import java.io.IOException;
 import java.io.PrintWriter;

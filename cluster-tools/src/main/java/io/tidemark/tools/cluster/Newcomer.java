@@ -1,6 +1,6 @@
 package io.tidemark.tools.cluster;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;

@@ -1,6 +1,6 @@
 package io.tidemark.tools.event;
 
-import io.tidemark.core.Sha256;
+import io.tidemark.core.value.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.tidemark.tools.server;
 
-import io.tidemark.core.Fault;
-import io.tidemark.core.FaultHandler;
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.fault.FaultHandler;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

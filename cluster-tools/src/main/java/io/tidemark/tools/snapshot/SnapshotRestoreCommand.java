@@ -1,7 +1,7 @@
 package io.tidemark.tools.snapshot;
 
 import io.tidemark.access.KeyText;
-import io.tidemark.core.RootKey;
+import io.tidemark.core.access.RootKey;
 import io.tidemark.node.access.KeyDraw;
 import io.tidemark.node.config.LoadedConfig;
 import io.tidemark.node.config.NodeConfig;

@@ -10,8 +10,8 @@ import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import io.tidemark.core.EventChain;
-import io.tidemark.core.EventHead;
+import io.tidemark.core.event.EventChain;
+import io.tidemark.core.state.EventHead;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tidemark.core.Fault;
+import io.tidemark.core.fault.Fault;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

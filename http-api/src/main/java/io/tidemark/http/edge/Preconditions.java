@@ -3,7 +3,7 @@ package io.tidemark.http.edge;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpMethod;
 import io.micronaut.http.HttpRequest;
-import io.tidemark.core.Precondition;
+import io.tidemark.core.namespace.Precondition;
 import io.tidemark.node.service.Problem;
 import java.util.List;
 import java.util.NavigableSet;

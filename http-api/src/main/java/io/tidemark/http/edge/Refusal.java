@@ -1,6 +1,6 @@
 package io.tidemark.http.edge;
 
-import io.tidemark.core.FieldFault;
+import io.tidemark.core.value.FieldFault;
 import io.tidemark.http.json.JsonWriting;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.Problem.Effect;

@@ -2,7 +2,7 @@ package io.tidemark.http.edge;
 
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Caller;

@@ -1,9 +1,9 @@
 package io.tidemark.http.edge;
 
 import io.tidemark.access.Role;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.http.json.DurationText;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.json.MalformedJsonException;

@@ -1,9 +1,9 @@
 package io.tidemark.http.generate;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
-import io.tidemark.core.Kind;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.http.edge.Refusal;
 import io.tidemark.http.edge.RefusedException;
 import io.tidemark.http.edge.RequestContexts;

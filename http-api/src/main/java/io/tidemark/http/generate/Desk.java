@@ -6,7 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.FastThreadLocal;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.http.edge.CrossOrigin;
 import io.tidemark.http.edge.Errors;
 import io.tidemark.http.edge.IdempotencyKey;

@@ -1,6 +1,6 @@
 package io.tidemark.http.json;
 
-import io.tidemark.core.FieldFault;
+import io.tidemark.core.value.FieldFault;
 import io.tidemark.http.json.JsonValue.Bool;
 import io.tidemark.http.json.JsonValue.Field;
 import io.tidemark.http.json.JsonValue.Items;

@@ -6,8 +6,8 @@ import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
-import io.tidemark.core.KeyRecord;
-import io.tidemark.core.TokenIssuer;
+import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.node.service.Problem.Code;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.tidemark.http.openapi;
 
-import io.tidemark.core.Kind;
-import io.tidemark.core.TransactionState;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.http.edge.Answers;
 import io.tidemark.http.edge.IdempotencyKey;
 import io.tidemark.http.edge.Requests;

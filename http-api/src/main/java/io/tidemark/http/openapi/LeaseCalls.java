@@ -1,7 +1,7 @@
 package io.tidemark.http.openapi;
 
-import io.tidemark.core.LeaseCommand;
-import io.tidemark.core.PoolRecord;
+import io.tidemark.core.lease.LeaseCommand;
+import io.tidemark.core.lease.PoolRecord;
 import io.tidemark.node.service.Problem.Code;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.tidemark.http.openapi;
 
 import io.micronaut.http.HttpStatus;
-import io.tidemark.core.Kind;
-import io.tidemark.core.NamespaceRule;
-import io.tidemark.core.SequenceMode;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.layout.SnowflakeLayout.FieldOrder;
 import io.tidemark.layout.SnowflakePreset;
 import io.tidemark.layout.UuidRendering;

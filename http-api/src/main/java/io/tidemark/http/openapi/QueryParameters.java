@@ -1,6 +1,6 @@
 package io.tidemark.http.openapi;
 
-import io.tidemark.core.FieldFault;
+import io.tidemark.core.value.FieldFault;
 import io.tidemark.http.edge.QueryCheck;
 import io.tidemark.http.edge.Refusal;
 import io.tidemark.http.edge.RefusedException;

@@ -2,7 +2,7 @@ package io.tidemark.http.openapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.core.Sha256;
+import io.tidemark.core.value.Sha256;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.tidemark.http.openapi;
 
 import io.micronaut.http.HttpStatus;
-import io.tidemark.core.CallAddress;
-import io.tidemark.core.Compensation;
-import io.tidemark.core.OnceCommand.BindRef;
-import io.tidemark.core.TransactionCommand;
-import io.tidemark.core.TransactionRecord;
-import io.tidemark.core.TransactionState;
+import io.tidemark.core.compensation.CallAddress;
+import io.tidemark.core.compensation.Compensation;
+import io.tidemark.core.document.OnceCommand.BindRef;
+import io.tidemark.core.transaction.TransactionCommand;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.node.service.Compensations;
 import io.tidemark.node.service.Compensations.Phase;
 import io.tidemark.node.service.Problem.Code;

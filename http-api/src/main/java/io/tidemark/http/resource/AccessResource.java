@@ -11,7 +11,7 @@ import io.micronaut.http.annotation.Put;
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.KeyId;
 import io.tidemark.access.Permission;
-import io.tidemark.core.NamespaceName;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.edge.Answers;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Exchanges;

@@ -1,7 +1,7 @@
 package io.tidemark.http.resource;
 
-import io.tidemark.core.CallAddress;
-import io.tidemark.core.Compensation;
+import io.tidemark.core.compensation.CallAddress;
+import io.tidemark.core.compensation.Compensation;
 import io.tidemark.http.json.JsonFields;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package io.tidemark.http.resource;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.tidemark.core.Form;
-import io.tidemark.core.NamespaceRule;
-import io.tidemark.core.SnowflakeRule;
+import io.tidemark.core.namespace.Form;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SnowflakeRule;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.layout.SnowflakePreset;
 import java.io.IOException;

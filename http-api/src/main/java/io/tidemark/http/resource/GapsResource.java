@@ -8,7 +8,7 @@ import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
 import io.tidemark.access.Permission;
-import io.tidemark.core.NamespaceName;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.edge.Answers;
 import io.tidemark.http.edge.EdgeProblem;
 import io.tidemark.http.edge.Exchange;

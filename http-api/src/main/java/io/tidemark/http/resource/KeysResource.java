@@ -11,7 +11,7 @@ import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Post;
 import io.tidemark.access.KeyId;
 import io.tidemark.access.Permission;
-import io.tidemark.core.KeyRecord;
+import io.tidemark.core.access.KeyRecord;
 import io.tidemark.http.edge.Answers;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Exchanges;

@@ -1,11 +1,11 @@
 package io.tidemark.http.resource;
 
-import io.tidemark.core.FieldFault;
-import io.tidemark.core.Kind;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.NamespaceRule;
-import io.tidemark.core.SequenceRule;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.FieldFault;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.edge.EdgeProblem;
 import io.tidemark.http.edge.Refusal;
 import io.tidemark.http.edge.RefusedException;

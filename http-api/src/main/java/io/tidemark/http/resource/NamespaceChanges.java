@@ -1,9 +1,9 @@
 package io.tidemark.http.resource;
 
 import io.micronaut.http.HttpHeaders;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.Precondition;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Preconditions;
 import io.tidemark.http.edge.Refusal;

@@ -1,10 +1,10 @@
 package io.tidemark.http.resource;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.NamespaceRule;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.SequenceRule;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.DurationText;
 import io.tidemark.node.service.Namespaces.Change;

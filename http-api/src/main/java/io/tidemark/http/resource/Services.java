@@ -1,8 +1,8 @@
 package io.tidemark.http.resource;
 
 import io.tidemark.access.Permission;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.http.edge.Answers;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Refusal;

@@ -8,7 +8,7 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Post;
 import io.tidemark.access.Permission;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.http.edge.Answers;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Exchanges;

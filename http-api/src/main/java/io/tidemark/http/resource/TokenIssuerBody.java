@@ -1,8 +1,8 @@
 package io.tidemark.http.resource;
 
 import io.tidemark.access.Grants;
-import io.tidemark.core.TenantId;
-import io.tidemark.core.TokenIssuer;
+import io.tidemark.core.access.TokenIssuer;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.http.edge.RefusedException;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.JsonFields;

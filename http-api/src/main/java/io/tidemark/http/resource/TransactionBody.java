@@ -1,11 +1,11 @@
 package io.tidemark.http.resource;
 
-import io.tidemark.core.Compensation;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.OnceCommand;
-import io.tidemark.core.TransactionAttempts;
-import io.tidemark.core.TransactionCommand;
-import io.tidemark.core.TransactionRecord;
+import io.tidemark.core.compensation.Compensation;
+import io.tidemark.core.document.OnceCommand;
+import io.tidemark.core.transaction.TransactionAttempts;
+import io.tidemark.core.transaction.TransactionCommand;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.edge.RefusedException;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.JsonFields;

@@ -1,7 +1,7 @@
 package io.tidemark.http.resource;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.tidemark.core.TransactionAttempts;
+import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.resource.TransactionBody.Moment;
 import io.tidemark.node.service.Transactions.Numbers;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.node.service.Problem;
 import java.io.IOException;
 import java.nio.file.Files;

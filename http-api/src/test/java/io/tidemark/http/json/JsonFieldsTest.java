@@ -2,7 +2,7 @@ package io.tidemark.http.json;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.core.FieldFault;
+import io.tidemark.core.value.FieldFault;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;

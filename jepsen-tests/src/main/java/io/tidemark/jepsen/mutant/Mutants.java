@@ -40,8 +40,9 @@ final class Mutants {
                     """),
                 new Edit(
                     ISSUE + "RangeIssuer.java",
-                    "import io.tidemark.core.Command;",
-                    "import io.tidemark.core.Command;\nimport io.tidemark.core.IdRange;"))),
+                    "import io.tidemark.core.line.LineCommand;",
+                    "import io.tidemark.core.line.LineCommand;\n"
+                        + "import io.tidemark.core.value.IdRange;"))),
         new Mutant(
             "member-counted-twice",
             "monotonic",
@@ -73,7 +74,7 @@ final class Mutants {
             true,
             List.of(
                 new Edit(
-                    CORE + "EntryAnswers.java",
+                    CORE + "state/EntryAnswers.java",
                     "return added.put(key, answer);",
                     "return added.get(key);"))),
         new Mutant(
@@ -95,7 +96,7 @@ final class Mutants {
             false,
             List.of(
                 new Edit(
-                    CORE + "TransactionRules.java",
+                    CORE + "transaction/TransactionRules.java",
                     "if (known.state() == TransactionState.COMMITTED) {\n"
                         + "      return new TransactionOutcome.Stands(known, true);",
                     "if (!known.items().isEmpty()) {\n"
@@ -108,7 +109,7 @@ final class Mutants {
             true,
             List.of(
                 new Edit(
-                    CORE + "LeaseRules.java",
+                    CORE + "lease/LeaseRules.java",
                     "held == null ? nextToken(transition, last)",
                     "last == 0 ? nextToken(transition, last)"))),
         new Mutant(
@@ -119,11 +120,11 @@ final class Mutants {
             true,
             List.of(
                 new Edit(
-                    CORE + "PoolRules.java",
+                    CORE + "lease/PoolRules.java",
                     "if (end <= now && end < freeSince[0]) {",
                     "if (end < freeSince[0]) {"),
                 new Edit(
-                    CORE + "PoolRules.java",
+                    CORE + "lease/PoolRules.java",
                     "fullSecond(Math.max(lastEnd, floor))",
                     "fullSecond(floor)"))),
         new Mutant(
@@ -136,9 +137,9 @@ final class Mutants {
                 new Edit(
                     ISSUE + "RangeIssuer.java",
                     "reserved.range(), reserved.namespaceNumber()",
-                    "new io.tidemark.core.IdRange(reserved.range().first(), reserved.range().end()"
-                        + " + reserved.range().step(), reserved.range().step()),"
-                        + " reserved.namespaceNumber()"))),
+                    "new io.tidemark.core.value.IdRange(reserved.range().first(),"
+                        + " reserved.range().end() + reserved.range().step(),"
+                        + " reserved.range().step()), reserved.namespaceNumber()"))),
         new Mutant(
             "mark-one-short",
             "ranges",
@@ -147,7 +148,7 @@ final class Mutants {
             true,
             List.of(
                 new Edit(
-                    CORE + "LineRules.java",
+                    CORE + "line/LineRules.java",
                     "range.end(),\n            line.reservedTotal() + count,",
                     "range.end() - (count > 1 ? rule.step() : 0),\n"
                         + "            line.reservedTotal() + count,"))),
@@ -198,7 +199,7 @@ final class Mutants {
             false,
             List.of(
                 new Edit(
-                    CORE + "IncarnationRules.java",
+                    CORE + "incarnation/IncarnationRules.java",
                     "IncarnationNumber number = transition.takeIncarnation();",
                     "IncarnationNumber number = known.isEmpty() ? transition.takeIncarnation() :"
                         + " known.getLast();"))),
@@ -228,16 +229,16 @@ final class Mutants {
             false,
             List.of(
                 new Edit(
-                    CORE + "WorkerChoice.java",
+                    CORE + "window/WorkerChoice.java",
                     "return lowestUnused < workerClass.size() ? new WorkerKey(workerClass,"
                         + " lowestUnused) : earliest;",
                     "return new WorkerKey(workerClass, 0);"),
                 new Edit(
-                    CORE + "WorkerChoice.java",
+                    CORE + "window/WorkerChoice.java",
                     "if (sameNode != null) {\n      return sameNode;",
                     "if (sameNode != null) {\n      return new WorkerKey(workerClass, 0);"),
                 new Edit(
-                    CORE + "WindowRules.java",
+                    CORE + "window/WindowRules.java",
                     "Math.max(last.endMillis(), floor),\n            command.windowEndMillis()",
                     "Math.min(last.endMillis(), floor),\n            command.windowEndMillis()"))),
         new Mutant(
@@ -259,7 +260,7 @@ final class Mutants {
             false,
             List.of(
                 new Edit(
-                    CORE + "Restoration.java",
+                    CORE + "restore/Restoration.java",
                     "rule.skip(line.highWaterMark(), valuesMax),",
                     "line.highWaterMark(),"))),
         new Mutant(
@@ -275,7 +276,7 @@ final class Mutants {
                     "if (section.tag() == 2 || section.tag() == 3) {\n      return;\n    }\n"
                         + "    batch.add(section.put(key, record));"),
                 new Edit(
-                    CORE + "LineRules.java",
+                    CORE + "line/LineRules.java",
                     "if (line == null && (begun || RangeHistory.isKept(",
                     "if (line == null && (RangeHistory.isKept("))),
         new Mutant(
@@ -317,7 +318,7 @@ final class Mutants {
                             line.pool()
                                 .add(
                                     new RangeHolding(
-                                        new io.tidemark.core.IdRange(
+                                        new io.tidemark.core.value.IdRange(
                                             Long.parseLong(ends[0]),
                                             Long.parseLong(ends[1]),
                                             rule.step()),

@@ -1,9 +1,9 @@
 package io.tidemark.node.access;
 
 import io.tidemark.access.AccessMode;
-import io.tidemark.core.AccessCommand;
-import io.tidemark.core.AccessOutcome;
-import io.tidemark.core.EventCommand;
+import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.AccessOutcome;
+import io.tidemark.core.event.EventCommand;
 import io.tidemark.node.access.DayAllowance.Share;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfig;

@@ -1,11 +1,11 @@
 package io.tidemark.node.access;
 
 import io.tidemark.access.KeyId;
-import io.tidemark.core.AccessRecord;
-import io.tidemark.core.ClusterSecret;
-import io.tidemark.core.KeyRecord;
-import io.tidemark.core.TenantId;
-import io.tidemark.core.TenantRecord;
+import io.tidemark.core.access.AccessRecord;
+import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.TenantId;
 import org.jspecify.annotations.Nullable;
 
 /**

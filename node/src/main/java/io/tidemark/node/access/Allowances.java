@@ -1,10 +1,10 @@
 package io.tidemark.node.access;
 
 import io.tidemark.access.KeyId;
-import io.tidemark.core.KeyRecord;
-import io.tidemark.core.TenantId;
-import io.tidemark.core.TenantLimits;
-import io.tidemark.core.TenantRecord;
+import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.TenantLimits;
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.DayAllowance.Shares;
 import io.tidemark.node.service.IdAllowance;
 import java.util.Map;

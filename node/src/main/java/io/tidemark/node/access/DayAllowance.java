@@ -1,6 +1,6 @@
 package io.tidemark.node.access;
 
-import io.tidemark.core.TenantRecord;
+import io.tidemark.core.access.TenantRecord;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdAllowance;
 import io.tidemark.node.service.Problem;

@@ -1,11 +1,11 @@
 package io.tidemark.node.access;
 
-import io.tidemark.core.AccessCommand;
-import io.tidemark.core.AccessRecord;
-import io.tidemark.core.FeatureLevel;
-import io.tidemark.core.OneRow;
-import io.tidemark.core.RootKey;
-import io.tidemark.core.View;
+import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.AccessRecord;
+import io.tidemark.core.access.RootKey;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.service.RequestContext;

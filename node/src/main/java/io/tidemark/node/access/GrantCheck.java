@@ -1,10 +1,10 @@
 package io.tidemark.node.access;
 
 import io.tidemark.access.Grants;
-import io.tidemark.core.ClusterRoles;
-import io.tidemark.core.FeatureLevel;
-import io.tidemark.core.Outcome.Rejected;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.access.ClusterRoles;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.Problem;
 import org.jspecify.annotations.Nullable;
 

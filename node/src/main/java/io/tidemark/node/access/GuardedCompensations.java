@@ -1,8 +1,8 @@
 package io.tidemark.node.access;
 
 import io.tidemark.access.Permission;
-import io.tidemark.core.Compensation;
-import io.tidemark.core.NamespaceName;
+import io.tidemark.core.compensation.Compensation;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Compensations;

@@ -1,8 +1,8 @@
 package io.tidemark.node.access;
 
-import io.tidemark.core.IssuerName;
-import io.tidemark.core.TokenCommand;
-import io.tidemark.core.TokenIssuerRecord;
+import io.tidemark.core.access.IssuerName;
+import io.tidemark.core.access.TokenCommand;
+import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.service.RequestContext;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.tidemark.node.access;
 
 import io.tidemark.access.KeyId;
 import io.tidemark.access.KeyText;
-import io.tidemark.core.ClusterSecret;
+import io.tidemark.core.value.ClusterSecret;
 import java.security.SecureRandom;
 
 /** Generates unguessable API keys. */

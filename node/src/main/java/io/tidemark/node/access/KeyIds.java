@@ -1,7 +1,7 @@
 package io.tidemark.node.access;
 
 import io.tidemark.access.KeyId;
-import io.tidemark.core.ClusterSecret;
+import io.tidemark.core.value.ClusterSecret;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

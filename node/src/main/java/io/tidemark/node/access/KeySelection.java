@@ -1,7 +1,7 @@
 package io.tidemark.node.access;
 
-import io.tidemark.core.FeatureLevel;
-import io.tidemark.core.TokenIssuerRecord;
+import io.tidemark.core.access.TokenIssuerRecord;
+import io.tidemark.core.value.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,8 +1,8 @@
 package io.tidemark.node.access;
 
 import io.tidemark.access.KeyId;
-import io.tidemark.core.AccessCommand;
-import io.tidemark.core.KeyRecord;
+import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.KeyRecord;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.service.RequestContext;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.tidemark.node.access;
 
 import io.tidemark.access.Permission;
-import io.tidemark.core.NamespaceName;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.Caller;
 import io.tidemark.node.service.Problem;
 import org.jspecify.annotations.Nullable;

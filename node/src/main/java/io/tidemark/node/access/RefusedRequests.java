@@ -1,9 +1,9 @@
 package io.tidemark.node.access;
 
 import io.tidemark.access.Permission;
-import io.tidemark.core.EventCommand;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.event.EventCommand;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.Caller;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -13,7 +13,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.tidemark.access.KeyId;
 import io.tidemark.access.Principal;
-import io.tidemark.core.KeyRecord;
+import io.tidemark.core.access.KeyRecord;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Date;

@@ -2,12 +2,12 @@ package io.tidemark.node.access;
 
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.KeyId;
-import io.tidemark.core.AccessRecord;
-import io.tidemark.core.ClusterSecret;
-import io.tidemark.core.KeyRecord;
-import io.tidemark.core.OneRow;
-import io.tidemark.core.TenantId;
-import io.tidemark.core.TenantRecord;
+import io.tidemark.core.access.AccessRecord;
+import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.log.StateReader;
 import java.util.List;
 import java.util.Optional;

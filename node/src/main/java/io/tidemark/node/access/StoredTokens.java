@@ -1,9 +1,9 @@
 package io.tidemark.node.access;
 
 import io.tidemark.access.KeyId;
-import io.tidemark.core.SigningKeyRecord;
-import io.tidemark.core.TableId;
-import io.tidemark.core.TokenIssuerRecord;
+import io.tidemark.core.access.SigningKeyRecord;
+import io.tidemark.core.access.TokenIssuerRecord;
+import io.tidemark.core.state.TableId;
 import io.tidemark.node.log.StateReader;
 import java.util.ArrayList;
 import java.util.List;

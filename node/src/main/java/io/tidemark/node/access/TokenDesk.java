@@ -1,11 +1,11 @@
 package io.tidemark.node.access;
 
 import io.tidemark.access.KeyText;
-import io.tidemark.core.ClusterSecret;
-import io.tidemark.core.KeyRecord;
-import io.tidemark.core.SigningKeyRecord;
-import io.tidemark.core.TokenCommand;
-import io.tidemark.core.TokenOutcome;
+import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.SigningKeyRecord;
+import io.tidemark.core.access.TokenCommand;
+import io.tidemark.core.access.TokenOutcome;
+import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.node.log.CallerCommands;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Caller;

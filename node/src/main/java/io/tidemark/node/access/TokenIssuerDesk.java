@@ -1,15 +1,15 @@
 package io.tidemark.node.access;
 
-import io.tidemark.core.ClusterRoles;
-import io.tidemark.core.FeatureLevel;
-import io.tidemark.core.IssuerName;
-import io.tidemark.core.IssuerOverlaps;
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.Outcome.Rejected;
-import io.tidemark.core.TokenCommand;
-import io.tidemark.core.TokenIssuer;
-import io.tidemark.core.TokenIssuerRecord;
-import io.tidemark.core.TokenOutcome;
+import io.tidemark.core.access.ClusterRoles;
+import io.tidemark.core.access.IssuerName;
+import io.tidemark.core.access.IssuerOverlaps;
+import io.tidemark.core.access.TokenCommand;
+import io.tidemark.core.access.TokenIssuer;
+import io.tidemark.core.access.TokenIssuerRecord;
+import io.tidemark.core.access.TokenOutcome;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.log.CallerCommands;
 import io.tidemark.node.service.AccessControl.Changed;
 import io.tidemark.node.service.AccessControl.InForce;

@@ -3,10 +3,10 @@ package io.tidemark.node.access;
 import io.tidemark.access.KeyId;
 import io.tidemark.access.Principal;
 import io.tidemark.access.SecretHash;
-import io.tidemark.core.ClusterSecret;
-import io.tidemark.core.KeyRecord;
-import io.tidemark.core.SigningKeyRecord;
-import io.tidemark.core.TokenIssuerRecord;
+import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.SigningKeyRecord;
+import io.tidemark.core.access.TokenIssuerRecord;
+import io.tidemark.core.value.ClusterSecret;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

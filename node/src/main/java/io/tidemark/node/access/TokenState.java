@@ -1,8 +1,8 @@
 package io.tidemark.node.access;
 
 import io.tidemark.access.KeyId;
-import io.tidemark.core.SigningKeyRecord;
-import io.tidemark.core.TokenIssuerRecord;
+import io.tidemark.core.access.SigningKeyRecord;
+import io.tidemark.core.access.TokenIssuerRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.tidemark.node.backup;
 
-import io.tidemark.core.Restoration;
+import io.tidemark.core.restore.Restoration;
 import io.tidemark.files.PrivateFiles;
 import io.tidemark.node.log.LeaderSight;
 import io.tidemark.node.log.QuorumRead;

@@ -1,6 +1,6 @@
 package io.tidemark.node.backup;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.encrypted.EncryptedBackup;
 import java.io.IOException;

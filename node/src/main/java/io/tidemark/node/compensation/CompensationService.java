@@ -2,9 +2,9 @@ package io.tidemark.node.compensation;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tidemark.core.CompensationRecord;
-import io.tidemark.core.CompensationTurn;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.compensation.CompensationRecord;
+import io.tidemark.core.compensation.CompensationTurn;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.log.CallerCommands;
 import io.tidemark.node.log.LeaderSight;
 import io.tidemark.node.log.QuorumRead;

@@ -1,12 +1,12 @@
 package io.tidemark.node.compensation;
 
-import io.tidemark.core.CompensationCommand;
-import io.tidemark.core.CompensationOutcome;
-import io.tidemark.core.DestinationRecord;
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.View;
-import io.tidemark.core.WebhookSecret;
+import io.tidemark.core.compensation.CompensationCommand;
+import io.tidemark.core.compensation.CompensationOutcome;
+import io.tidemark.core.compensation.DestinationRecord;
+import io.tidemark.core.compensation.WebhookSecret;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.log.CallerCommands;
 import io.tidemark.node.log.LeaderSight;
 import io.tidemark.node.log.QuorumRead;

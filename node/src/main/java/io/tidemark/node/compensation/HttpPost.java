@@ -1,6 +1,6 @@
 package io.tidemark.node.compensation;
 
-import io.tidemark.core.CallAddress;
+import io.tidemark.core.compensation.CallAddress;
 import io.tidemark.node.outbound.RequestFailure;
 import java.io.BufferedInputStream;
 import java.io.IOException;

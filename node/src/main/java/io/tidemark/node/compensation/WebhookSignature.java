@@ -1,6 +1,6 @@
 package io.tidemark.node.compensation;
 
-import io.tidemark.core.WebhookSecret;
+import io.tidemark.core.compensation.WebhookSecret;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Base64;

@@ -1,6 +1,6 @@
 package io.tidemark.node.config;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Optional;

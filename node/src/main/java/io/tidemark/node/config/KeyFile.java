@@ -1,7 +1,7 @@
 package io.tidemark.node.config;
 
 import io.tidemark.access.KeyText;
-import io.tidemark.core.RootKey;
+import io.tidemark.core.access.RootKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;

@@ -1,6 +1,6 @@
 package io.tidemark.node.config;
 
-import io.tidemark.core.WindowCommand;
+import io.tidemark.core.window.WindowCommand;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
 

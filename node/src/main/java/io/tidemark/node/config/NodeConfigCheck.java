@@ -1,7 +1,7 @@
 package io.tidemark.node.config;
 
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.snapshot.encrypted.BackupKey;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

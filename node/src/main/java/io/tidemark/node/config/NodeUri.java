@@ -1,6 +1,6 @@
 package io.tidemark.node.config;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.tidemark.node.config;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;

@@ -1,15 +1,15 @@
 package io.tidemark.node.decode;
 
-import io.tidemark.core.Form;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.Kind;
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.NamespaceRule;
-import io.tidemark.core.PeriodLabel;
-import io.tidemark.core.SnowflakeRule;
-import io.tidemark.core.View;
+import io.tidemark.core.namespace.Form;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SnowflakeRule;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.layout.CopiedText;
 import io.tidemark.layout.DecodedId;
 import io.tidemark.layout.InstanceField;

@@ -1,9 +1,9 @@
 package io.tidemark.node.decode;
 
-import io.tidemark.core.Form;
-import io.tidemark.core.Kind;
-import io.tidemark.core.NamespaceRule;
-import io.tidemark.core.SequenceRule;
+import io.tidemark.core.namespace.Form;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.layout.TypeIdText;
 import io.tidemark.layout.UuidRendering;
 import io.tidemark.node.issue.PeriodCalendar;

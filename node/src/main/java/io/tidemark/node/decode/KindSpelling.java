@@ -1,7 +1,7 @@
 package io.tidemark.node.decode;
 
-import io.tidemark.core.Form;
-import io.tidemark.core.Kind;
+import io.tidemark.core.namespace.Form;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.layout.Bits128;
 import io.tidemark.layout.CopiedText;
 import io.tidemark.layout.DecimalText;

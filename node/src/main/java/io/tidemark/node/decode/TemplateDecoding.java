@@ -1,12 +1,12 @@
 package io.tidemark.node.decode;
 
 import io.tidemark.access.Permission;
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.PeriodLabel;
-import io.tidemark.core.SequenceRule;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.layout.CopiedText;
 import io.tidemark.node.issue.SequencePrinting;
 import io.tidemark.node.service.Caller;

@@ -1,7 +1,7 @@
 package io.tidemark.node.event;
 
-import io.tidemark.core.EventCommand;
-import io.tidemark.core.Outcome;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.event.EventCommand;
 import io.tidemark.node.log.CallerCommands;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Problem;

@@ -1,13 +1,13 @@
 package io.tidemark.node.event;
 
-import io.tidemark.core.EventChain;
-import io.tidemark.core.EventCommand;
-import io.tidemark.core.EventHead;
-import io.tidemark.core.EventOutcome;
-import io.tidemark.core.EventRecord;
-import io.tidemark.core.PersonRecord;
-import io.tidemark.core.TenantRecord;
-import io.tidemark.core.View;
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.event.EventChain;
+import io.tidemark.core.event.EventCommand;
+import io.tidemark.core.event.EventOutcome;
+import io.tidemark.core.event.EventRecord;
+import io.tidemark.core.event.PersonRecord;
+import io.tidemark.core.state.EventHead;
+import io.tidemark.core.state.View;
 import io.tidemark.node.log.CallerCommands;
 import io.tidemark.node.log.LeaderSight;
 import io.tidemark.node.log.QuorumRead;

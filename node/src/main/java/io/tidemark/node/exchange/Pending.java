@@ -1,6 +1,6 @@
 package io.tidemark.node.exchange;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.PendingMember;
 import java.util.Optional;

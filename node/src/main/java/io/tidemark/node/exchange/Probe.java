@@ -1,6 +1,6 @@
 package io.tidemark.node.exchange;
 
-import io.tidemark.core.RootKey;
+import io.tidemark.core.access.RootKey;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;

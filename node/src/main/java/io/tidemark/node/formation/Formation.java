@@ -1,7 +1,7 @@
 package io.tidemark.node.formation;
 
-import io.tidemark.core.NodeName;
-import io.tidemark.core.RootKey;
+import io.tidemark.core.access.RootKey;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.identity.Identity;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.tidemark.node.formation;
 
-import io.tidemark.core.RootKey;
+import io.tidemark.core.access.RootKey;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

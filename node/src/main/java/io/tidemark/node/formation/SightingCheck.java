@@ -1,6 +1,6 @@
 package io.tidemark.node.formation;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.exchange.Probe.Sighting;
 import java.util.Map;
 import java.util.Optional;

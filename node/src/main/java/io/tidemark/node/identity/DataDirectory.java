@@ -1,6 +1,6 @@
 package io.tidemark.node.identity;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.files.PrivateFiles;
 import io.tidemark.node.identity.StartRefusedException.Kind;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.tidemark.node.identity;
 
-import io.tidemark.core.NodeName;
-import io.tidemark.core.RootKey;
+import io.tidemark.core.access.RootKey;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import java.util.Collections;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.tidemark.node.identity;
 
-import io.tidemark.core.Fault;
+import io.tidemark.core.fault.Fault;
 
 /** This node must not start. The attempt has changed nothing on disk or on other nodes. */
 public final class StartRefusedException extends Exception {

@@ -1,6 +1,6 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.LineKey;
+import io.tidemark.core.line.LineKey;
 
 /** Port: the parts of this node's applied state that issuers read. Never blocks. */
 public interface AppliedState {

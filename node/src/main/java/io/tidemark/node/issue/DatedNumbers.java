@@ -1,16 +1,16 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.Command;
-import io.tidemark.core.Kind;
-import io.tidemark.core.LineCommand;
-import io.tidemark.core.LineOutcome;
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.RejectionReason;
-import io.tidemark.core.SequenceMode;
-import io.tidemark.core.SequenceRule;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.DocumentDate;

@@ -1,8 +1,8 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.Kind;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.RequestHash;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.RequestHash;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;

@@ -1,6 +1,6 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.Kind;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdText;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.Form;
-import io.tidemark.core.Kind;
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.NamespaceRule;
-import io.tidemark.core.SequenceRule;
-import io.tidemark.core.SnowflakeRule;
-import io.tidemark.core.WorkerClass;
+import io.tidemark.core.namespace.Form;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SnowflakeRule;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.window.WorkerClass;
 import io.tidemark.layout.SnowflakeLayout;
 import io.tidemark.node.service.Problem;
 import java.util.EnumMap;

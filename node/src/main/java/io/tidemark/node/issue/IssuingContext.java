@@ -1,7 +1,7 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.FaultHandler;
-import io.tidemark.core.IncarnationNumber;
+import io.tidemark.core.fault.FaultHandler;
+import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.layout.InstanceField;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.LeaderSight;

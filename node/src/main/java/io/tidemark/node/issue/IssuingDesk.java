@@ -1,8 +1,8 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.LeaderSight;
 import io.tidemark.node.log.QuorumRead;

@@ -1,6 +1,6 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.Kind;
+import io.tidemark.core.namespace.Kind;
 
 /**
  * Port: the metrics of issuers. Implementations must be thread-safe and fast, because they are on

@@ -1,13 +1,13 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.Kind;
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.NamespaceRule;
-import io.tidemark.core.TenantRecord;
-import io.tidemark.core.View;
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
 import java.util.Optional;
 
 /**

@@ -1,14 +1,14 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.Command;
-import io.tidemark.core.Kind;
-import io.tidemark.core.LineCommand;
-import io.tidemark.core.LineOutcome;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.PeriodLabel;
-import io.tidemark.core.RejectionReason;
-import io.tidemark.core.SequenceRule;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.issue.MonotonicRequests.Asked;
 import io.tidemark.node.issue.MonotonicRequests.Dealt;
 import io.tidemark.node.issue.MonotonicRequests.Group;

@@ -1,8 +1,8 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.IdRange;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Problem;

@@ -1,8 +1,8 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.PeriodLabel;
-import io.tidemark.core.SequenceRule;
-import io.tidemark.core.TimeWindow;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TimeWindow;
 import io.tidemark.period.Period;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.SequenceRule;
-import io.tidemark.core.TimeWindow;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.service.Problem;
 import io.tidemark.period.Period;
 import io.tidemark.period.Recurrence;

@@ -1,7 +1,7 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.PeriodLabel;
-import io.tidemark.core.TimeWindow;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TimeWindow;
 import io.tidemark.period.Period;
 import org.jspecify.annotations.Nullable;
 

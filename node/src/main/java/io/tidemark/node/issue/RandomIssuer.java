@@ -1,7 +1,7 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.Form;
-import io.tidemark.core.Kind;
+import io.tidemark.core.namespace.Form;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.layout.NanoIdText;
 import io.tidemark.layout.Uuid4Layout;
 import io.tidemark.node.service.Answer;

@@ -1,7 +1,7 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.IdRange;
-import io.tidemark.core.PeriodLabel;
+import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.PeriodLabel;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**

@@ -1,6 +1,6 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.IdRange;
+import io.tidemark.core.value.IdRange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

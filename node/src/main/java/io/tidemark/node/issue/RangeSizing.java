@@ -1,6 +1,6 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule;
 
 /**
  * Decides when a node reserves values of a line, and how many.

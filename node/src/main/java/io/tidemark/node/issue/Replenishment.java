@@ -1,7 +1,7 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.Fault;
-import io.tidemark.core.Kind;
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Problem;
 import java.util.concurrent.CompletableFuture;

@@ -1,13 +1,13 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.ClusterSecret;
-import io.tidemark.core.IdRange;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.PeriodLabel;
-import io.tidemark.core.SequenceRule;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.opaque.SequenceKey;
 import io.tidemark.node.service.IdText;
 import io.tidemark.period.Period;

@@ -1,6 +1,6 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.Kind;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.layout.DecimalText;
 import io.tidemark.layout.SnowflakeLayout;
 import io.tidemark.node.service.Answer;

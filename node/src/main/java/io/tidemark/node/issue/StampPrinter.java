@@ -1,7 +1,7 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.Form;
-import io.tidemark.core.Kind;
+import io.tidemark.core.namespace.Form;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.layout.InstanceField;
 import io.tidemark.layout.KsuidLayout;
 import io.tidemark.layout.KsuidText;

@@ -1,8 +1,8 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.Form;
-import io.tidemark.core.Kind;
-import io.tidemark.core.NamespaceRule;
+import io.tidemark.core.namespace.Form;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.layout.StampCounter;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdText;

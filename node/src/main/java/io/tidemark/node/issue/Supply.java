@@ -1,9 +1,9 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.RejectionReason;
-import io.tidemark.core.SequenceRule;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.service.Problem;
 import java.time.Instant;

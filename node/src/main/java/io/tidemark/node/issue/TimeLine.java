@@ -1,8 +1,8 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.Fault;
-import io.tidemark.core.Kind;
-import io.tidemark.core.WindowOwner;
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.window.WindowOwner;
 import io.tidemark.layout.Anatomy;
 import io.tidemark.layout.ObjectIdLayout;
 import io.tidemark.layout.StampCounter;

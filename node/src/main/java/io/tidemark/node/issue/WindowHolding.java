@@ -1,6 +1,6 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.TimeWindow;
+import io.tidemark.core.value.TimeWindow;
 
 /**
  * A granted window that this process stamps in.

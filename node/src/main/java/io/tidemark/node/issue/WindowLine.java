@@ -1,14 +1,14 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.Command;
-import io.tidemark.core.Fault;
-import io.tidemark.core.Kind;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.RejectionReason;
-import io.tidemark.core.TimeWindow;
-import io.tidemark.core.WindowCommand;
-import io.tidemark.core.WindowOutcome;
-import io.tidemark.core.WindowOwner;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.value.TimeWindow;
+import io.tidemark.core.window.WindowCommand;
+import io.tidemark.core.window.WindowOutcome;
+import io.tidemark.core.window.WindowOwner;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;

@@ -1,11 +1,11 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.Kind;
-import io.tidemark.core.WindowCommand;
-import io.tidemark.core.WindowOutcome;
-import io.tidemark.core.WindowOwner;
-import io.tidemark.core.WorkerClass;
-import io.tidemark.core.WorkerKey;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.window.WindowCommand;
+import io.tidemark.core.window.WindowOutcome;
+import io.tidemark.core.window.WindowOwner;
+import io.tidemark.core.window.WorkerClass;
+import io.tidemark.core.window.WorkerKey;
 import io.tidemark.layout.SnowflakeLayout;
 import io.tidemark.layout.StampCounter;
 import io.tidemark.node.log.Proposal;

@@ -1,10 +1,10 @@
 package io.tidemark.node.log;
 
-import io.tidemark.core.Command;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.RejectionReason;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;

@@ -1,7 +1,7 @@
 package io.tidemark.node.log;
 
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.Outcome;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.value.LogPosition;
 
 /** What a proposer may conclude about one command. */
 public sealed interface Proposal {

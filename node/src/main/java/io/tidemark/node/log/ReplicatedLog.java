@@ -1,8 +1,8 @@
 package io.tidemark.node.log;
 
-import io.tidemark.core.Entry;
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NodeName;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.tidemark.node.log;
 
-import io.tidemark.core.View;
+import io.tidemark.core.state.View;
 import java.util.function.Function;
 
 /** Reads the replicated state as applied on this node. Thread-safe. */

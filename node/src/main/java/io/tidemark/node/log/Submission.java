@@ -1,7 +1,7 @@
 package io.tidemark.node.log;
 
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.Reply;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.value.LogPosition;
 import java.util.List;
 
 /** What the submitter of an entry may conclude. */

@@ -1,6 +1,6 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.peer.CertificateTerm;
 import io.tidemark.node.tls.PeerTransport;
 import java.time.Instant;

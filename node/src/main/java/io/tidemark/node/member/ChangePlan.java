@@ -1,8 +1,8 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.FeatureLevel;
-import io.tidemark.core.Membership;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.MemberChange.Verdict;

@@ -1,8 +1,8 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.Entry;
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.encoding.ReplyEncoding;
 import io.tidemark.node.config.HostPort;

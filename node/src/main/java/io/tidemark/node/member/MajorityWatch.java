@@ -1,6 +1,6 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;

@@ -1,7 +1,7 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.Membership;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.exchange.Call;
 import io.tidemark.node.exchange.ChangeMembers;

@@ -1,6 +1,6 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.FaultHandler;
+import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.node.peer.Duty;
 import io.tidemark.replica.AppliedListener;
 import io.tidemark.replica.RaftEvents;

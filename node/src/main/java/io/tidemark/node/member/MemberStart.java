@@ -1,6 +1,6 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.RootKey;
+import io.tidemark.core.access.RootKey;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.KeyFile;
 import io.tidemark.node.config.Move;

@@ -1,10 +1,10 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.Fault;
-import io.tidemark.core.FaultHandler;
-import io.tidemark.core.Membership;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.fault.FaultHandler;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.exchange.Dismiss;
 import io.tidemark.node.identity.DataDirectory;

@@ -1,6 +1,6 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.LogPosition;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.peer.SnapshotTake;
 import io.tidemark.node.peer.SnapshotTake.Verdict;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.NodeName;
-import io.tidemark.core.Restoration;
-import io.tidemark.core.RootKey;
+import io.tidemark.core.access.RootKey;
+import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.exchange.Call;
 import io.tidemark.node.exchange.ExchangeClient;

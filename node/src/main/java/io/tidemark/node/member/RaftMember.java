@@ -1,11 +1,11 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.Entry;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.RootKey;
-import io.tidemark.core.View;
+import io.tidemark.core.access.RootKey;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.HandOver;

@@ -1,7 +1,7 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.exchange.Call;
 import io.tidemark.node.exchange.ExchangeClient;

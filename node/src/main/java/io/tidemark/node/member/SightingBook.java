@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.exchange.Probe.Sighting;
 import io.tidemark.node.identity.DurableFile;
 import java.io.IOException;

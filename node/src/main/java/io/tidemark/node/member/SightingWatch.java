@@ -1,9 +1,9 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.IncarnationRecord;
-import io.tidemark.core.Membership;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.View;
+import io.tidemark.core.incarnation.IncarnationRecord;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.exchange.Probe.Sighting;
 import io.tidemark.node.log.StateReader;
 import java.io.IOException;

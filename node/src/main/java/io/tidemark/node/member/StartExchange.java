@@ -1,7 +1,7 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.NodeName;
-import io.tidemark.core.RootKey;
+import io.tidemark.core.access.RootKey;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.Move;
 import io.tidemark.node.config.NodeConfig;

@@ -1,6 +1,6 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.PeerTlsMode;

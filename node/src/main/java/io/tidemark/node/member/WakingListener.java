@@ -1,9 +1,9 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.Entry;
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.Reply;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.replica.AppliedListener;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.tidemark.node.meter;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import io.tidemark.core.Kind;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.node.issue.IssuingMetrics;
 import java.util.EnumMap;
 import java.util.Locale;

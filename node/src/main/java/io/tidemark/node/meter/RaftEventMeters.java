@@ -2,7 +2,7 @@ package io.tidemark.node.meter;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.replica.RaftEvents;
 import io.tidemark.snapshot.SnapshotSummary;
 import java.io.IOException;

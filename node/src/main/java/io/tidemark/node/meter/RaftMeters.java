@@ -2,11 +2,11 @@ package io.tidemark.node.meter;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tidemark.core.AnswerBatch;
-import io.tidemark.core.AnswerCount;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.TableId;
-import io.tidemark.core.View;
+import io.tidemark.core.state.AnswerBatch;
+import io.tidemark.core.state.AnswerCount;
+import io.tidemark.core.state.TableId;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.encoding.Schema;
 import io.tidemark.encoding.TableEncoding;
 import io.tidemark.node.member.RaftMember;

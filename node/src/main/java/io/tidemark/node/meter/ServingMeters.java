@@ -2,8 +2,8 @@ package io.tidemark.node.meter;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.node.issue.Confirmation;
 import io.tidemark.node.issue.Issuers;
 import io.tidemark.node.issue.PeriodClock;

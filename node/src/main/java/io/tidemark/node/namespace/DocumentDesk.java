@@ -1,15 +1,15 @@
 package io.tidemark.node.namespace;
 
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.OnceCommand;
-import io.tidemark.core.OnceOutcome;
-import io.tidemark.core.PeriodLabel;
-import io.tidemark.core.RefKey;
-import io.tidemark.core.RefRecord;
-import io.tidemark.core.SequenceRule;
-import io.tidemark.core.View;
+import io.tidemark.core.document.OnceCommand;
+import io.tidemark.core.document.OnceOutcome;
+import io.tidemark.core.document.RefKey;
+import io.tidemark.core.document.RefRecord;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.issue.IssuingDesk;
 import io.tidemark.node.issue.OnceNumbers;
 import io.tidemark.node.issue.SequencePrinting;

@@ -1,9 +1,9 @@
 package io.tidemark.node.namespace;
 
-import io.tidemark.core.Form;
-import io.tidemark.core.Kind;
-import io.tidemark.core.NamespaceRule;
-import io.tidemark.core.SnowflakeRule;
+import io.tidemark.core.namespace.Form;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SnowflakeRule;
 import io.tidemark.layout.DecimalText;
 import io.tidemark.layout.KsuidLayout;
 import io.tidemark.layout.KsuidText;

@@ -1,10 +1,10 @@
 package io.tidemark.node.namespace;
 
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.Precondition;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Namespaces.Change;

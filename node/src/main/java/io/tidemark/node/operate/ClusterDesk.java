@@ -1,7 +1,7 @@
 package io.tidemark.node.operate;
 
-import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.access.StoredAccess;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfig;

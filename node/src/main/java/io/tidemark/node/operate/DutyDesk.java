@@ -1,6 +1,6 @@
 package io.tidemark.node.operate;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.peer.Duty;

@@ -1,8 +1,8 @@
 package io.tidemark.node.operate;
 
-import io.tidemark.core.IncarnationCommand;
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.log.CallerCommands;
 import io.tidemark.node.log.LeaderSight;
 import io.tidemark.node.log.ReplicatedLog;

@@ -1,6 +1,6 @@
 package io.tidemark.node.peer;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 
 /** The result of a leadership transfer. */
 public sealed interface LeadershipTransfer {

@@ -1,6 +1,6 @@
 package io.tidemark.node.peer;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package io.tidemark.node.process;
 
-import io.tidemark.core.Entry;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.Submission;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package io.tidemark.node.process;
 
-import io.tidemark.core.IncarnationCommand;
-import io.tidemark.core.RejectionReason;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.Proposer;

@@ -1,11 +1,11 @@
 package io.tidemark.node.process;
 
-import io.tidemark.core.AgeRecord;
-import io.tidemark.core.FeatureLevel;
-import io.tidemark.core.IncarnationCommand;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.TransactionDeadline;
-import io.tidemark.core.View;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.state.AgeRecord;
+import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionDeadline;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.StateReader;

@@ -1,6 +1,6 @@
 package io.tidemark.node.process;
 
-import io.tidemark.core.Store;
+import io.tidemark.core.state.Store;
 import io.tidemark.replica.StoreFactory;
 import io.tidemark.store.LmdbStore;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.tidemark.node.process;
 
-import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.Fault;
-import io.tidemark.core.FaultHandler;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.fault.FaultHandler;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NodeName;
 
 /**
  * The registered incarnation of this process. Halts the process as soon as it applies a later

@@ -1,9 +1,9 @@
 package io.tidemark.node.process;
 
-import io.tidemark.core.ClusterSecret;
-import io.tidemark.core.IncarnationCommand;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.IncarnationOutcome;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.incarnation.IncarnationOutcome;
+import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.service.RequestContext;

@@ -1,7 +1,7 @@
 package io.tidemark.node.process;
 
-import io.tidemark.core.ClockReadings;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.ClockReadings;
+import io.tidemark.core.value.NodeName;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;

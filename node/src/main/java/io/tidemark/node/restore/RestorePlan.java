@@ -1,9 +1,9 @@
 package io.tidemark.node.restore;
 
-import io.tidemark.core.NodeName;
-import io.tidemark.core.Restoration;
-import io.tidemark.core.RootKey;
-import io.tidemark.core.Sha256;
+import io.tidemark.core.access.RootKey;
+import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.Sha256;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.snapshot.SnapshotContent;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package io.tidemark.node.service;
 
 import io.tidemark.access.Permission;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
 import org.jspecify.annotations.Nullable;
 
 /** Authenticates callers and authorizes their requests. Thread-safe. */

@@ -3,8 +3,8 @@ package io.tidemark.node.service;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Principal;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
 import org.jspecify.annotations.Nullable;
 
 /**

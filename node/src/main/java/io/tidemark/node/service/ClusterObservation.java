@@ -1,8 +1,8 @@
 package io.tidemark.node.service;
 
 import io.tidemark.access.AccessMode;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.PendingMember;
 import java.util.List;

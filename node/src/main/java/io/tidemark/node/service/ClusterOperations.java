@@ -1,7 +1,7 @@
 package io.tidemark.node.service;
 
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NodeName;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

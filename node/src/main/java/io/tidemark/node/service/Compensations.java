@@ -1,8 +1,8 @@
 package io.tidemark.node.service;
 
-import io.tidemark.core.Compensation;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.TransactionAttempts;
+import io.tidemark.core.compensation.Compensation;
+import io.tidemark.core.transaction.TransactionAttempts;
+import io.tidemark.core.value.NamespaceName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.tidemark.node.service;
 
-import io.tidemark.core.IdRange;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.Kind;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.TransactionState;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.template.PrintedId;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.tidemark.node.service;
 
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.WebhookSecret;
+import io.tidemark.core.compensation.WebhookSecret;
+import io.tidemark.core.value.NamespaceName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.tidemark.node.service;
 
 import io.tidemark.access.Permission;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.value.TenantId;
 
 /**
  * Decides which tenants' events a caller reads. No scope is narrower than a tenant: a grant that is

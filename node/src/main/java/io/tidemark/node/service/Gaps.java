@@ -1,6 +1,6 @@
 package io.tidemark.node.service;
 
-import io.tidemark.core.NamespaceName;
+import io.tidemark.core.value.NamespaceName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

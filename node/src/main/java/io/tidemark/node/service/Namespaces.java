@@ -1,10 +1,10 @@
 package io.tidemark.node.service;
 
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.NamespaceRule;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.Precondition;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.NodeName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

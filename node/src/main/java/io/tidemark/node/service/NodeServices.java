@@ -1,6 +1,6 @@
 package io.tidemark.node.service;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 
 /** All services that a node offers to its protocols. */
 public interface NodeServices extends IdIssuing, ClusterObservation {

@@ -1,8 +1,8 @@
 package io.tidemark.node.service;
 
-import io.tidemark.core.FieldFault;
-import io.tidemark.core.Outcome;
-import io.tidemark.core.RejectionReason;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.value.FieldFault;
 import java.util.List;
 
 /**

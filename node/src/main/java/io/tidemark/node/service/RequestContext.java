@@ -1,6 +1,6 @@
 package io.tidemark.node.service;
 
-import io.tidemark.core.TenantId;
+import io.tidemark.core.value.TenantId;
 
 /**
  * The caller and the id of a request. Every service call except health checks takes one, and every

@@ -1,6 +1,6 @@
 package io.tidemark.node.service;
 
-import io.tidemark.core.TenantId;
+import io.tidemark.core.value.TenantId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

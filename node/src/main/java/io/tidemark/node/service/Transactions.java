@@ -1,9 +1,9 @@
 package io.tidemark.node.service;
 
-import io.tidemark.core.Compensation;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.TransactionAttempts;
-import io.tidemark.core.TransactionState;
+import io.tidemark.core.compensation.Compensation;
+import io.tidemark.core.transaction.TransactionAttempts;
+import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.NamespaceName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.tidemark.node.transaction;
 
-import io.tidemark.core.FeatureLevel;
-import io.tidemark.core.Outcome.Rejected;
-import io.tidemark.core.TransactionAttempts;
-import io.tidemark.core.TransactionKey;
-import io.tidemark.core.TransactionRecord;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.transaction.TransactionAttempts;
+import io.tidemark.core.transaction.TransactionKey;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.node.log.LeaderSight;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;

@@ -1,7 +1,7 @@
 package io.tidemark.node.transaction;
 
-import io.tidemark.core.RequestHash;
-import io.tidemark.core.TransactionRecord;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.value.RequestHash;
 import io.tidemark.node.issue.RandomBits;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;

@@ -1,16 +1,16 @@
 package io.tidemark.node.transaction;
 
-import io.tidemark.core.AgeRecord;
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.PeriodLabel;
-import io.tidemark.core.PersonRecord;
-import io.tidemark.core.SequenceRule;
-import io.tidemark.core.TenantId;
-import io.tidemark.core.TransactionItem;
-import io.tidemark.core.TransactionRecord;
-import io.tidemark.core.TransactionState;
-import io.tidemark.core.View;
+import io.tidemark.core.event.PersonRecord;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.AgeRecord;
+import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionItem;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.SequencePrinting;
 import io.tidemark.node.service.Transactions.Numbers;
 import io.tidemark.node.service.Transactions.Standing;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.TenantLimits;
-import io.tidemark.core.TenantRecord;
+import io.tidemark.core.access.TenantLimits;
+import io.tidemark.core.access.TenantRecord;
 import io.tidemark.node.access.DayAllowance.Share;
 import io.tidemark.node.log.TestingTicker;
 import io.tidemark.node.service.Answer;

@@ -1,6 +1,6 @@
 package io.tidemark.node.access;
 
-import io.tidemark.core.ClusterRecord;
+import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.node.issue.TestingNode;
 
 /** Puts a test's cluster at a feature level, as before or after an upgrade. */

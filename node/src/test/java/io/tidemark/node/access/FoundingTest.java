@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.KeyText;
-import io.tidemark.core.AccessCommand;
-import io.tidemark.core.AccessRecord;
-import io.tidemark.core.ClusterSecret;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.RootKey;
+import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.AccessRecord;
+import io.tidemark.core.access.RootKey;
+import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.FakeLog.Fate;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.access.KeyId;
 import io.tidemark.access.KeyText;
-import io.tidemark.core.ClusterSecret;
+import io.tidemark.core.value.ClusterSecret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

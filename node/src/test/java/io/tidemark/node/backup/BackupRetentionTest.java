@@ -3,8 +3,8 @@ package io.tidemark.node.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.NodeName;
 import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.store.MemoryStore;
 import java.io.IOException;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.SequenceRule;
-import io.tidemark.core.View;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.BackupSchedule;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.QuorumRead;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.standardwebhooks.Webhook;
 import com.standardwebhooks.exceptions.WebhookVerificationException;
-import io.tidemark.core.WebhookSecret;
+import io.tidemark.core.compensation.WebhookSecret;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;

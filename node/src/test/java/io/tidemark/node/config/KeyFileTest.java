@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.access.KeyId;
 import io.tidemark.access.KeyText;
-import io.tidemark.core.RootKey;
+import io.tidemark.core.access.RootKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;

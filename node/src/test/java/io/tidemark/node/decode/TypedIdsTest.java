@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Form;
-import io.tidemark.core.Kind;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NamespaceRule;
-import io.tidemark.core.SequenceRule;
-import io.tidemark.core.View;
+import io.tidemark.core.namespace.Form;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.layout.UuidRendering;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.StateReader;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.access.KeyId;
 import io.tidemark.access.SecretHash;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.RootKey;
+import io.tidemark.core.access.RootKey;
+import io.tidemark.core.value.NodeName;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

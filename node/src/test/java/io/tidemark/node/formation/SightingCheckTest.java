@@ -3,7 +3,7 @@ package io.tidemark.node.formation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.exchange.Probe.Sighting;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -2,7 +2,7 @@ package io.tidemark.node.identity;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.issue.TestingNode;
 import java.io.IOException;

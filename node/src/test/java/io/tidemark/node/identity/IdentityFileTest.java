@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.access.KeyId;
 import io.tidemark.access.SecretHash;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.RootKey;
+import io.tidemark.core.access.RootKey;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;

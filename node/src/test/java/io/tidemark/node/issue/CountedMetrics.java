@@ -1,6 +1,6 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.Kind;
+import io.tidemark.core.namespace.Kind;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Metrics that a test can read. */

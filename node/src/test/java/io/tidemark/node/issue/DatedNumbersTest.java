@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.LineCommand;
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.SequenceMode;
-import io.tidemark.core.SequenceRule;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.service.Answer;

@@ -2,8 +2,8 @@ package io.tidemark.node.issue;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.core.Kind;
-import io.tidemark.core.NamespaceName;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;

@@ -10,10 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.LineCommand;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.SequenceMode;
-import io.tidemark.core.SequenceRule;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdText;

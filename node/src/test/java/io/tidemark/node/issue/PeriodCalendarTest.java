@@ -3,7 +3,7 @@ package io.tidemark.node.issue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.period.Period;
 import io.tidemark.period.Reset;
 import java.time.Duration;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.SequenceMode;
-import io.tidemark.core.SequenceRule;
-import io.tidemark.core.Tables;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.Tables;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.service.Problem;

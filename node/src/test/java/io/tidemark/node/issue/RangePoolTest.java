@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.IdRange;
-import io.tidemark.core.PeriodLabel;
+import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.PeriodLabel;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

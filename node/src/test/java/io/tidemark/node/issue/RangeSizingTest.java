@@ -2,7 +2,7 @@ package io.tidemark.node.issue;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.core.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule;
 import org.junit.jupiter.api.Test;
 
 final class RangeSizingTest {

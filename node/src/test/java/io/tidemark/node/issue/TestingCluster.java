@@ -1,8 +1,8 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.IncarnationCommand;
-import io.tidemark.core.IncarnationOutcome;
-import io.tidemark.core.Outcome;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;

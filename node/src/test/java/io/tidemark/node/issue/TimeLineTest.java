@@ -11,12 +11,12 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Envelope;
-import io.tidemark.core.Fault;
-import io.tidemark.core.Kind;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.WindowCommand;
-import io.tidemark.core.WindowOwner;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.window.WindowCommand;
+import io.tidemark.core.window.WindowOwner;
 import io.tidemark.layout.Bits128;
 import io.tidemark.layout.UlidLayout;
 import io.tidemark.layout.UlidText;

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.LeaseCommand;
-import io.tidemark.core.LeaseOutcome;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.lease.LeaseCommand;
+import io.tidemark.core.lease.LeaseOutcome;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.CallerCommands;
 import io.tidemark.node.log.QuorumRead;

@@ -1,14 +1,14 @@
 package io.tidemark.node.log;
 
-import io.tidemark.core.Command;
-import io.tidemark.core.Entry;
-import io.tidemark.core.Envelope;
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.Membership;
-import io.tidemark.core.NodeName;
 import io.tidemark.core.ReplicatedState;
-import io.tidemark.core.Reply;
-import io.tidemark.core.Store;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.state.Store;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.store.MemoryStore;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

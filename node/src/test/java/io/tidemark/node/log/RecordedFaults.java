@@ -1,7 +1,7 @@
 package io.tidemark.node.log;
 
-import io.tidemark.core.Fault;
-import io.tidemark.core.FaultHandler;
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.fault.FaultHandler;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 

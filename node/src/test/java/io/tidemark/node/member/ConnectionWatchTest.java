@@ -2,7 +2,7 @@ package io.tidemark.node.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

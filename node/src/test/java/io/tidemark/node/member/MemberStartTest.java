@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.access.KeyText;
-import io.tidemark.core.IncarnationCommand;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.RootKey;
+import io.tidemark.core.access.RootKey;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.access.KeyDraw;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.KeyFile;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.Fault;
-import io.tidemark.core.IncarnationCommand;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.Store;
-import io.tidemark.core.View;
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.Store;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;

@@ -3,9 +3,9 @@ package io.tidemark.node.member;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.tidemark.core.ClusterRecord;
-import io.tidemark.core.Membership;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.IncarnationCommand;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.Move;
 import io.tidemark.node.identity.DataDirectory;

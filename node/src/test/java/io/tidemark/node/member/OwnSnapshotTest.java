@@ -2,7 +2,7 @@ package io.tidemark.node.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.core.LogPosition;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.peer.SnapshotTake;
 import io.tidemark.node.peer.SnapshotTake.Verdict;
 import java.io.IOException;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.IncarnationCommand;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.PeerTlsMode;
 import io.tidemark.node.identity.StartRefusedException;

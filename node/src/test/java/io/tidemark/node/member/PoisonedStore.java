@@ -1,12 +1,12 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.NamespaceKey;
-import io.tidemark.core.NamespaceName;
-import io.tidemark.core.NamespaceRecord;
-import io.tidemark.core.Store;
-import io.tidemark.core.Tables;
-import io.tidemark.core.TenantId;
-import io.tidemark.core.View;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.state.Store;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.store.MemoryStore;
 import java.util.function.Function;
 

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.IncarnationCommand;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.Submission;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.IncarnationCommand;
+import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.replica.RaftSettings;
 import java.io.IOException;
 import java.nio.file.Files;

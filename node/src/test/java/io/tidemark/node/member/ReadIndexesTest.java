@@ -3,7 +3,7 @@ package io.tidemark.node.member;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.exchange.Inquiry;
 import java.util.Set;
 import java.util.SortedMap;

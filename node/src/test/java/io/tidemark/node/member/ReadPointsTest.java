@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.tidemark.core.LogPosition;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.Entry;
-import io.tidemark.core.IncarnationCommand;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.Submission;
 import java.nio.file.Path;

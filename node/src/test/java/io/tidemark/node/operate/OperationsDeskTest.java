@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.LogPosition;
-import io.tidemark.core.NodeName;
-import io.tidemark.core.TenantId;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.CallerCommands;
 import io.tidemark.node.log.FakeLog.Fate;

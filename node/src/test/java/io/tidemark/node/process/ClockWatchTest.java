@@ -5,7 +5,7 @@ import static io.tidemark.node.peer.FakePeers.N2;
 import static io.tidemark.node.peer.FakePeers.N3;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.peer.MemberStatus;
 import java.util.List;

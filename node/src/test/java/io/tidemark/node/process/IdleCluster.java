@@ -1,7 +1,7 @@
 package io.tidemark.node.process;
 
-import io.tidemark.core.NodeName;
-import io.tidemark.core.View;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.Proposer;

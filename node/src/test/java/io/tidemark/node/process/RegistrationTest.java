@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.ClusterSecret;
-import io.tidemark.core.Fault;
-import io.tidemark.core.IncarnationNumber;
-import io.tidemark.core.NodeName;
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.FakeLog.Fate;

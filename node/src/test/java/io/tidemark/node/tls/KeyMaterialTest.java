@@ -2,7 +2,7 @@ package io.tidemark.node.tls;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.core.NodeName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.PeerTls;
 import io.tidemark.node.config.PeerTlsMode;
 import io.tidemark.node.config.TlsFiles;

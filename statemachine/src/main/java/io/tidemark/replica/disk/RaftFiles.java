@@ -1,6 +1,6 @@
 package io.tidemark.replica.disk;
 
-import io.tidemark.core.LogPosition;
+import io.tidemark.core.value.LogPosition;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.tidemark.replica.disk;
 
-import io.tidemark.core.LogPosition;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.snapshot.SnapshotFile;
 import java.io.File;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.tidemark.replica.disk;
 
-import io.tidemark.core.LogPosition;
+import io.tidemark.core.value.LogPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,6 +1,0 @@
-package io.tidemark.core;
-
-/** The key of a table that has one row at most. */
-public enum OneRow {
-  KEY
-}

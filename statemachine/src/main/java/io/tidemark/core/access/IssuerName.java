@@ -1,0 +1,25 @@
+package io.tidemark.core.access;
+
+import io.tidemark.core.value.Names;
+
+/** How a cluster calls somebody whose tokens it trusts. */
+public record IssuerName(String value) implements Comparable<IssuerName> {
+
+  /**
+   * @param value 1 to 63 characters of {@code [a-z0-9._-]}, the first a letter or a digit
+   * @throws IllegalArgumentException otherwise
+   */
+  public IssuerName {
+    Names.require("issuer", value);
+  }
+
+  @Override
+  public int compareTo(IssuerName other) {
+    return value.compareTo(other.value);
+  }
+
+  @Override
+  public String toString() {
+    return value;
+  }
+}

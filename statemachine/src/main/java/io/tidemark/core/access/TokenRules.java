@@ -1,0 +1,165 @@
+package io.tidemark.core.access;
+
+import io.tidemark.access.KeyId;
+import io.tidemark.access.Permission;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.value.FeatureLevel;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Decides whose tokens count. */
+public final class TokenRules {
+
+  private TokenRules() {}
+
+  public static Outcome decide(Transition transition, Envelope envelope, TokenCommand command) {
+    return switch (command) {
+      case TokenCommand.RegisterSigningKey c -> register(transition, envelope, c);
+      case TokenCommand.PutTokenIssuer c -> put(transition, envelope, c);
+      case TokenCommand.DeleteTokenIssuer c -> delete(transition, envelope, c);
+      case TokenCommand.RenewIssuerKeys c -> renew(transition, c);
+    };
+  }
+
+  private static Outcome register(
+      Transition transition, Envelope envelope, TokenCommand.RegisterSigningKey command) {
+    SigningKeyRecord stored = transition.view().table(SigningKeyRecord.TABLE).get(command.id());
+    if (stored != null) {
+      return stored.incarnation().equals(envelope.incarnation())
+              && stored.publicKey().equals(command.publicKey())
+          ? new TokenOutcome.SigningKeyRegistered(stored)
+          : Rejected.of(
+              RejectionReason.BAD_COMMAND, "signing key %s exists already".formatted(command.id()));
+    }
+    if (command.publicKey().length() > SigningKeyRecord.PUBLIC_KEY_LENGTH_MAX) {
+      return Rejected.of(RejectionReason.BAD_COMMAND, "the public key is too long");
+    }
+    removeEnded(transition);
+    if (transition.isNearlyFull(SigningKeyRecord.TABLE)) {
+      return Rejected.of(
+          RejectionReason.LIMIT_REACHED,
+          "too many processes have signed tokens lately; old ones are forgotten after two days");
+    }
+    SigningKeyRecord key =
+        new SigningKeyRecord(
+            command.id(),
+            envelope.incarnation(),
+            command.publicKey(),
+            transition.soonMillis(envelope) + SigningKeyRecord.LIFE_MILLIS);
+    transition.put(SigningKeyRecord.TABLE, key.id(), key);
+    return new TokenOutcome.SigningKeyRegistered(key);
+  }
+
+  private static Outcome put(
+      Transition transition, Envelope envelope, TokenCommand.PutTokenIssuer command) {
+    Rejected denied = AccessRules.denied(transition, envelope, Permission.ROOT);
+    if (denied != null) {
+      return denied;
+    }
+    if (!command.trusted().isValid() || !TokenIssuerRecord.areValid(command.keys())) {
+      return Rejected.of(RejectionReason.BAD_COMMAND, "a field of the issuer is out of bounds");
+    }
+    if (TenantRecord.of(transition.view(), envelope.tenant()) == null) {
+      return AccessRules.unknownTenant(envelope.tenant());
+    }
+    Rejected misplaced =
+        ClusterRoles.refusal(transition, envelope.tenant(), command.trusted().grants());
+    if (misplaced != null) {
+      return misplaced;
+    }
+    if (transition.featureLevel() >= FeatureLevel.REGISTRY) {
+      List<TokenIssuerRecord> all = new ArrayList<>();
+      transition.view().table(TokenIssuerRecord.TABLE).scanAll((name, issuer) -> all.add(issuer));
+      Rejected overlap = IssuerOverlaps.refusal(command.name(), command.trusted(), all);
+      if (overlap != null) {
+        return overlap;
+      }
+    }
+    TokenIssuerRecord stored = transition.view().table(TokenIssuerRecord.TABLE).get(command.name());
+    if (stored == null && transition.isNearlyFull(TokenIssuerRecord.TABLE)) {
+      return Rejected.of(RejectionReason.LIMIT_REACHED, "there is no room for another issuer");
+    }
+    return store(
+        transition,
+        new TokenIssuerRecord(
+            command.name(),
+            envelope.tenant(),
+            command.trusted(),
+            command.keys(),
+            transition.replicatedTimeMillis(),
+            stored == null ? 1 : stored.revision() + 1),
+        stored == null);
+  }
+
+  private static Outcome delete(
+      Transition transition, Envelope envelope, TokenCommand.DeleteTokenIssuer command) {
+    Rejected denied = AccessRules.denied(transition, envelope, Permission.ROOT);
+    if (denied != null) {
+      return denied;
+    }
+    if (transition.view().table(TokenIssuerRecord.TABLE).get(command.name()) == null) {
+      return unknown(command.name());
+    }
+    transition.delete(TokenIssuerRecord.TABLE, command.name());
+    AccessRules.changed(transition);
+    return new TokenOutcome.TokenIssuerDeleted(command.name());
+  }
+
+  /** Several nodes may have fetched the keys; the first one wins. */
+  private static Outcome renew(Transition transition, TokenCommand.RenewIssuerKeys command) {
+    TokenIssuerRecord stored = transition.view().table(TokenIssuerRecord.TABLE).get(command.name());
+    if (stored == null) {
+      return unknown(command.name());
+    }
+    if (!TokenIssuerRecord.areValid(command.keys())) {
+      return Rejected.of(RejectionReason.BAD_COMMAND, "the keys are out of bounds");
+    }
+    long now = transition.replicatedTimeMillis();
+    if (stored.revision() != command.revision()
+        || now - stored.keysMillis() < TokenIssuerRecord.KEYS_PAUSE_MILLIS) {
+      return Rejected.of(
+          RejectionReason.STALE_GENERATION,
+          "the keys of issuer %s were just changed".formatted(command.name()));
+    }
+    return store(
+        transition,
+        new TokenIssuerRecord(
+            stored.name(),
+            stored.tenant(),
+            stored.trusted(),
+            command.keys(),
+            now,
+            stored.revision() + 1),
+        false);
+  }
+
+  private static Outcome store(Transition transition, TokenIssuerRecord issuer, boolean created) {
+    transition.put(TokenIssuerRecord.TABLE, issuer.name(), issuer);
+    AccessRules.changed(transition);
+    return new TokenOutcome.TokenIssuerStored(issuer, created);
+  }
+
+  private static Rejected unknown(IssuerName name) {
+    return Rejected.of(
+        RejectionReason.TOKEN_ISSUER_NOT_FOUND, "issuer %s is not trusted".formatted(name));
+  }
+
+  private static void removeEnded(Transition transition) {
+    List<KeyId> ended = new ArrayList<>();
+    transition
+        .view()
+        .table(SigningKeyRecord.TABLE)
+        .scanAll(
+            (id, key) -> {
+              if (key.endMillis() <= transition.replicatedTimeMillis()) {
+                ended.add(id);
+              }
+              return true;
+            });
+    ended.forEach(id -> transition.delete(SigningKeyRecord.TABLE, id));
+  }
+}

@@ -1,0 +1,321 @@
+package io.tidemark.core.compensation;
+
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.fault.BrokenInvariantException;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.TenantId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which compensation is called when.
+ *
+ * <ol>
+ *   <li>None is called unless its transaction was voided or has expired.
+ *   <li>They are called one after the other, the last one first. None begins before those of later
+ *       steps are done, or a person has dismissed them; one that has failed too often holds up the
+ *       others.
+ *   <li>A call is on record before it is made. If its answer never comes it is made again: a
+ *       receiver may be called twice, but no call is lost.
+ *   <li>A transaction is known as long as one of its compensations is not over, and doesn't begin
+ *       anew before.
+ * </ol>
+ */
+public final class CompensationRules {
+
+  private CompensationRules() {}
+
+  /** Why a transaction can't have these calls as well; null if it can. */
+  public static @Nullable Rejected refusal(
+      Transition transition, TenantId tenant, List<Compensation> calls, int before) {
+    if (before + calls.size() > Compensation.COUNT_MAX) {
+      return Rejected.of(
+          RejectionReason.LIMIT_REACHED,
+          "a transaction has up to %d compensations".formatted(Compensation.COUNT_MAX));
+    }
+    if (!calls.isEmpty() && transition.isNearlyFull(CompensationRecord.TABLE)) {
+      return Rejected.of(
+          RejectionReason.LIMIT_REACHED,
+          "the cluster knows as many compensations as it can; commit or void open transactions, and"
+              + " retry or dismiss dead compensations");
+    }
+    for (Compensation call : calls) {
+      if (!call.isWithinBounds()) {
+        return Rejected.of(
+            RejectionReason.BAD_COMMAND, "a field of the compensation is out of bounds");
+      }
+      if (DestinationRecord.allowing(transition.view(), tenant, call.url()).isEmpty()) {
+        return notAllowed(call);
+      }
+    }
+    return null;
+  }
+
+  private static Rejected notAllowed(Compensation call) {
+    return Rejected.of(
+        RejectionReason.DESTINATION_NOT_ALLOWED,
+        "no destination allows calls to %s; a root key adds one with PUT /v1/destinations/NAME"
+            .formatted(call.url()));
+  }
+
+  /** The calls of a transaction, in the order in which they were registered. */
+  public static List<Compensation> callsOf(View view, TenantId tenant, String saga) {
+    List<Compensation> calls = new ArrayList<>();
+    if (!saga.isEmpty()) {
+      CompensationRecord.scan(
+          view,
+          tenant,
+          saga,
+          (key, compensation) -> {
+            calls.add(compensation.call());
+            return true;
+          });
+    }
+    return calls;
+  }
+
+  /** Whether something is still to come of a transaction's compensations. */
+  public static boolean isUnfinished(Transition transition, TenantId tenant, String saga) {
+    boolean[] unfinished = new boolean[1];
+    if (!saga.isEmpty()) {
+      CompensationRecord.scan(
+          transition.view(),
+          tenant,
+          saga,
+          (key, compensation) -> {
+            unfinished[0] = !compensation.state().isOver();
+            return !unfinished[0];
+          });
+    }
+    return unfinished[0];
+  }
+
+  /** Removes what is on record of a transaction's compensations. */
+  public static void forget(Transition transition, TenantId tenant, String saga) {
+    int count = callsOf(transition.view(), tenant, saga).size();
+    for (int step = 1; step <= count; step++) {
+      transition.delete(CompensationRecord.TABLE, new CompensationKey(tenant, saga, step));
+    }
+  }
+
+  /** Makes it the turn of the next step before that is not over, once no answer can come. */
+  private static void passOn(
+      Transition transition, CompensationKey last, boolean answerToCome, long dueMillis) {
+    for (int step = last.step() - 1; step > 0; step--) {
+      CompensationKey next = last.at(step);
+      CompensationRecord waiting = transition.view().table(CompensationRecord.TABLE).get(next);
+      if (waiting != null && waiting.state() == CompensationState.WAITING) {
+        store(
+            transition,
+            next,
+            waiting,
+            waiting.due(answerToCome, dueMillis, transition.replicatedTimeMillis()));
+        return;
+      }
+    }
+  }
+
+  public static Outcome begin(
+      Transition transition, Envelope envelope, CompensationCommand.BeginCall command) {
+    CompensationKey key = new CompensationKey(envelope.tenant(), command.saga(), command.step());
+    CompensationRecord known = transition.view().table(CompensationRecord.TABLE).get(key);
+    long now = transition.recordedMillis(envelope);
+    if (known == null) {
+      return unknown(key);
+    }
+    if (known.state() != CompensationState.PENDING
+        || known.attempts() + 1 != command.attempt()
+        || known.dueMillis() > transition.soonMillis(envelope)) {
+      return Rejected.of(
+          RejectionReason.STALE_GENERATION,
+          "call %d of compensation %s is not to be made now".formatted(command.attempt(), key));
+    }
+    // Whether a destination still allows it is seen when it is made, by whoever needs the secret.
+    // If none does, that is a failure like others, so that there is time to mend it.
+    CompensationRecord next =
+        known.isWornOut()
+            ? dead(known, known.status(), "the last call was not answered", now)
+            : known.called(now);
+    return stands(transition, key, known, next);
+  }
+
+  private static CompensationRecord dead(
+      CompensationRecord known, int status, String detail, long nowMillis) {
+    return known.ended(CompensationState.DEAD, status, detail, nowMillis, known.by());
+  }
+
+  public static Outcome end(
+      Transition transition, Envelope envelope, CompensationCommand.EndCall command) {
+    CompensationKey key = new CompensationKey(envelope.tenant(), command.saga(), command.step());
+    CompensationRecord known = transition.view().table(CompensationRecord.TABLE).get(key);
+    if (known == null) {
+      return unknown(key);
+    }
+    if (command.detail().length() > CompensationRecord.DETAIL_LENGTH_MAX) {
+      return Rejected.of(RejectionReason.BAD_COMMAND, "the detail is too long");
+    }
+    boolean done = command.status() >= 200 && command.status() < 300;
+    boolean latest = known.underway() && known.attempts() == command.attempt();
+    if (known.state().isOver() || command.attempt() > known.attempts() || !(done || latest)) {
+      return new CompensationOutcome.Stands(key, known, true);
+    }
+    long now = transition.recordedMillis(envelope);
+    if (done) {
+      CompensationRecord next =
+          known.ended(CompensationState.DONE, command.status(), "", now, known.by());
+      Outcome outcome = stands(transition, key, known, next);
+      // An earlier call may have done it while a later one is still on its way.
+      boolean another = known.underway() && !latest;
+      passOn(transition, key, another, another ? known.dueMillis() : now);
+      return outcome;
+    }
+    return stands(
+        transition,
+        key,
+        known,
+        known.isWornOut()
+            ? dead(known, command.status(), command.detail(), now)
+            : known.failed(
+                command.status(),
+                command.detail(),
+                transition.soonMillis(envelope)
+                    + known.pauseMillis(key, command.retryAfterMillis(), transition.featureLevel()),
+                now));
+  }
+
+  public static Outcome retry(
+      Transition transition, Envelope envelope, CompensationCommand.Retry command) {
+    CompensationKey key = new CompensationKey(envelope.tenant(), command.saga(), command.step());
+    CompensationRecord known = transition.view().table(CompensationRecord.TABLE).get(key);
+    if (known == null) {
+      return unknown(key);
+    }
+    long now = transition.recordedMillis(envelope);
+    return switch (known.state()) {
+      case DONE -> new CompensationOutcome.Stands(key, known, true);
+      case DEAD -> stands(transition, key, known, known.forgiven(now, now, envelope.principal()));
+      case PENDING ->
+          known.underway() || known.dueMillis() <= now
+              ? new CompensationOutcome.Stands(key, known, true)
+              : stands(transition, key, known, known.forgiven(now, now, envelope.principal()));
+      case WAITING, DISMISSED -> conflict(key, known);
+    };
+  }
+
+  /**
+   * Dismisses a compensation.
+   *
+   * @param isUndecided whether the transaction with this id can still be committed; expires it
+   *     first if it is due
+   */
+  public static Outcome dismiss(
+      Transition transition,
+      Envelope envelope,
+      CompensationCommand.Dismiss command,
+      Predicate<String> isUndecided) {
+    CompensationKey key = new CompensationKey(envelope.tenant(), command.saga(), command.step());
+    CompensationRecord stored = transition.view().table(CompensationRecord.TABLE).get(key);
+    if (stored == null) {
+      return unknown(key);
+    }
+    boolean undecided = isUndecided.test(stored.transaction());
+    CompensationRecord known = stored(transition, key); // Its turn may have come just now.
+    if (command.reason().length() > CompensationRecord.DETAIL_LENGTH_MAX) {
+      return Rejected.of(RejectionReason.BAD_COMMAND, "the reason is too long");
+    }
+    if (known.state() == CompensationState.DISMISSED) {
+      return new CompensationOutcome.Stands(key, known, true);
+    }
+    if (known.state() == CompensationState.DONE
+        || (known.state() == CompensationState.WAITING && undecided)) {
+      return conflict(key, known);
+    }
+    long now = transition.recordedMillis(envelope);
+    Outcome outcome =
+        stands(
+            transition,
+            key,
+            known,
+            known.ended(
+                CompensationState.DISMISSED,
+                known.status(),
+                command.reason(),
+                now,
+                envelope.principal()));
+    if (known.state() != CompensationState.WAITING) {
+      passOn(transition, key, known.underway(), known.underway() ? known.dueMillis() : now);
+    }
+    return outcome;
+  }
+
+  private static Outcome stands(
+      Transition transition,
+      CompensationKey key,
+      CompensationRecord known,
+      CompensationRecord next) {
+    store(transition, key, known, next);
+    return new CompensationOutcome.Stands(key, next, false);
+  }
+
+  /** Keeps both indexes true. */
+  private static void store(
+      Transition transition,
+      CompensationKey key,
+      CompensationRecord known,
+      CompensationRecord next) {
+    if (known.state() == CompensationState.PENDING) {
+      transition.delete(
+          CompensationTurn.TABLE, new CompensationTurn(known.dueMillis(), key), OneRow.KEY);
+    } else if (known.state() == CompensationState.DEAD) {
+      transition.delete(CompensationRecord.DEAD, key, OneRow.KEY);
+    }
+    transition.put(CompensationRecord.TABLE, key, next);
+    if (next.state() == CompensationState.PENDING) {
+      transition.put(
+          CompensationTurn.TABLE, new CompensationTurn(next.dueMillis(), key), OneRow.KEY);
+    } else if (next.state() == CompensationState.DEAD) {
+      transition.put(CompensationRecord.DEAD, key, OneRow.KEY);
+    }
+  }
+
+  public static CompensationRecord stored(Transition transition, CompensationKey key) {
+    CompensationRecord stored = transition.view().table(CompensationRecord.TABLE).get(key);
+    if (stored == null) {
+      throw new BrokenInvariantException("compensation %s is missing".formatted(key));
+    }
+    return stored;
+  }
+
+  private static Rejected unknown(CompensationKey key) {
+    return Rejected.of(
+        RejectionReason.COMPENSATION_NOT_FOUND,
+        "compensation %s does not exist".formatted(key.id()));
+  }
+
+  private static Rejected conflict(CompensationKey key, CompensationRecord known) {
+    return Rejected.of(
+        RejectionReason.COMPENSATION_CONFLICT,
+        "compensation %s is %s; it %s"
+            .formatted(
+                key.id(),
+                known.state().name().toLowerCase(Locale.ROOT),
+                known.state() == CompensationState.WAITING
+                    ? "is called once transaction %s was voided or has expired, and later steps are undone"
+                        .formatted(known.transaction())
+                    : "stays so"));
+  }
+
+  /** Makes the last step of a saga due now. */
+  public static void start(Transition transition, TenantId tenant, String saga) {
+    CompensationKey behind = new CompensationKey(tenant, saga, Compensation.COUNT_MAX + 1);
+    passOn(transition, behind, false, Math.max(1, transition.replicatedTimeMillis()));
+  }
+}

@@ -1,0 +1,27 @@
+package io.tidemark.core.compensation;
+
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.state.TableId;
+import io.tidemark.core.value.FeatureLevel;
+import java.util.Comparator;
+
+/**
+ * Which compensation is to be called next, in the order of time: the key of an index that has those
+ * whose turn it is.
+ */
+public record CompensationTurn(long dueMillis, CompensationKey compensation)
+    implements Comparable<CompensationTurn> {
+
+  /** Where the index is stored. */
+  public static final TableId<CompensationTurn, OneRow> TABLE =
+      new TableId<>("compensation_turns", 35, FeatureLevel.ACCESS, CompensationRecord.ROWS_MAX);
+
+  private static final Comparator<CompensationTurn> ORDER =
+      Comparator.comparingLong(CompensationTurn::dueMillis)
+          .thenComparing(CompensationTurn::compensation);
+
+  @Override
+  public int compareTo(CompensationTurn other) {
+    return ORDER.compare(this, other);
+  }
+}

@@ -1,0 +1,216 @@
+package io.tidemark.core.document;
+
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.line.LineRules;
+import io.tidemark.core.line.RangeKey;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRules;
+import io.tidemark.core.state.AnswerBatch;
+import io.tidemark.core.state.AnswerKey;
+import io.tidemark.core.state.AnswerRecord;
+import io.tidemark.core.state.EntryAnswers;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what is done once for a request that may be made again and again, through whichever node.
+ *
+ * <ol>
+ *   <li>The request is looked up and done in one command, so that a repetition is simply later in
+ *       the log: there is nothing to wait for and no lock.
+ *   <li>Only what took effect is remembered. A refusal changed nothing, and is decided anew.
+ *   <li>What is remembered is forgotten by {@linkplain Transition#servedMillis served time}, a few
+ *       at a time by later entries, and never early: without room, new requests are refused. Where
+ *       there are several tenants, none gets more who has as many as are left for all.
+ *   <li>The number of a document is never forgotten. Its name may be, but for the hash by which it
+ *       is found.
+ * </ol>
+ */
+public final class OnceRules {
+
+  /** How many answers one command forgets at least, so that more leave than come. */
+  private static final int FORGOTTEN_MIN = 3;
+
+  /** How many are forgotten when a node reports its clock, so that none stay if nobody asks. */
+  public static final int FORGOTTEN_BY_CLOCK_MIN = 1_000;
+
+  private OnceRules() {}
+
+  public static Outcome decide(Transition transition, Envelope envelope, OnceCommand command) {
+    return switch (command) {
+      case OnceCommand.Once c -> once(transition, envelope, c);
+      case OnceCommand.KeepIds c -> keep(transition, envelope, c);
+      case OnceCommand.BindRef c -> bind(transition, envelope, c);
+      case OnceCommand.EraseRef c -> erase(transition, envelope, c);
+    };
+  }
+
+  private static Outcome once(Transition transition, Envelope envelope, OnceCommand.Once command) {
+    long now = transition.servedMillis();
+    AnswerKey key = new AnswerKey(envelope.tenant(), command.request());
+    EntryAnswers answers = transition.answers();
+    AnswerRecord known = answers.get(key);
+    if (known != null && known.endMillis() > now) {
+      return known.asked().equals(command.asked())
+          ? new OnceOutcome.Answered(known, true, known.endMillis() - now)
+          : Rejected.of(
+              RejectionReason.KEY_REUSED,
+              "this Idempotency-Key was used for another request; give each request its own");
+    }
+    answers.forget(FORGOTTEN_MIN);
+    Rejected full =
+        refusal(
+            transition.view(),
+            envelope.tenant(),
+            answers.size(),
+            answers.sizeOf(envelope.tenant()));
+    if (full != null) {
+      return full;
+    }
+    Outcome outcome = done(transition, envelope, command.command());
+    if (outcome instanceof Rejected) {
+      return outcome;
+    }
+    AnswerRecord answer = transition.remember(key, command.asked(), outcome);
+    return new OnceOutcome.Answered(answer, false, answer.endMillis() - now);
+  }
+
+  /**
+   * Why no further request of a tenant can be remembered; null if one can.
+   *
+   * @param size how many there are of all tenants
+   * @param own how many there are of this one
+   */
+  static @Nullable Rejected refusal(View view, TenantId tenant, long size, long own) {
+    long left = AnswerBatch.TABLE.rowsForPeopleMax() - size;
+    if (left <= 0) {
+      return Rejected.of(
+          RejectionReason.LIMIT_REACHED,
+          "the cluster remembers as many requests as it can; the oldest are forgotten after a day");
+    }
+    if (own >= left && TenantRecord.areSeveral(view)) {
+      return Rejected.of(
+          RejectionReason.LIMIT_REACHED,
+          "tenant %s has made as many requests with keys as are left for all tenants; they are forgotten after a day"
+              .formatted(tenant));
+    }
+    return null;
+  }
+
+  private static Outcome done(Transition transition, Envelope envelope, Command command) {
+    return switch (command) {
+      case LineCommand.ReserveRange c -> LineRules.reserveForOne(transition, envelope, c);
+      case LineCommand.RaiseHighWaterMark c -> LineRules.raise(transition, envelope, c);
+      case OnceCommand.KeepIds c -> keep(transition, envelope, c);
+      default ->
+          Rejected.of(RejectionReason.BAD_COMMAND, "such a command can't be done for a request");
+    };
+  }
+
+  private static Outcome keep(
+      Transition transition, Envelope envelope, OnceCommand.KeepIds command) {
+    if (command.ids().isEmpty() || command.ids().size() > OnceCommand.KeepIds.IDS_MAX) {
+      return Rejected.of(
+          RejectionReason.BAD_COMMAND,
+          "%d IDs are not within 1..%d"
+              .formatted(command.ids().size(), OnceCommand.KeepIds.IDS_MAX));
+    }
+    NamespaceName name = command.namespace();
+    if (name != null) {
+      NamespaceRecord namespace = NamespaceRules.live(transition, envelope.tenant(), name);
+      if (namespace == null) {
+        return NamespaceRules.notFound(name);
+      }
+      if (namespace.generation() != command.generation()) {
+        return Rejected.of(
+            RejectionReason.STALE_GENERATION,
+            "namespace %s is at generation %d, not %d"
+                .formatted(name, namespace.generation(), command.generation()));
+      }
+    }
+    return new OnceOutcome.IdsKept(command.ids());
+  }
+
+  private static Outcome bind(
+      Transition transition, Envelope envelope, OnceCommand.BindRef command) {
+    LineCommand.ReserveRange reservation = command.reservation();
+    NamespaceRecord namespace =
+        NamespaceRules.live(transition, envelope.tenant(), reservation.namespace());
+    if (namespace == null) {
+      return NamespaceRules.notFound(reservation.namespace());
+    }
+    RefKey key = RefKey.of(namespace, command.ref());
+    RefRecord known = transition.view().table(RefRecord.TABLE).get(key);
+    if (known != null) {
+      return new OnceOutcome.RefBound(namespace.number(), known, true);
+    }
+    if (command.ref().isEmpty()
+        || command.ref().length() > OnceCommand.BindRef.REF_LENGTH_MAX
+        || reservation.countMin() != 1
+        || reservation.countWanted() != 1) {
+      return Rejected.of(
+          RejectionReason.BAD_COMMAND,
+          "a document has one number, and a name of 1..255 characters");
+    }
+    if (transition.isNearlyFull(RefRecord.TABLE)) {
+      return Rejected.of(
+          RejectionReason.LIMIT_REACHED, "the cluster knows as many documents as it can");
+    }
+    Outcome outcome = LineRules.reserveForOne(transition, envelope, reservation);
+    if (!(outcome instanceof LineOutcome.RangeReserved reserved)) {
+      return outcome;
+    }
+    RefRecord bound =
+        new RefRecord(
+            command.ref(),
+            reserved.label(),
+            reserved.period(),
+            reserved.range().first(),
+            transition.replicatedTimeMillis(),
+            transition.cluster().epoch());
+    transition.put(RefRecord.TABLE, key, bound);
+    transition.put(RefOfValue.TABLE, valueKey(namespace, bound), new RefOfValue(key.ref()));
+    return new OnceOutcome.RefBound(namespace.number(), bound, false);
+  }
+
+  /** Also of a namespace that was deleted: its documents keep their numbers. */
+  private static Outcome erase(
+      Transition transition, Envelope envelope, OnceCommand.EraseRef command) {
+    NamespaceRecord namespace =
+        transition
+            .view()
+            .table(NamespaceRecord.TABLE)
+            .get(new NamespaceKey(envelope.tenant(), command.namespace()));
+    if (namespace == null) {
+      return NamespaceRules.notFound(command.namespace());
+    }
+    RefKey key = new RefKey(namespace.tenant(), namespace.number(), command.ref());
+    RefRecord known = transition.view().table(RefRecord.TABLE).get(key);
+    if (known == null) {
+      return Rejected.of(RejectionReason.BAD_COMMAND, "no document of that name has a number");
+    }
+    boolean erased = known.ref().isEmpty();
+    RefRecord nameless = known.withoutName();
+    if (!erased) {
+      transition.put(RefRecord.TABLE, key, nameless);
+    }
+    return new OnceOutcome.RefBound(namespace.number(), nameless, erased);
+  }
+
+  private static RangeKey valueKey(NamespaceRecord namespace, RefRecord ref) {
+    return new RangeKey(
+        new LineKey(namespace.tenant(), namespace.number(), ref.label()), ref.value());
+  }
+}

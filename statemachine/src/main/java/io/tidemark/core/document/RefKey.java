@@ -1,0 +1,35 @@
+package io.tidemark.core.document;
+
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.value.RequestHash;
+import io.tidemark.core.value.TenantId;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Key of a document's number: tenant, the namespace's never-reused number, and the hash of what the
+ * caller calls the document, which can be any text.
+ */
+public record RefKey(TenantId tenant, long namespaceNumber, RequestHash ref)
+    implements Comparable<RefKey> {
+
+  private static final Comparator<RefKey> ORDER =
+      Comparator.comparing(RefKey::tenant)
+          .thenComparingLong(RefKey::namespaceNumber)
+          .thenComparing(RefKey::ref);
+
+  /** The key of a document. */
+  public static RefKey of(NamespaceRecord namespace, String ref) {
+    return new RefKey(namespace.tenant(), namespace.number(), hashOf(ref));
+  }
+
+  /** What stands for a document's name. */
+  public static RequestHash hashOf(String ref) {
+    return RequestHash.of(List.of(ref));
+  }
+
+  @Override
+  public int compareTo(RefKey other) {
+    return ORDER.compare(this, other);
+  }
+}

@@ -1,0 +1,130 @@
+package io.tidemark.core.event;
+
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.event.EventChain.Actor;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.TenantId;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Decides what is told of commands that were carried out: what people and programs change, and not
+ * what nodes do for their own sake, such as reporting clocks. Names of actions and facts never
+ * change, and only codes, names and numbers are told: what people write may have to be erased.
+ */
+public final class EventRules {
+
+  /** Who does what nobody asked for. */
+  private static final String CLUSTER = "cluster";
+
+  private EventRules() {}
+
+  /** Tells what a node has seen. */
+  public static Outcome decide(Transition transition, Envelope envelope, EventCommand command) {
+    Actor actor = actor(transition, envelope);
+    switch (command) {
+      case EventCommand.TellBackup ignored ->
+          EventChain.add(
+              transition, actor, "backup.taken", transition.cluster().clusterId(), node(envelope));
+      case EventCommand.TellRefusals c
+          when c.refusals().size() > EventCommand.TellRefusals.SORTS_MAX -> {
+        return Rejected.of(RejectionReason.BAD_COMMAND, "too many refusals at once");
+      }
+      case EventCommand.ErasePerson c -> {
+        if (!PersonRecord.isName(c.name())
+            || transition.view().table(PersonRecord.TABLE).get(c.name()) == null) {
+          return Rejected.of(
+              RejectionReason.PERSON_NOT_FOUND, "nobody is known as '%s'".formatted(c.name()));
+        }
+        transition.delete(PersonRecord.TABLE, c.name());
+        EventChain.add(transition, actor, "person.erased", c.name(), new EventText());
+      }
+      case EventCommand.TellRefusals c ->
+          c.refusals().forEach(refusal -> refused(transition, envelope, actor, refusal));
+    }
+    return new EventOutcome.Told();
+  }
+
+  private static void refused(
+      Transition transition, Envelope envelope, Actor actor, EventCommand.Refusal refusal) {
+    String who = refusal.principal().isEmpty() ? "anonymous" : refusal.principal();
+    EventChain.add(
+        transition,
+        new Actor(refusal.tenant(), PersonRecord.nameOf(transition, who), "", actor.clockMillis()),
+        "access.refused",
+        refusal.namespace(),
+        "refused",
+        node(envelope).put("permission", refusal.permission()).put("count", refusal.count()));
+  }
+
+  private static EventText node(Envelope envelope) {
+    return new EventText().put("node", envelope.proposer().value());
+  }
+
+  /** Records the start of a process that registered before the cluster kept events. */
+  public static void startedEarlier(
+      Transition transition, NodeName node, IncarnationNumber number) {
+    Actor actor =
+        new Actor(TenantId.DEFAULT, "node:" + node, "", transition.replicatedTimeMillis());
+    started(transition, actor, node, number);
+  }
+
+  public static void started(
+      Transition transition, Actor actor, NodeName node, IncarnationNumber number) {
+    EventChain.add(
+        transition,
+        actor,
+        "node.started",
+        node.value(),
+        new EventText().put("incarnation", number.value()));
+  }
+
+  /** Tells who belongs to the cluster from now on. */
+  public static void members(Transition transition, Membership members) {
+    EventText facts =
+        new EventText().putIfAny("listeners", joined(members.listeners().stream().toList()));
+    EventChain.add(
+        transition,
+        ofCluster(transition, TenantId.DEFAULT),
+        "members.changed",
+        joined(members.voters().stream().toList()),
+        facts);
+  }
+
+  /** Tells that the cluster goes on from a backup of another one, whose events stand before. */
+  public static void restored(Transition transition, ClusterRecord backup, long millis) {
+    EventText facts =
+        new EventText().put("from", backup.clusterId()).put("epoch", transition.cluster().epoch());
+    EventChain.add(
+        transition,
+        new Actor(TenantId.DEFAULT, CLUSTER, "", millis),
+        "cluster.restored",
+        transition.cluster().clusterId(),
+        facts);
+  }
+
+  private static String joined(List<NodeName> nodes) {
+    return nodes.stream().map(NodeName::value).collect(Collectors.joining(","));
+  }
+
+  /** Commands without a request are the node's own. */
+  public static Actor actor(Transition transition, Envelope envelope) {
+    String principal =
+        !envelope.principal().isEmpty()
+            ? envelope.principal()
+            : envelope.requestId().isEmpty() ? "node:" + envelope.proposer() : "anonymous";
+    return new Actor(
+        envelope.tenant(), principal, envelope.requestId(), transition.recordedMillis(envelope));
+  }
+
+  public static Actor ofCluster(Transition transition, TenantId tenant) {
+    return new Actor(tenant, CLUSTER, "", transition.replicatedTimeMillis());
+  }
+}

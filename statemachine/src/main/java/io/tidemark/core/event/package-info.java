@@ -1,0 +1,5 @@
+/** The hash-chained audit log. */
+@NullMarked
+package io.tidemark.core.event;
+
+import org.jspecify.annotations.NullMarked;

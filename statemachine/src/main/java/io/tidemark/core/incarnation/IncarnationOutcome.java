@@ -1,0 +1,15 @@
+package io.tidemark.core.incarnation;
+
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.value.IncarnationNumber;
+
+/** The result of a successful {@link IncarnationCommand}. */
+public sealed interface IncarnationOutcome extends Outcome {
+
+  /** The process is the node's current incarnation. */
+  record IncarnationRegistered(IncarnationNumber number, long epoch)
+      implements IncarnationOutcome {}
+
+  /** The clock was taken note of. */
+  record ClockReported() implements IncarnationOutcome {}
+}

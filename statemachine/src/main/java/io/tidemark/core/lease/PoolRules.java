@@ -1,0 +1,190 @@
+package io.tidemark.core.lease;
+
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.event.EventChain;
+import io.tidemark.core.event.EventRules;
+import io.tidemark.core.event.EventText;
+import io.tidemark.core.state.EpochFloor;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.value.FieldFault;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.TimeWindow;
+import io.tidemark.core.window.WindowCommand;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which worker number a generator outside the cluster has, and what it may stamp by it.
+ *
+ * <ol>
+ *   <li>No two holders of a number may stamp the same time, whatever their clocks say: a window
+ *       begins where the last one ended, or later, and at a full second, so that they don't share a
+ *       tick either.
+ *   <li>A window ends a minute after replicated time at most, and after a restore none begins
+ *       before the {@link EpochFloor}.
+ * </ol>
+ */
+final class PoolRules {
+
+  private PoolRules() {}
+
+  /** A number, and who had it last. */
+  private record Found(PoolNumberKey key, @Nullable PoolNumberRecord last) {}
+
+  static Outcome claim(Transition transition, Envelope envelope, LeaseCommand.ClaimNumber command) {
+    Rejected refusal = LeaseRules.refusal(transition, command.holder(), command.ttlMillis());
+    if (refusal != null) {
+      return refusal;
+    }
+    if (command.bits() < 1 || command.bits() > PoolRecord.BITS_MAX) {
+      return invalid("%d is not within 1..%d".formatted(command.bits(), PoolRecord.BITS_MAX));
+    }
+    NamespaceKey key = new NamespaceKey(envelope.tenant(), command.pool());
+    PoolRecord pool = transition.view().table(PoolRecord.TABLE).get(key);
+    if (pool != null && pool.bits() != command.bits()) {
+      if (!forgetNumbers(transition, key)) {
+        return invalid(
+            "the numbers of pool %s have %d, as long as one is in use"
+                .formatted(command.pool(), pool.bits()));
+      }
+      pool = null;
+    }
+    if (pool == null && transition.isNearlyFull(PoolRecord.TABLE)) {
+      return Rejected.of(
+          RejectionReason.LIMIT_REACHED, "the cluster knows as many pools as it can");
+    }
+    PoolRecord known = pool == null ? new PoolRecord(command.bits(), 0) : pool;
+    Found found = find(transition, key, known, command.holder());
+    if (found != null && found.last() == null && transition.isNearlyFull(PoolNumberRecord.TABLE)) {
+      return Rejected.of(
+          RejectionReason.LIMIT_REACHED, "the cluster knows as many worker numbers as it can");
+    }
+    if (found == null) {
+      return Rejected.of(
+          RejectionReason.NO_WORKER_FREE,
+          "all %d numbers of pool %s are in use; each is free a minute after its generator has stopped"
+              .formatted(known.size(), command.pool()));
+    }
+    return grant(transition, envelope, command, known, found);
+  }
+
+  private static Outcome grant(
+      Transition transition,
+      Envelope envelope,
+      LeaseCommand.ClaimNumber command,
+      PoolRecord pool,
+      Found found) {
+    long floor =
+        Math.max(transition.replicatedTimeMillis(), transition.cluster().floor().timeMillis());
+    long latest = floor + WindowCommand.WINDOW_AHEAD_MILLIS_MAX;
+    PoolNumberRecord last = found.last();
+    PoolNumberRecord own = last != null && last.holder().equals(command.holder()) ? last : null;
+    long lastToken = last == null ? 0 : last.token();
+    long lastEnd = last == null ? 0 : last.window().endMillis();
+    long start =
+        own == null
+            ? fullSecond(Math.max(lastEnd, floor))
+            // The cluster of a backup may have given the number to others since.
+            : Math.max(
+                own.window().startMillis(), fullSecond(transition.cluster().floor().timeMillis()));
+    long end =
+        Math.min(Math.max(transition.soonMillis(envelope), start) + command.ttlMillis(), latest);
+    PoolNumberRecord next =
+        new PoolNumberRecord(
+            command.holder(),
+            new TimeWindow(start, Math.max(end, lastEnd)),
+            own == null
+                ? LeaseRules.nextToken(transition, lastToken)
+                : LeaseRules.tokenToKeep(transition, lastToken));
+    transition.put(PoolNumberRecord.TABLE, found.key(), next);
+    if (own == null) {
+      recordLease(transition, envelope, found.key(), next);
+    }
+    int used = Math.max(pool.used(), found.key().number() + 1);
+    transition.put(PoolRecord.TABLE, found.key().pool(), new PoolRecord(pool.bits(), used));
+    return new LeaseOutcome.NumberClaimed(found.key().number(), next.window(), next.token());
+  }
+
+  private static long fullSecond(long millis) {
+    return Math.ceilDiv(millis, TimeWindow.UNIT_MILLIS_MAX) * TimeWindow.UNIT_MILLIS_MAX;
+  }
+
+  /** Forgets whose the numbers of a pool were, unless one still may be somebody's. */
+  private static boolean forgetNumbers(Transition transition, NamespaceKey pool) {
+    long now = transition.replicatedTimeMillis();
+    List<PoolNumberKey> numbers = new ArrayList<>();
+    boolean[] used = new boolean[1];
+    transition
+        .view()
+        .table(PoolNumberRecord.TABLE)
+        .scanGroup(
+            new PoolNumberKey(pool, 0),
+            number -> number.pool().equals(pool),
+            (number, record) -> {
+              used[0] = record.window().endMillis() > now;
+              return numbers.add(number) && !used[0];
+            });
+    if (!used[0]) {
+      numbers.forEach(number -> transition.delete(PoolNumberRecord.TABLE, number));
+    }
+    return !used[0];
+  }
+
+  /** The holder's own number, or else an unused one, or else the one that was free first. */
+  private static @Nullable Found find(
+      Transition transition, NamespaceKey key, PoolRecord pool, String holder) {
+    long now = transition.replicatedTimeMillis();
+    Found[] own = new Found[1];
+    Found[] free = new Found[1];
+    long[] freeSince = {Long.MAX_VALUE};
+    transition
+        .view()
+        .table(PoolNumberRecord.TABLE)
+        .scanGroup(
+            new PoolNumberKey(key, 0),
+            number -> number.pool().equals(key),
+            (number, record) -> {
+              if (record.holder().equals(holder)) {
+                own[0] = new Found(number, record);
+                return false;
+              }
+              long end = record.window().endMillis();
+              if (end <= now && end < freeSince[0]) {
+                freeSince[0] = end;
+                free[0] = new Found(number, record);
+              }
+              return true;
+            });
+    if (own[0] != null) {
+      return own[0];
+    }
+    return pool.used() < pool.size()
+        ? new Found(new PoolNumberKey(key, pool.used()), null)
+        : free[0];
+  }
+
+  private static Rejected invalid(String detail) {
+    return new Rejected(
+        RejectionReason.RULE_INVALID, "bits: " + detail, List.of(new FieldFault("bits", detail)));
+  }
+
+  /** Tells that a generator outside the cluster has got a worker number. */
+  private static void recordLease(
+      Transition transition, Envelope envelope, PoolNumberKey number, PoolNumberRecord leased) {
+    EventText facts =
+        new EventText()
+            .put("worker", number.number())
+            .put("token", leased.token())
+            .put("not_before", leased.window().startMillis());
+    EventChain.add(
+        transition,
+        EventRules.actor(transition, envelope),
+        "worker_number.leased",
+        number.pool().name().value(),
+        facts);
+  }
+}

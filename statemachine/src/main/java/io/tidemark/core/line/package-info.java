@@ -1,0 +1,5 @@
+/** Number lines: high-water marks, reserved ranges, periods and gaps. */
+@NullMarked
+package io.tidemark.core.line;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,382 @@
+package io.tidemark.core.namespace;
+
+import io.tidemark.core.access.AccessRules;
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.FieldFault;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.period.Period;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Decides what a namespace's rule may become. */
+public final class NamespaceRules {
+
+  /** Reads how full the number lines of a namespace are. */
+  @FunctionalInterface
+  public interface Capacity {
+    /** Returns how many values the fullest open line would have left under a new rule. */
+    long leftUnder(Transition transition, NamespaceRecord stored, NamespaceRule next);
+  }
+
+  /**
+   * How long after its end a period's line may be forgotten. The stored end may lie as far before
+   * the label's end in UTC, and a claimed one as far after it, as time zones differ.
+   */
+  public static final long FORGOTTEN_AFTER_MILLIS = 2 * Period.OFFSET_MILLIS_MAX;
+
+  private NamespaceRules() {}
+
+  public static void createDefault(Transition transition) {
+    NamespaceRecord namespace =
+        new NamespaceRecord(
+            TenantId.DEFAULT,
+            NamespaceName.DEFAULT,
+            transition.takeNamespaceNumber(),
+            1,
+            NamespaceRule.of(Kind.UUID7),
+            false,
+            false,
+            0,
+            IncarnationNumber.NONE,
+            0);
+    transition.put(NamespaceRecord.TABLE, namespace.key(), namespace);
+  }
+
+  public static Outcome put(
+      Transition transition,
+      Envelope envelope,
+      NamespaceCommand.PutNamespace command,
+      Capacity capacity) {
+    List<FieldFault> faults = command.rule().faults();
+    if (!faults.isEmpty()) {
+      return new Rejected(
+          RejectionReason.RULE_INVALID,
+          "the rule of %s is not valid".formatted(command.namespace()),
+          faults);
+    }
+    SequenceRule sequence = command.rule().sequence();
+    if (sequence != null && sequence.isOpaque() && !transition.hasSecret()) {
+      return new Rejected(
+          RejectionReason.RULE_INVALID,
+          "the rule of %s is not valid".formatted(command.namespace()),
+          List.of(
+              new FieldFault(
+                  "template",
+                  "{opaque} needs the cluster's secret, which this cluster does not have yet; it is"
+                      + " drawn when a node starts after the cluster has reached feature level"
+                      + " 2")));
+    }
+    NamespaceRecord stored =
+        transition
+            .view()
+            .table(NamespaceRecord.TABLE)
+            .get(new NamespaceKey(envelope.tenant(), command.namespace()));
+    NamespaceRecord live = stored == null || stored.deleted() ? null : stored;
+    if (stored != null && isRepeat(stored, envelope)) {
+      return new NamespaceOutcome.NamespacePut(stored, stored.generation() == 1);
+    }
+    Rejected unmet = unmet(command.namespace(), command.precondition(), live);
+    if (unmet != null) {
+      return unmet;
+    }
+    long promised = stored == null ? 0 : PromisedRecord.count(transition.view(), stored.key());
+    if (stored != null && (stored.isFrozen() || promised > 0)) {
+      List<String> changed = stored.rule().frozenFieldsChangedBy(command.rule());
+      if (!changed.isEmpty()) {
+        return frozen(command.namespace(), changed);
+      }
+    }
+    if (stored != null
+        && promised > 0
+        && promised > capacity.leftUnder(transition, stored, command.rule())) {
+      String detail =
+          "leaves fewer values than the %d that open transactions are to get; commit or void them first"
+              .formatted(promised);
+      return new Rejected(
+          RejectionReason.NUMBERS_PROMISED,
+          "max of namespace %s %s".formatted(command.namespace(), detail),
+          List.of(new FieldFault("max", detail)));
+    }
+    boolean known = stored != null && stored.neverIssued();
+    boolean vouched =
+        command.neverIssued() && sequence != null && transition.cluster().floor().exact();
+    if (vouched && !known && stored != null && stored.reserved()) {
+      return used(command.namespace());
+    }
+    if (live != null && live.rule().equals(command.rule()) && (known || !vouched)) {
+      return new NamespaceOutcome.NamespacePut(live, false);
+    }
+    if (stored == null && transition.isNearlyFull()) {
+      return full();
+    }
+    Rejected beyond = stored == null ? noMoreNamespaces(transition, envelope.tenant()) : null;
+    if (beyond != null) {
+      return beyond;
+    }
+    if (stored == null || !stored.isFrozen()) {
+      List<FieldFault> untimely = untimely(command.rule(), transition.replicatedTimeMillis());
+      if (!untimely.isEmpty()) {
+        return new Rejected(
+            RejectionReason.RULE_INVALID,
+            "the rule of %s has no IDs for this time".formatted(command.namespace()),
+            untimely);
+      }
+    }
+    long number = stored == null ? transition.takeNamespaceNumber() : stored.number();
+    long generation = stored == null ? 1 : stored.generation() + 1;
+    boolean reserved = stored != null && stored.reserved();
+    NamespaceRecord changed =
+        record(
+            transition,
+            envelope,
+            command.namespace(),
+            number,
+            generation,
+            command.rule(),
+            reserved,
+            false,
+            stored == null
+                ? 0
+                : closedMillis(stored, command.rule(), transition.replicatedTimeMillis()),
+            known || vouched);
+    transition.put(NamespaceRecord.TABLE, changed.key(), changed);
+    return new NamespaceOutcome.NamespacePut(changed, live == null);
+  }
+
+  public static Outcome delete(
+      Transition transition, Envelope envelope, NamespaceCommand.DeleteNamespace command) {
+    // A tenant can only be deleted once it has no namespaces, so its own default must be deletable.
+    boolean ofTenant =
+        !envelope.tenant().equals(TenantId.DEFAULT)
+            && transition.featureLevel() >= FeatureLevel.REGISTRY;
+    if (command.namespace().equals(NamespaceName.DEFAULT) && !ofTenant) {
+      return Rejected.of(RejectionReason.DEFAULT_NAMESPACE, "namespace default can't be deleted");
+    }
+    NamespaceRecord stored =
+        transition
+            .view()
+            .table(NamespaceRecord.TABLE)
+            .get(new NamespaceKey(envelope.tenant(), command.namespace()));
+    if (stored != null && stored.deleted() && isRepeat(stored, envelope)) {
+      return new NamespaceOutcome.NamespaceDeleted(stored);
+    }
+    NamespaceRecord live = stored == null || stored.deleted() ? null : stored;
+    if (live == null) {
+      return notFound(command.namespace());
+    }
+    Rejected unmet = unmet(command.namespace(), command.precondition(), live);
+    if (unmet != null) {
+      return unmet;
+    }
+    long promised = PromisedRecord.count(transition.view(), live.key());
+    if (promised > 0) {
+      return Rejected.of(
+          RejectionReason.NUMBERS_PROMISED,
+          "open transactions are to get %d numbers of namespace %s; commit or void them first"
+              .formatted(promised, command.namespace()));
+    }
+    NamespaceRecord tombstone =
+        record(
+            transition,
+            envelope,
+            live.name(),
+            live.number(),
+            live.generation() + 1,
+            live.rule(),
+            live.reserved(),
+            true,
+            live.closedMillis(),
+            live.neverIssued());
+    transition.put(NamespaceRecord.TABLE, tombstone.key(), tombstone);
+    return new NamespaceOutcome.NamespaceDeleted(tombstone);
+  }
+
+  /** The namespace, unless it is unknown or a tombstone. */
+  public static @Nullable NamespaceRecord live(
+      Transition transition, TenantId tenant, NamespaceName name) {
+    NamespaceRecord stored =
+        transition.view().table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, name));
+    return stored == null || stored.deleted() ? null : stored;
+  }
+
+  /** What keeps a new rule from having IDs at this time. */
+  private static List<FieldFault> untimely(NamespaceRule rule, long nowMillis) {
+    if (!(rule.form() instanceof Form.LaidOut(SnowflakeRule layout))
+        || rule.featureLevel() < NamespaceRule.FORMS_LEVEL // Decided as older versions decide it.
+        || nowMillis == 0) {
+      return List.of();
+    }
+    if (layout.epochMillis() > nowMillis) {
+      return List.of(new FieldFault("layout.epoch", "lies in the future"));
+    }
+    return rule.exhaustionMillis().orElse(Long.MAX_VALUE) <= nowMillis
+        ? List.of(
+            new FieldFault(
+                "layout",
+                "has no IDs any more: %d bits of %d ms since its epoch have passed"
+                    .formatted(layout.timeBits(), layout.timeUnitMillis())))
+        : List.of();
+  }
+
+  /** Freezes the rule, because values were given away under it. */
+  public static void markReserved(Transition transition, NamespaceRecord namespace) {
+    if (!namespace.reserved()) {
+      transition.put(NamespaceRecord.TABLE, namespace.key(), namespace.withReserved());
+    }
+  }
+
+  public static Rejected notFound(NamespaceName name) {
+    return Rejected.of(
+        RejectionReason.NAMESPACE_NOT_FOUND, "namespace %s does not exist".formatted(name));
+  }
+
+  public static Rejected full() {
+    return Rejected.of(
+        RejectionReason.STATE_FULL,
+        "the replicated state is at 80 % of its limit of rows; existing namespaces go on, new ones"
+            + " are refused");
+  }
+
+  /** The kind's name as people write it. */
+  public static String textOf(Kind kind) {
+    return kind.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static boolean isRepeat(NamespaceRecord stored, Envelope envelope) {
+    return envelope.nonce() != 0
+        && stored.changeNonce() == envelope.nonce()
+        && stored.changeIncarnation().equals(envelope.incarnation());
+  }
+
+  private static NamespaceRecord record(
+      Transition transition,
+      Envelope envelope,
+      NamespaceName name,
+      long number,
+      long generation,
+      NamespaceRule rule,
+      boolean reserved,
+      boolean deleted,
+      long closedMillis,
+      boolean neverIssued) {
+    return new NamespaceRecord(
+        envelope.tenant(),
+        name,
+        number,
+        generation,
+        rule,
+        reserved,
+        deleted,
+        envelope.nonce(),
+        envelope.incarnation(),
+        transition.replicatedTimeMillis(),
+        closedMillis,
+        neverIssued);
+  }
+
+  private static @Nullable Rejected unmet(
+      NamespaceName name, Precondition precondition, @Nullable NamespaceRecord live) {
+    return switch (precondition) {
+      case Precondition.None ignored -> null;
+      case Precondition.Absent ignored ->
+          live == null
+              ? null
+              : unmet("namespace %s exists, at generation %d".formatted(name, live.generation()));
+      case Precondition.Present ignored ->
+          live != null ? null : unmet("namespace %s does not exist".formatted(name));
+      case Precondition.AtGeneration(long generation) -> {
+        if (live == null) {
+          yield unmet("namespace %s does not exist".formatted(name));
+        }
+        yield live.generation() == generation
+            ? null
+            : unmet(
+                "namespace %s is at generation %d, not %d"
+                    .formatted(name, live.generation(), generation));
+      }
+    };
+  }
+
+  private static Rejected unmet(String detail) {
+    return Rejected.of(RejectionReason.PRECONDITION_FAILED, detail);
+  }
+
+  /** Of a name that was issued under nobody can vouch for the contrary. */
+  private static Rejected used(NamespaceName name) {
+    String detail =
+        "can't be said of %s: it has issued IDs, or the backup that this cluster was restored from has it; take another name"
+            .formatted(name);
+    return new Rejected(
+        RejectionReason.RULE_FROZEN,
+        "never_issued " + detail,
+        List.of(new FieldFault("never_issued", detail)));
+  }
+
+  private static Rejected frozen(NamespaceName name, List<String> fields) {
+    List<FieldFault> faults =
+        fields.stream()
+            .map(field -> new FieldFault(field, "can't change once IDs may have been issued"))
+            .toList();
+    return new Rejected(
+        RejectionReason.RULE_FROZEN,
+        "%s of namespace %s can't change once IDs may have been issued, because an old ID could be printed again; make a new namespace"
+            .formatted(String.join(", ", fields), name),
+        faults);
+  }
+
+  /**
+   * Until when periods without a line stay closed under a new rule. Under the old one a line may
+   * have been forgotten once its period was no longer open, and the new one may keep it open.
+   */
+  private static long closedMillis(NamespaceRecord stored, NamespaceRule next, long time) {
+    long late = lateMillis(stored.rule());
+    boolean young =
+        stored.generation() == 1 && time < stored.changedMillis() + FORGOTTEN_AFTER_MILLIS;
+    return !stored.reserved() || young || lateMillis(next) <= late
+        ? stored.closedMillis()
+        : Math.max(stored.closedMillis(), time - late);
+  }
+
+  private static long lateMillis(NamespaceRule rule) {
+    SequenceRule sequence = rule.sequence();
+    return sequence == null ? 0 : sequence.lateMillis();
+  }
+
+  /** Why the tenant may have no further namespace; null if it may. */
+  private static @Nullable Rejected noMoreNamespaces(Transition transition, TenantId name) {
+    TenantRecord tenant = TenantRecord.of(transition.view(), name);
+    if (tenant == null) {
+      return AccessRules.unknownTenant(name); // Deleted while the command was on its way.
+    }
+    long most = tenant.limits().namespaces();
+    if (most == 0 || countNamespaces(transition, name, most) < most) {
+      return null;
+    }
+    return Rejected.of(
+        RejectionReason.LIMIT_REACHED,
+        "tenant %s has %d namespaces, deleted ones included, which is its limit"
+            .formatted(name, most));
+  }
+
+  private static long countNamespaces(Transition transition, TenantId tenant, long enough) {
+    long[] count = new long[1];
+    transition
+        .view()
+        .table(NamespaceRecord.TABLE)
+        .scanGroup(
+            NamespaceKey.first(tenant),
+            key -> key.tenant().equals(tenant),
+            (key, namespace) -> ++count[0] < enough);
+    return count[0];
+  }
+}

@@ -1,0 +1,38 @@
+package io.tidemark.core.namespace;
+
+import io.tidemark.core.fault.BrokenInvariantException;
+import io.tidemark.core.state.TableId;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.NamespaceKey;
+
+/**
+ * How many numbers of a namespace open transactions will get with their commit. They are left for
+ * them, so that no commit fails for want of a number.
+ */
+public record PromisedRecord(long count) {
+
+  /** Where these records are stored. */
+  public static final TableId<NamespaceKey, PromisedRecord> TABLE =
+      new TableId<>("promised", 28, FeatureLevel.ACCESS, 10_000_000);
+
+  public static long count(View view, NamespaceKey namespace) {
+    PromisedRecord stored = view.table(TABLE).get(namespace);
+    return stored == null ? 0 : stored.count();
+  }
+
+  /** Promises some more, or some less. */
+  public static void add(Transition transition, NamespaceKey namespace, long added) {
+    long count = count(transition.view(), namespace) + added;
+    if (count < 0) {
+      throw new BrokenInvariantException(
+          "fewer numbers of %s are promised than transactions wait for".formatted(namespace));
+    }
+    if (count == 0) {
+      transition.delete(TABLE, namespace);
+    } else {
+      transition.put(TABLE, namespace, new PromisedRecord(count));
+    }
+  }
+}

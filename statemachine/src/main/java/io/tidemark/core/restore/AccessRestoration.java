@@ -1,0 +1,103 @@
+package io.tidemark.core.restore;
+
+import io.tidemark.access.AccessMode;
+import io.tidemark.access.Grants;
+import io.tidemark.access.KeyId;
+import io.tidemark.core.access.AccessRecord;
+import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.RootKey;
+import io.tidemark.core.access.SigningKeyRecord;
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.access.TokenIssuerRecord;
+import io.tidemark.core.fault.BrokenInvariantException;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.state.TableId;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.TenantId;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a restore makes of access: all keys end, because one that was revoked after the backup would
+ * count again. The mode stays, and so do tenants and their limits.
+ */
+final class AccessRestoration {
+
+  private AccessRestoration() {}
+
+  /** Why the backup can't be restored with this root key, or without; null if it can. */
+  static @Nullable String refusal(View backup, @Nullable RootKey root) {
+    return root == null && AccessRecord.of(backup).mode() != AccessMode.OFF
+        ? "the backup is of a cluster with access control, whose keys end with a restore; say by"
+            + " which root key the new cluster begins"
+        : null;
+  }
+
+  /** Ends all keys, and begins with the new one. */
+  static void applyTo(Tables tables, @Nullable RootKey root, long nowMillis) {
+    AccessRecord access = tables.table(AccessRecord.TABLE).get(OneRow.KEY);
+    if (access == null && root == null) {
+      return;
+    }
+    deleteAll(tables, KeyRecord.TABLE);
+    deleteAll(tables, SigningKeyRecord.TABLE);
+    deleteAll(tables, TokenIssuerRecord.TABLE);
+    for (TenantRecord tenant : tenants(tables)) {
+      tables.table(TenantRecord.TABLE).put(tenant.name(), tenant.withKeys(0));
+    }
+    AccessRecord before = access == null ? AccessRecord.OPEN : access;
+    List<KeyId> roots = new ArrayList<>();
+    if (root != null) {
+      roots.add(root.id());
+      store(tables, root, nowMillis);
+    }
+    tables
+        .table(AccessRecord.TABLE)
+        .put(OneRow.KEY, new AccessRecord(before.mode(), before.generation() + 1, roots));
+  }
+
+  private static void store(Tables tables, RootKey root, long now) {
+    tables
+        .table(KeyRecord.TABLE)
+        .put(
+            root.id(),
+            new KeyRecord(
+                root.id(),
+                TenantId.DEFAULT,
+                "root",
+                Grants.ROOT,
+                List.of(),
+                0,
+                root.secret(),
+                null,
+                0,
+                now,
+                "",
+                0,
+                0,
+                0,
+                IncarnationNumber.NONE));
+    TenantRecord tenant = TenantRecord.of(tables, TenantId.DEFAULT);
+    if (tenant == null) {
+      throw new BrokenInvariantException("tenant default is missing");
+    }
+    tables.table(TenantRecord.TABLE).put(TenantId.DEFAULT, tenant.withKeys(1));
+  }
+
+  /** A table can't be changed while it is scanned. */
+  private static <K extends Comparable<? super K>, V> void deleteAll(
+      Tables tables, TableId<K, V> id) {
+    List<K> keys = new ArrayList<>();
+    tables.table(id).scanAll((key, row) -> keys.add(key));
+    keys.forEach(tables.table(id)::delete);
+  }
+
+  private static List<TenantRecord> tenants(Tables tables) {
+    List<TenantRecord> tenants = new ArrayList<>();
+    tables.table(TenantRecord.TABLE).scanAll((name, tenant) -> tenants.add(tenant));
+    return tenants;
+  }
+}

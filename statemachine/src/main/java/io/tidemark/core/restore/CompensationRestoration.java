@@ -1,0 +1,64 @@
+package io.tidemark.core.restore;
+
+import io.tidemark.core.compensation.CompensationKey;
+import io.tidemark.core.compensation.CompensationRecord;
+import io.tidemark.core.compensation.CompensationRules;
+import io.tidemark.core.compensation.CompensationState;
+import io.tidemark.core.compensation.CompensationTurn;
+import io.tidemark.core.fault.BrokenInvariantException;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.value.TenantId;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a restore makes of steps that were being undone: nothing is called before a person has
+ * decided, because somebody may have undone a step by hand since the backup, and dismissed it.
+ */
+final class CompensationRestoration {
+
+  private static final String DETAIL = "restored: retry or dismiss";
+  private static final int AT_ONCE_MAX = 10_000;
+
+  private CompensationRestoration() {}
+
+  static void applyTo(Tables tables) {
+    List<CompensationTurn> some = turns(tables);
+    while (!some.isEmpty()) {
+      for (CompensationTurn turn : some) {
+        tables.table(CompensationTurn.TABLE).delete(turn);
+        leave(tables, turn.compensation());
+      }
+      some = turns(tables);
+    }
+  }
+
+  /** The same for a transaction that had expired in the backup, before anybody noticed. */
+  static void expired(Tables tables, TenantId tenant, TransactionRecord transaction) {
+    int last = CompensationRules.callsOf(tables, tenant, transaction.saga()).size();
+    leave(tables, new CompensationKey(tenant, transaction.saga(), last));
+  }
+
+  /** Some whose turn it was; a table can't be changed while it is scanned. */
+  private static List<CompensationTurn> turns(Tables tables) {
+    List<CompensationTurn> turns = new ArrayList<>();
+    tables
+        .table(CompensationTurn.TABLE)
+        .scanAll((turn, row) -> turns.add(turn) && turns.size() < AT_ONCE_MAX);
+    return turns;
+  }
+
+  private static void leave(Tables tables, CompensationKey key) {
+    CompensationRecord known = tables.table(CompensationRecord.TABLE).get(key);
+    if (known == null) {
+      throw new BrokenInvariantException("compensation %s is missing".formatted(key));
+    }
+    long now = tables.cluster().replicatedTimeMillis();
+    tables
+        .table(CompensationRecord.TABLE)
+        .put(key, known.ended(CompensationState.DEAD, known.status(), DETAIL, now, known.by()));
+    tables.table(CompensationRecord.DEAD).put(key, OneRow.KEY);
+  }
+}

@@ -1,0 +1,97 @@
+package io.tidemark.core.restore;
+
+import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.line.RangeKey;
+import io.tidemark.core.namespace.PromisedRecord;
+import io.tidemark.core.state.AgeRecord;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.transaction.TransactionDeadline;
+import io.tidemark.core.transaction.TransactionItem;
+import io.tidemark.core.transaction.TransactionKey;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.NamespaceKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a restore makes of open transactions: the cluster of the backup may have ended them since,
+ * so that they stay as they are until a person decides. Nothing is promised to them any more. Those
+ * whose time was up in the backup have expired.
+ */
+final class TransactionRestoration {
+
+  private static final int AT_ONCE_MAX = 10_000;
+
+  private TransactionRestoration() {}
+
+  static void applyTo(Tables tables) {
+    List<Map.Entry<TransactionKey, TransactionRecord>> some = open(tables);
+    while (!some.isEmpty()) {
+      some.forEach(open -> leave(tables, open.getKey(), open.getValue()));
+      some = open(tables);
+    }
+    List<NamespaceKey> promised = new ArrayList<>();
+    tables.table(PromisedRecord.TABLE).scanAll((key, row) -> promised.add(key));
+    promised.forEach(tables.table(PromisedRecord.TABLE)::delete);
+    CompensationRestoration.applyTo(tables);
+  }
+
+  /** The next that are open; a table can't be changed while it is scanned. */
+  private static List<Map.Entry<TransactionKey, TransactionRecord>> open(Tables tables) {
+    List<Map.Entry<TransactionKey, TransactionRecord>> open = new ArrayList<>();
+    tables
+        .table(TransactionDeadline.TABLE)
+        .scanAll(
+            (deadline, row) -> {
+              TransactionRecord stored =
+                  tables.table(TransactionRecord.TABLE).get(deadline.transaction());
+              // Those that are left stand behind those that are open, and before those that ended.
+              return stored != null
+                  && stored.state() == TransactionState.OPEN
+                  && open.add(Map.entry(deadline.transaction(), stored))
+                  && open.size() < AT_ONCE_MAX;
+            });
+    return open;
+  }
+
+  private static void leave(Tables tables, TransactionKey key, TransactionRecord open) {
+    long served = AgeRecord.servedMillis(tables);
+    boolean over = open.stateAt(served) == TransactionState.EXPIRED;
+    TransactionRecord left =
+        new TransactionRecord(
+            open.id(),
+            over ? TransactionState.EXPIRED : TransactionState.UNKNOWN,
+            open.items(),
+            open.ref(),
+            open.openedMillis(),
+            over ? served + TransactionRecord.KEPT_MILLIS : TransactionRecord.NEVER_MILLIS,
+            over ? tables.cluster().replicatedTimeMillis() : 0,
+            open.reason(),
+            open.by(),
+            open.saga());
+    if (over && !open.saga().isEmpty()) {
+      CompensationRestoration.expired(tables, key.tenant(), open);
+    }
+    for (TransactionItem item : open.items()) {
+      if (over && item.isNumbered()) {
+        tables
+            .table(GapRecord.TABLE)
+            .put(
+                new RangeKey(item.line(key.tenant()), item.range().first()),
+                new GapRecord(
+                    item.range().end(),
+                    GapRecord.Cause.EXPIRED,
+                    "",
+                    left.endedMillis(),
+                    "",
+                    open.id()));
+      }
+    }
+    tables.table(TransactionRecord.TABLE).put(key, left);
+    tables.table(TransactionDeadline.TABLE).delete(open.deadline(key.tenant()));
+    tables.table(TransactionDeadline.TABLE).put(left.deadline(key.tenant()), OneRow.KEY);
+  }
+}

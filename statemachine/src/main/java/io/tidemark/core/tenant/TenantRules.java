@@ -1,0 +1,159 @@
+package io.tidemark.core.tenant;
+
+import io.tidemark.access.Permission;
+import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.AccessOutcome;
+import io.tidemark.core.access.AccessRules;
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.compensation.CompensationKey;
+import io.tidemark.core.compensation.DestinationRules;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which tenants there are, and what they may use. */
+public final class TenantRules {
+
+  private static final long DAY_MILLIS = 86_400_000;
+
+  private TenantRules() {}
+
+  public static Outcome put(
+      Transition transition, Envelope envelope, AccessCommand.PutTenant command) {
+    Rejected denied = AccessRules.denied(transition, envelope, Permission.ROOT);
+    if (denied != null) {
+      return denied;
+    }
+    if (!command.limits().isValid()) {
+      return Rejected.of(RejectionReason.BAD_COMMAND, "a limit of the tenant is out of bounds");
+    }
+    TenantRecord stored = TenantRecord.of(transition.view(), command.tenant());
+    if (stored != null && stored.limits().equals(command.limits())) {
+      return new AccessOutcome.TenantStored(stored, false);
+    }
+    if (stored == null && transition.isNearlyFull(TenantRecord.TABLE)) {
+      return Rejected.of(RejectionReason.LIMIT_REACHED, "there is no room for another tenant");
+    }
+    if (stored == null && hasPast(transition, command.tenant())) {
+      return inUse(
+          "there was a tenant %s before, whose documents keep their numbers; take another name"
+              .formatted(command.tenant()));
+    }
+    if (stored == null && !CompensationsOfTenant.isEmpty(transition.view(), command.tenant())) {
+      return inUse(
+          "there was a tenant %s before, whose compensations are still on record; take another name"
+              .formatted(command.tenant()));
+    }
+    TenantRecord changed =
+        stored == null
+            ? new TenantRecord(
+                command.tenant(), command.limits(), 0, transition.replicatedTimeMillis(), 0, 0)
+            : stored.limited(command.limits());
+    transition.put(TenantRecord.TABLE, changed.name(), changed);
+    AccessRules.changed(transition);
+    return new AccessOutcome.TenantStored(changed, stored == null);
+  }
+
+  public static Outcome delete(
+      Transition transition, Envelope envelope, AccessCommand.DeleteTenant command) {
+    Rejected denied = AccessRules.denied(transition, envelope, Permission.ROOT);
+    if (denied != null) {
+      return denied;
+    }
+    TenantRecord stored = TenantRecord.of(transition.view(), command.tenant());
+    if (stored == null) {
+      return AccessRules.unknownTenant(command.tenant());
+    }
+    if (command.tenant().equals(TenantId.DEFAULT)) {
+      return inUse("tenant default can't be deleted");
+    }
+    if (stored.keys() > 0) {
+      return inUse(
+          "tenant %s has %d keys; revoke them first".formatted(command.tenant(), stored.keys()));
+    }
+    NamespaceName living = anyNamespace(transition, command.tenant());
+    if (living != null) {
+      return inUse(
+          "tenant %s has namespaces, such as %s; delete them first"
+              .formatted(command.tenant(), living));
+    }
+    CompensationKey unfinished =
+        CompensationsOfTenant.unfinished(transition.view(), command.tenant());
+    if (unfinished != null) {
+      return inUse(
+          "tenant %s has compensations that may still be called, such as %s; end their transactions, and wait until they are done or dismiss them"
+              .formatted(command.tenant(), unfinished.id()));
+    }
+    CompensationsOfTenant.remove(transition, command.tenant());
+    DestinationRules.forget(transition, command.tenant());
+    transition.delete(TenantRecord.TABLE, command.tenant());
+    AccessRules.changed(transition);
+    return new AccessOutcome.TenantDeleted(command.tenant());
+  }
+
+  public static Outcome takeAllowance(
+      Transition transition, Envelope envelope, AccessCommand.TakeAllowance command) {
+    TenantRecord tenant = TenantRecord.of(transition.view(), envelope.tenant());
+    if (tenant == null) {
+      return AccessRules.unknownTenant(envelope.tenant());
+    }
+    if (command.countMin() < 1 || command.countWanted() < command.countMin()) {
+      return Rejected.of(RejectionReason.BAD_COMMAND, "a share has at least one ID");
+    }
+    long today = transition.replicatedTimeMillis() / DAY_MILLIS;
+    // Without a limit it is counted as well: there may be one again before the day ends.
+    long most = tenant.limits().idsPerDay() == 0 ? Long.MAX_VALUE : tenant.limits().idsPerDay();
+    long taken = tenant.day() == today ? tenant.taken() : 0;
+    if (most - taken < command.countMin()) {
+      return Rejected.of(
+          RejectionReason.LIMIT_REACHED,
+          "tenant %s has used %d of its %d IDs of today, which ends at midnight UTC"
+              .formatted(tenant.name(), taken, most));
+    }
+    long count = Math.min(most - taken, command.countWanted());
+    transition.put(TenantRecord.TABLE, tenant.name(), tenant.withTaken(today, taken + count));
+    return new AccessOutcome.AllowanceTaken(today, count);
+  }
+
+  private static @Nullable NamespaceName anyNamespace(Transition transition, TenantId tenant) {
+    @Nullable NamespaceName[] found = new @Nullable NamespaceName[1];
+    transition
+        .view()
+        .table(NamespaceRecord.TABLE)
+        .scanGroup(
+            NamespaceKey.first(tenant),
+            key -> key.tenant().equals(tenant),
+            (key, namespace) -> {
+              found[0] = namespace.deleted() ? null : namespace.name();
+              return found[0] == null;
+            });
+    return found[0];
+  }
+
+  /** Whether a deleted tenant left numbers that the next of that name would be told as its own. */
+  private static boolean hasPast(Transition transition, TenantId tenant) {
+    boolean[] found = new boolean[1];
+    transition
+        .view()
+        .table(NamespaceRecord.TABLE)
+        .scanGroup(
+            NamespaceKey.first(tenant),
+            key -> key.tenant().equals(tenant),
+            (key, namespace) -> {
+              found[0] = namespace.reserved();
+              return !found[0];
+            });
+    return found[0] && !tenant.equals(TenantId.DEFAULT);
+  }
+
+  private static Rejected inUse(String detail) {
+    return Rejected.of(RejectionReason.TENANT_IN_USE, detail);
+  }
+}

@@ -1,0 +1,93 @@
+package io.tidemark.core.transaction;
+
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.transaction.TransactionCommand.Wanted;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Voids a transaction that isn't open yet, because the request that opens it may still be in
+ * flight. Its namespaces aren't known yet, so the row keeps the caller's scope, and the permission
+ * is checked when the opening arrives.
+ */
+final class EarlyVoids {
+
+  /** Bounds the size of a row that many callers void. */
+  private static final int PATTERNS_MAX = 2 * IssueScope.PATTERNS_MAX;
+
+  private EarlyVoids() {}
+
+  /** Whether the opener itself voided it, or a caller that may issue in all of its namespaces. */
+  static boolean forbids(
+      TransactionRecord voided, Envelope envelope, TransactionCommand.Reserve opening) {
+    return voided.by().equals(envelope.principal())
+        || voided.voidScopes().stream()
+            .anyMatch(
+                scope ->
+                    opening.wanted().stream().map(Wanted::namespace).allMatch(scope::includes));
+  }
+
+  /**
+   * Records the void.
+   *
+   * @param known the row of an earlier void, if there is one
+   */
+  static Outcome decide(
+      Transition transition,
+      Envelope envelope,
+      TransactionKey key,
+      @Nullable TransactionRecord known,
+      TransactionCommand.Annul command) {
+    IssueScope scope = command.scope();
+    TransactionRecord voided;
+    if (known == null) {
+      if (command.attempt() != TransactionAttempts.NONE) {
+        // That attempt was opened and its row deleted since; a later one is not the caller's.
+        return TransactionRules.unknown(key);
+      }
+      TransactionEnds.endOver(transition, TransactionEnds.COUNT_MAX);
+      if (transition.isNearlyFull(TransactionRecord.TABLE)) {
+        return TransactionRules.unknown(key);
+      }
+      voided = first(transition, envelope, key, command.reason());
+    } else if (!scope.isStated()
+        || known.voidScopes().stream().anyMatch(old -> old.covers(scope))) {
+      return new TransactionOutcome.Stands(known, true);
+    } else {
+      transition.delete(TransactionDeadline.TABLE, known.deadline(key.tenant()), OneRow.KEY);
+      voided = known.keptUntil(transition.servedMillis() + TransactionRecord.KEPT_MILLIS);
+    }
+    if (scope.isStated()) {
+      voided = voided.voidedIn(scope);
+    }
+    if (voided.voidScopes().stream().mapToInt(each -> each.patterns().size()).sum()
+        > PATTERNS_MAX) {
+      return Rejected.of(
+          RejectionReason.LIMIT_REACHED,
+          "too many different keys have voided transaction %s before it was opened; void it with a key for all namespaces"
+              .formatted(key.id()));
+    }
+    TransactionEnds.put(transition, key, voided);
+    return new TransactionOutcome.Stands(voided, false);
+  }
+
+  private static TransactionRecord first(
+      Transition transition, Envelope envelope, TransactionKey key, String reason) {
+    long now = transition.replicatedTimeMillis();
+    return new TransactionRecord(
+        key.id(),
+        TransactionState.VOIDED,
+        List.of(),
+        "",
+        now,
+        transition.servedMillis() + TransactionRecord.KEPT_MILLIS,
+        now,
+        reason,
+        envelope.principal());
+  }
+}

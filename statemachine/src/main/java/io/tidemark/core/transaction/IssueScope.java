@@ -1,0 +1,49 @@
+package io.tidemark.core.transaction;
+
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.NamePattern;
+import io.tidemark.access.Permission;
+import io.tidemark.core.value.NamespaceName;
+import java.util.List;
+
+/** The namespaces in which a caller was allowed to issue when it made a request. */
+public record IssueScope(List<NamePattern> patterns) {
+
+  /** The scope of a command that doesn't state one. */
+  public static final IssueScope UNSTATED = new IssueScope(List.of());
+
+  /** Every namespace of the tenant. */
+  public static final IssueScope ALL = new IssueScope(List.of(NamePattern.ANY));
+
+  /** The most patterns that a caller's grants can contain. */
+  public static final int PATTERNS_MAX = Grants.COUNT_MAX * Grant.NAMESPACES_MAX;
+
+  public IssueScope {
+    patterns = List.copyOf(patterns);
+  }
+
+  /** Where these grants allow issuing. */
+  public static IssueScope of(Grants grants) {
+    List<NamePattern> patterns =
+        grants.list().stream()
+            .filter(grant -> grant.allows(Permission.ISSUE, (String) null))
+            .flatMap(grant -> grant.namespaces().stream())
+            .distinct()
+            .toList();
+    return patterns.contains(NamePattern.ANY) ? ALL : new IssueScope(patterns);
+  }
+
+  boolean isStated() {
+    return !patterns.isEmpty();
+  }
+
+  boolean includes(NamespaceName namespace) {
+    return patterns.stream().anyMatch(pattern -> pattern.matches(namespace.value()));
+  }
+
+  boolean covers(IssueScope other) {
+    return other.patterns.stream()
+        .allMatch(wanted -> patterns.stream().anyMatch(own -> own.covers(wanted)));
+  }
+}

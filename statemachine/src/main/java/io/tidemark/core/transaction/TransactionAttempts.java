@@ -1,0 +1,49 @@
+package io.tidemark.core.transaction;
+
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.value.FeatureLevel;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Distinguishes the openings of one transaction id, so that a request from a stalled worker can't
+ * act on a transaction that has since expired and been opened again.
+ *
+ * <p>An attempt is identified by its opening time. Unlike a counter, that doesn't start again when
+ * the row is deleted, and rows written at any feature level have it.
+ */
+public final class TransactionAttempts {
+
+  /** No attempt: a command applies to whichever is current. */
+  public static final long NONE = 0;
+
+  private TransactionAttempts() {}
+
+  /** Why a command for this attempt must not act on the transaction; null if it may. */
+  public static @Nullable Rejected refusal(TransactionRecord current, long attempt) {
+    return attempt == NONE || attempt == current.attempt() ? null : stale(current.id(), attempt);
+  }
+
+  /** The refusal of an attempt that is not the current one. */
+  public static Rejected stale(String id, long attempt) {
+    return Rejected.of(
+        RejectionReason.TRANSACTION_ENDED,
+        "attempt %d is not the current attempt of transaction %s: a transaction that expired and was opened again belongs to the caller that reopened it; discard the numbers of your attempt"
+            .formatted(attempt, id));
+  }
+
+  /** The opening time of a new attempt, which is always later than that of the previous one. */
+  static long openedMillis(Transition transition, @Nullable TransactionRecord former) {
+    long now = transition.replicatedTimeMillis();
+    // Below level 6 that follows from replicated time: the previous attempt had to expire first.
+    return former == null || transition.featureLevel() < FeatureLevel.REGISTRY
+        ? now
+        : Math.max(now, former.attempt() + 1);
+  }
+
+  /** The feature level of a command that names this attempt. */
+  static int featureLevel(long attempt) {
+    return attempt == NONE ? FeatureLevel.ACCESS : FeatureLevel.REGISTRY;
+  }
+}

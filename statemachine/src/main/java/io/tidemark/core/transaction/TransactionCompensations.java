@@ -1,0 +1,120 @@
+package io.tidemark.core.transaction;
+
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.compensation.Compensation;
+import io.tidemark.core.compensation.CompensationCommand;
+import io.tidemark.core.compensation.CompensationKey;
+import io.tidemark.core.compensation.CompensationOutcome;
+import io.tidemark.core.compensation.CompensationRecord;
+import io.tidemark.core.compensation.CompensationRules;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.value.RequestHash;
+import io.tidemark.core.value.TenantId;
+import java.util.List;
+
+/**
+ * Connects transactions to their compensations: registers them, and starts or deletes them when the
+ * transaction ends.
+ */
+public final class TransactionCompensations {
+
+  private TransactionCompensations() {}
+
+  public static Outcome register(
+      Transition transition, Envelope envelope, CompensationCommand.Register command) {
+    if (!TransactionKey.isId(command.transaction())) {
+      return TransactionRules.noId(command.transaction());
+    }
+    TransactionKey key = new TransactionKey(envelope.tenant(), command.transaction());
+    TransactionRecord known = TransactionEnds.current(transition, key);
+    if (known == null) {
+      return TransactionRules.unknown(key);
+    }
+    Rejected stale = TransactionAttempts.refusal(known, command.attempt());
+    if (stale != null) {
+      return stale;
+    }
+    if (known.state() != TransactionState.OPEN) {
+      return TransactionRules.ended(known);
+    }
+    List<Compensation> before =
+        CompensationRules.callsOf(transition.view(), key.tenant(), known.saga());
+    int step = before.indexOf(command.call()) + 1;
+    boolean again = step > 0;
+    if (!again) {
+      Rejected refusal =
+          CompensationRules.refusal(
+              transition, key.tenant(), List.of(command.call()), before.size());
+      if (refusal != null) {
+        return refusal;
+      }
+      known = add(transition, key, known, command.call(), before.size() + 1);
+      TransactionEnds.put(transition, key, known);
+      step = before.size() + 1;
+    }
+    CompensationKey added = new CompensationKey(key.tenant(), known.saga(), step);
+    return new CompensationOutcome.Stands(
+        added, CompensationRules.stored(transition, added), again);
+  }
+
+  /** Adds a call that was not refused. The transaction has to be stored by the caller. */
+  static TransactionRecord add(
+      Transition transition,
+      TransactionKey key,
+      TransactionRecord known,
+      Compensation call,
+      int step) {
+    String saga =
+        known.saga().isEmpty() ? sagaOf(transition.cluster(), key.tenant(), known) : known.saga();
+    transition.put(
+        CompensationRecord.TABLE,
+        new CompensationKey(key.tenant(), saga, step),
+        CompensationRecord.waiting(key.id(), call, transition.replicatedTimeMillis()));
+    return known.with(saga);
+  }
+
+  /**
+   * Names the compensations of a transaction. A transaction that begins anew gets another name, and
+   * so does one of the same id in another cluster that was restored from the same backup.
+   */
+  private static String sagaOf(
+      ClusterRecord cluster, TenantId tenant, TransactionRecord transaction) {
+    return RequestHash.of(
+            List.of(
+                cluster.clusterId(),
+                tenant.value(),
+                transaction.id(),
+                Long.toString(transaction.openedMillis())))
+        .hex()
+        .substring(0, CompensationKey.SAGA_LENGTH);
+  }
+
+  /** Begins to undo the steps of a transaction, or forgets how. */
+  static void transactionEnded(
+      Transition transition, TenantId tenant, TransactionRecord known, TransactionState as) {
+    if (known.saga().isEmpty() || !known.isUndecided()) {
+      return;
+    }
+    if (as == TransactionState.COMMITTED) {
+      CompensationRules.forget(transition, tenant, known.saga());
+    } else {
+      CompensationRules.start(transition, tenant, known.saga());
+    }
+  }
+
+  public static Outcome dismiss(
+      Transition transition, Envelope envelope, CompensationCommand.Dismiss command) {
+    return CompensationRules.dismiss(
+        transition,
+        envelope,
+        command,
+        id -> {
+          TransactionRecord transaction =
+              TransactionEnds.current(transition, new TransactionKey(envelope.tenant(), id));
+          return transaction != null && transaction.isUndecided();
+        });
+  }
+}

@@ -1,0 +1,30 @@
+package io.tidemark.core.transaction;
+
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.state.TableId;
+import io.tidemark.core.value.FeatureLevel;
+import java.util.Comparator;
+
+/**
+ * When a transaction expires or may be forgotten: the key of an index, in which those that are open
+ * stand first, in the order of time.
+ *
+ * @param over whether the transaction has ended
+ */
+public record TransactionDeadline(boolean over, long endMillis, TransactionKey transaction)
+    implements Comparable<TransactionDeadline> {
+
+  /** Where the index is stored. */
+  public static final TableId<TransactionDeadline, OneRow> TABLE =
+      new TableId<>("transaction_ends", 26, FeatureLevel.ACCESS, TransactionRecord.ROWS_MAX);
+
+  private static final Comparator<TransactionDeadline> ORDER =
+      Comparator.comparing(TransactionDeadline::over)
+          .thenComparingLong(TransactionDeadline::endMillis)
+          .thenComparing(TransactionDeadline::transaction);
+
+  @Override
+  public int compareTo(TransactionDeadline other) {
+    return ORDER.compare(this, other);
+  }
+}

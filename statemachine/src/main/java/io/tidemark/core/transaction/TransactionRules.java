@@ -1,0 +1,364 @@
+package io.tidemark.core.transaction;
+
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.compensation.Compensation;
+import io.tidemark.core.compensation.CompensationRules;
+import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.line.LineRules;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRules;
+import io.tidemark.core.namespace.PromisedRecord;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.transaction.TransactionCommand.Place;
+import io.tidemark.core.transaction.TransactionCommand.Wanted;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what becomes of numbers that belong together.
+ *
+ * <ol>
+ *   <li>A transaction ends once. To ask for the end that it has is answered again; the opposite is
+ *       refused. One that expired has numbered nothing, so that it can begin anew.
+ *   <li>Usually numbers are given by the commit: nothing is locked in between, and what ends
+ *       otherwise leaves no gap. If they are needed earlier they are reserved with the transaction,
+ *       and a {@link GapRecord} says why if no document has them in the end.
+ *   <li>What was promised is there: a commit never fails for want of a number.
+ * </ol>
+ */
+public final class TransactionRules {
+
+  private TransactionRules() {}
+
+  public static Outcome decide(
+      Transition transition, Envelope envelope, TransactionCommand command) {
+    if (!TransactionKey.isId(command.id())) {
+      return noId(command.id());
+    }
+    if (command.reason().length() > TransactionRecord.REASON_LENGTH_MAX) {
+      return Rejected.of(
+          RejectionReason.BAD_COMMAND,
+          "the reason has more than %d characters".formatted(TransactionRecord.REASON_LENGTH_MAX));
+    }
+    TransactionKey key = new TransactionKey(envelope.tenant(), command.id());
+    TransactionRecord known = TransactionEnds.current(transition, key);
+    Rejected stale = known == null ? null : TransactionAttempts.refusal(known, command.attempt());
+    if (stale != null) {
+      return stale;
+    }
+    return switch (command) {
+      case TransactionCommand.Reserve c ->
+          known == null || mayBeginAnew(known, envelope, c)
+              ? reserve(transition, envelope, key, known, c)
+              : reservedBefore(transition, key, known, c);
+      case TransactionCommand.Commit c ->
+          known == null ? unknown(key) : commit(transition, envelope, key, known, c.places());
+      case TransactionCommand.Annul c ->
+          known == null || !known.wasOpened()
+              ? EarlyVoids.decide(transition, envelope, key, known, c)
+              : annul(transition, envelope, key, known, c);
+      case TransactionCommand.Cancel ignored ->
+          known == null ? unknown(key) : cancel(transition, envelope, key, known, command.reason());
+    };
+  }
+
+  /** Whether nobody has numbers by it, and no void forbids this opening. */
+  private static boolean mayBeginAnew(
+      TransactionRecord known, Envelope envelope, TransactionCommand.Reserve command) {
+    return known.state() == TransactionState.EXPIRED
+        || (!known.wasOpened() && !EarlyVoids.forbids(known, envelope, command));
+  }
+
+  private static Outcome reserve(
+      Transition transition,
+      Envelope envelope,
+      TransactionKey key,
+      @Nullable TransactionRecord former,
+      TransactionCommand.Reserve command) {
+    if (former != null && CompensationRules.isUnfinished(transition, key.tenant(), former.saga())) {
+      return Rejected.of(
+          RejectionReason.TRANSACTION_ENDED,
+          "the steps of transaction %s are still being undone; ask again once its compensations are done or dismissed, or take another id"
+              .formatted(key.id()));
+    }
+    Rejected refusal = refusal(transition, key, command);
+    if (refusal != null) {
+      return refusal;
+    }
+    // Those that are over may have been forgotten just now.
+    if (former != null && transition.view().table(TransactionRecord.TABLE).get(key) != null) {
+      TransactionEnds.forget(transition, key, former);
+    }
+    List<TransactionItem> items = new ArrayList<>();
+    for (Wanted wanted : command.wanted()) {
+      NamespaceRecord namespace = NamespaceRules.live(transition, key.tenant(), wanted.namespace());
+      if (namespace == null) {
+        return NamespaceRules.notFound(wanted.namespace());
+      }
+      TransactionItem item = TransactionItem.of(namespace, wanted);
+      if (wanted.early()) {
+        Outcome outcome =
+            LineRules.reserveForOne(
+                transition, envelope, reservation(namespace, wanted.count(), wanted.place()));
+        if (!(outcome instanceof LineOutcome.RangeReserved reserved)) {
+          return outcome;
+        }
+        item = number(transition, key, item, reserved);
+        GapRules.explain(transition, key, item, GapRecord.Cause.OPEN, "", envelope.principal());
+      } else {
+        refusal = promise(transition, namespace, wanted);
+        if (refusal != null) {
+          return refusal;
+        }
+      }
+      items.add(item);
+    }
+    TransactionRecord opened =
+        new TransactionRecord(
+            key.id(),
+            TransactionState.OPEN,
+            items,
+            command.ref(),
+            TransactionAttempts.openedMillis(transition, former),
+            transition.servedMillis() + command.ttlMillis(),
+            0,
+            "",
+            envelope.principal());
+    int step = 1;
+    for (Compensation call : command.compensations()) {
+      opened = TransactionCompensations.add(transition, key, opened, call, step++);
+    }
+    TransactionEnds.put(transition, key, opened);
+    return new TransactionOutcome.Stands(opened, false);
+  }
+
+  private static @Nullable Rejected refusal(
+      Transition transition, TransactionKey key, TransactionCommand.Reserve command) {
+    if (!command.isWithinBounds()) {
+      return Rejected.of(
+          RejectionReason.BAD_COMMAND, "a field of the transaction is out of bounds");
+    }
+    TransactionEnds.endOver(transition, TransactionEnds.COUNT_MAX);
+    if (transition.isNearlyFull(TransactionRecord.TABLE)) {
+      return Rejected.of(
+          RejectionReason.LIMIT_REACHED,
+          "the cluster knows as many transactions as it can; voided ones may be forgotten after a"
+              + " day, committed ones after a week");
+    }
+    return transition.isNearlyFull(GapRecord.TABLE)
+            && command.wanted().stream().anyMatch(Wanted::early)
+        ? Rejected.of(
+            RejectionReason.LIMIT_REACHED,
+            "the cluster has as many gaps on record as it can; take the numbers with the commit,"
+                + " which leaves none")
+        : CompensationRules.refusal(transition, key.tenant(), command.compensations(), 0);
+  }
+
+  private static LineCommand.ReserveRange reservation(
+      NamespaceRecord namespace, int count, Place place) {
+    return new LineCommand.ReserveRange(
+        namespace.name(), namespace.generation(), place.label(), count, count, place.window());
+  }
+
+  private static @Nullable Rejected promise(
+      Transition transition, NamespaceRecord namespace, Wanted wanted) {
+    if (namespace.rule().sequence() == null) {
+      return LineRules.wrongKind(namespace);
+    }
+    Rejected refusal = LineRules.unprintable(transition, namespace.tenant(), namespace.name());
+    if (refusal != null) {
+      return refusal;
+    }
+    Place place = wanted.place();
+    long left = LineRules.promisable(transition, namespace, place.label(), place.window());
+    if (left < wanted.count()) {
+      return Rejected.of(
+          RejectionReason.SEQUENCE_EXHAUSTED,
+          "namespace %s has %d values left that no open transaction waits for, %d were asked for"
+              .formatted(namespace.name(), Math.max(0, left), wanted.count()));
+    }
+    PromisedRecord.add(transition, namespace.key(), wanted.count());
+    return null;
+  }
+
+  private static Outcome commit(
+      Transition transition,
+      Envelope envelope,
+      TransactionKey key,
+      TransactionRecord known,
+      List<Place> places) {
+    if (known.state() == TransactionState.COMMITTED) {
+      return new TransactionOutcome.Stands(known, true);
+    }
+    if (!known.isUndecided()) {
+      return ended(known);
+    }
+    if (places.size() != known.items().size()) {
+      return Rejected.of(
+          RejectionReason.BAD_COMMAND,
+          "transaction %s is about %d namespaces, not %d"
+              .formatted(key.id(), known.items().size(), places.size()));
+    }
+    List<TransactionItem> items = new ArrayList<>();
+    for (int i = 0; i < places.size(); i++) {
+      TransactionItem item = known.items().get(i);
+      if (item.isNumbered()) {
+        GapRules.close(transition, key, item);
+        items.add(item);
+        continue;
+      }
+      Outcome outcome = keep(transition, envelope, known, item, places.get(i));
+      if (!(outcome instanceof LineOutcome.RangeReserved reserved)) {
+        return outcome;
+      }
+      items.add(number(transition, key, item, reserved));
+    }
+    return end(transition, envelope, key, known, TransactionState.COMMITTED, items, "");
+  }
+
+  /** Reserves what was promised. */
+  private static Outcome keep(
+      Transition transition,
+      Envelope envelope,
+      TransactionRecord known,
+      TransactionItem item,
+      Place place) {
+    NamespaceRecord namespace =
+        NamespaceRules.live(transition, envelope.tenant(), item.namespace());
+    if (namespace == null || namespace.number() != item.namespaceNumber()) {
+      return NamespaceRules.notFound(item.namespace());
+    }
+    if (known.state() == TransactionState.OPEN) {
+      PromisedRecord.add(transition, namespace.key(), -item.count());
+    }
+    return LineRules.reservePromised(
+        transition, envelope, reservation(namespace, item.count(), place));
+  }
+
+  private static TransactionItem number(
+      Transition transition,
+      TransactionKey key,
+      TransactionItem item,
+      LineOutcome.RangeReserved reserved) {
+    TransactionItem numbered = item.numbered(reserved, transition.cluster().epoch());
+    transition.put(
+        TransactionOfValues.TABLE,
+        numbered.last(key.tenant()),
+        new TransactionOfValues(numbered.range().first(), key.id()));
+    return numbered;
+  }
+
+  private static Outcome annul(
+      Transition transition,
+      Envelope envelope,
+      TransactionKey key,
+      TransactionRecord known,
+      TransactionCommand.Annul command) {
+    // The transaction may have been opened after the node checked the caller's permissions.
+    IssueScope scope = command.scope();
+    if (scope.isStated()
+        && !known.items().stream().map(TransactionItem::namespace).allMatch(scope::includes)) {
+      return Rejected.of(
+          RejectionReason.NOT_ALLOWED,
+          "voiding transaction %s needs the permission issue for all of its namespaces"
+              .formatted(key.id()));
+    }
+    String reason = command.reason();
+    if (known.state() == TransactionState.VOIDED) {
+      return new TransactionOutcome.Stands(known, true);
+    }
+    if (!known.isUndecided() && known.state() != TransactionState.EXPIRED) {
+      return ended(known);
+    }
+    TransactionEnds.release(
+        transition, key, known, GapRecord.Cause.VOIDED, reason, envelope.principal());
+    return end(transition, envelope, key, known, TransactionState.VOIDED, known.items(), reason);
+  }
+
+  private static Outcome cancel(
+      Transition transition,
+      Envelope envelope,
+      TransactionKey key,
+      TransactionRecord known,
+      String reason) {
+    if (known.state() == TransactionState.CANCELLED) {
+      return new TransactionOutcome.Stands(known, true);
+    }
+    if (known.state() != TransactionState.COMMITTED) {
+      return ended(known);
+    }
+    for (TransactionItem item : known.items()) {
+      GapRules.explain(
+          transition, key, item, GapRecord.Cause.CANCELLED, reason, envelope.principal());
+    }
+    return end(transition, envelope, key, known, TransactionState.CANCELLED, known.items(), reason);
+  }
+
+  private static Outcome end(
+      Transition transition,
+      Envelope envelope,
+      TransactionKey key,
+      TransactionRecord known,
+      TransactionState as,
+      List<TransactionItem> items,
+      String reason) {
+    return new TransactionOutcome.Stands(
+        TransactionEnds.replace(transition, key, known, as, items, reason, envelope.principal()),
+        false);
+  }
+
+  private static Outcome reservedBefore(
+      Transition transition,
+      TransactionKey key,
+      TransactionRecord known,
+      TransactionCommand.Reserve command) {
+    if (!known.wasOpened()) {
+      return ended(known);
+    }
+    if (!command.asksFor(known)) {
+      return Rejected.of(
+          RejectionReason.KEY_REUSED,
+          "transaction %s exists already, with other numbers or another ref".formatted(known.id()));
+    }
+    // Others may have been added since. How to undo what is committed is forgotten.
+    List<Compensation> calls =
+        CompensationRules.callsOf(transition.view(), key.tenant(), known.saga());
+    return !known.isUndecided() || new HashSet<>(calls).containsAll(command.compensations())
+        ? new TransactionOutcome.Stands(known, true)
+        : Rejected.of(
+            RejectionReason.KEY_REUSED,
+            "transaction %s exists already, with other compensations; add one to it instead"
+                .formatted(known.id()));
+  }
+
+  static Rejected noId(String text) {
+    return Rejected.of(
+        RejectionReason.BAD_COMMAND,
+        "'%s' is no id of a transaction: it has 1 to %d letters, digits, dots, dashes or underscores"
+            .formatted(text, TransactionKey.ID_LENGTH_MAX));
+  }
+
+  static Rejected ended(TransactionRecord known) {
+    String more = known.reason().isEmpty() ? "" : ": " + known.reason();
+    return Rejected.of(
+        RejectionReason.TRANSACTION_ENDED,
+        "transaction %s is %s%s"
+            .formatted(
+                known.id(),
+                known.state().name().toLowerCase(Locale.ROOT),
+                known.state() == TransactionState.EXPIRED ? "; to go on, open it again" : more));
+  }
+
+  static Rejected unknown(TransactionKey key) {
+    return Rejected.of(
+        RejectionReason.TRANSACTION_NOT_FOUND, "transaction %s does not exist".formatted(key.id()));
+  }
+}

@@ -1,0 +1,47 @@
+package io.tidemark.core.value;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The clocks of a cluster's voters, read at about the same moment. Each voter counts once. */
+public final class ClockReadings {
+
+  /** How far apart the readings of correct clocks may be. */
+  public static final long TOLERANCE_MILLIS = 1_000;
+
+  /** UUIDv7 and ULID carry 48 bits of milliseconds; a later reading is invalid. */
+  private static final long MILLIS_MAX = (1L << 48) - 1;
+
+  private final int majority;
+  private final List<Long> ascending;
+
+  /**
+   * Combines a node's own clock with those that it read from others. Readings of nodes that don't
+   * vote are ignored.
+   */
+  public ClockReadings(
+      Set<NodeName> voters, NodeName self, long ownMillis, Map<NodeName, Long> otherMillis) {
+    Map<NodeName, Long> readings = new HashMap<>(otherMillis);
+    readings.put(self, ownMillis);
+    readings.keySet().retainAll(voters);
+    this.majority = voters.size() / 2 + 1;
+    this.ascending = readings.values().stream().filter(ClockReadings::isValid).sorted().toList();
+  }
+
+  public static boolean isValid(long millis) {
+    return millis >= 0 && millis <= MILLIS_MAX;
+  }
+
+  /** The latest time that a majority of the voters has reached; 0 if too few were read. */
+  public long majorityMillis() {
+    return ascending.size() < majority ? 0 : ascending.get(ascending.size() - majority);
+  }
+
+  /** Whether a majority of the voters read this time, within the tolerance. */
+  public boolean confirm(long millis) {
+    return ascending.stream().filter(read -> Math.abs(read - millis) <= TOLERANCE_MILLIS).count()
+        >= majority;
+  }
+}

@@ -1,0 +1,306 @@
+package io.tidemark.core.access;
+
+import static io.tidemark.core.TestCluster.assertRejected;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.access.AccessMode;
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.KeyId;
+import io.tidemark.access.NamePattern;
+import io.tidemark.access.Principal;
+import io.tidemark.access.Role;
+import io.tidemark.access.SecretHash;
+import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestProcess;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.TenantId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+final class AccessRulesTest {
+  private static final TenantId ACME = new TenantId("acme");
+  private static final Grants ADMIN = new Grants(List.of(new Grant(Role.ADMIN)));
+  private static final Grants ISSUER =
+      new Grants(List.of(new Grant(Role.ISSUER, List.of(new NamePattern("orders*")))));
+  private static final long DAY = 86_400_000;
+
+  private final TestCluster cluster = TestCluster.withTime();
+  private final TestProcess n1 = cluster.start("n1");
+  private final KeyId root = id("root");
+
+  private static KeyId id(String text) {
+    return new KeyId((text + "0000000000000000").substring(0, KeyId.LENGTH));
+  }
+
+  private static SecretHash secret(String text) {
+    return SecretHash.of(text);
+  }
+
+  private static AccessCommand create(String name, Grants grants) {
+    return new AccessCommand.CreateKey(id(name), secret(name), name, grants, List.of(), 0, 0);
+  }
+
+  private Outcome propose(Principal principal, TenantId tenant, Command command) {
+    return propose(principal, tenant, cluster.nextNonce(), command);
+  }
+
+  private Outcome propose(Principal principal, TenantId tenant, long nonce, Command command) {
+    return cluster
+        .apply(
+            new Envelope(
+                n1.node(),
+                n1.incarnation(),
+                cluster.nowMillis(),
+                nonce,
+                tenant,
+                principal.text(),
+                "r-1",
+                command.featureLevel(),
+                command))
+        .outcome();
+  }
+
+  private Outcome byRoot(Command command) {
+    return propose(Principal.of(root), TenantId.DEFAULT, command);
+  }
+
+  private void makeRoot() {
+    assertInstanceOf(
+        AccessOutcome.KeyStored.class,
+        propose(
+            Principal.ofDisk("n1"),
+            TenantId.DEFAULT,
+            new AccessCommand.ResetRootKey(root, secret("root"))));
+  }
+
+  private @Nullable KeyRecord stored(String name) {
+    return cluster.find(view -> view.table(KeyRecord.TABLE).get(id(name))).orElse(null);
+  }
+
+  private AccessRecord access() {
+    return cluster.store.read(AccessRecord::of);
+  }
+
+  @Test
+  void whileAccessIsOpenNobodyMakesThemselvesAKey() {
+    for (Principal somebody :
+        List.of(Principal.ANONYMOUS, Principal.of(id("nobody")), Principal.ofDisk("n1"))) {
+      assertRejected(
+          RejectionReason.NOT_ALLOWED,
+          propose(somebody, TenantId.DEFAULT, create("mine", Grants.ROOT)));
+      assertRejected(
+          RejectionReason.NOT_ALLOWED,
+          propose(somebody, TenantId.DEFAULT, new AccessCommand.SetAccessMode(AccessMode.ENFORCE)));
+    }
+    assertRejected(
+        RejectionReason.NOT_ALLOWED,
+        propose(
+            Principal.ofDisk("n2"),
+            TenantId.DEFAULT,
+            new AccessCommand.ResetRootKey(root, secret("root"))));
+    assertEquals(AccessRecord.OPEN, access());
+  }
+
+  @Test
+  void whoeverCanReadTheDiskGetsTheOneRootKey() {
+    makeRoot();
+    byRoot(create("other", Grants.ROOT));
+    assertEquals(List.of(root, id("other")), access().roots());
+
+    KeyId next = id("next");
+    propose(
+        Principal.ofDisk("n1"),
+        TenantId.DEFAULT,
+        new AccessCommand.ResetRootKey(next, secret("next")));
+
+    assertEquals(List.of(next), access().roots());
+    assertNull(stored("root"));
+    assertNull(stored("other"));
+  }
+
+  @Test
+  void nobodyGivesAwayMoreThanTheyHave() {
+    makeRoot();
+    byRoot(new AccessCommand.PutTenant(ACME, TenantLimits.NONE));
+    propose(Principal.of(root), ACME, create("admin", ADMIN));
+    Principal admin = Principal.of(id("admin"));
+
+    assertInstanceOf(AccessOutcome.KeyStored.class, propose(admin, ACME, create("shop", ISSUER)));
+    assertRejected(RejectionReason.NOT_ALLOWED, propose(admin, ACME, create("mine", Grants.ROOT)));
+    assertRejected(
+        RejectionReason.NOT_ALLOWED, propose(admin, TenantId.DEFAULT, create("mine", ISSUER)));
+    assertRejected(
+        RejectionReason.NOT_ALLOWED,
+        propose(Principal.of(id("shop")), ACME, create("mine", ISSUER)));
+    assertRejected(
+        RejectionReason.KEY_NOT_FOUND, propose(admin, ACME, new AccessCommand.RevokeKey(root)));
+  }
+
+  /** A command may be on its way when its key is revoked. */
+  @Test
+  void aRevokedKeyChangesNothingAnyMore() {
+    makeRoot();
+    byRoot(create("admin", ADMIN));
+    Principal admin = Principal.of(id("admin"));
+    assertInstanceOf(
+        AccessOutcome.KeyRevoked.class, byRoot(new AccessCommand.RevokeKey(id("admin"))));
+
+    cluster.assertRejectedWithoutTrace(
+        RejectionReason.NOT_ALLOWED,
+        () -> propose(admin, TenantId.DEFAULT, create("backdoor", ISSUER)));
+  }
+
+  @Test
+  void aKeyEndsAtItsTimeAndItsFormerSecretBeforeThat() {
+    makeRoot();
+    AccessCommand command =
+        new AccessCommand.CreateKey(
+            id("shop"), secret("old"), "", ADMIN, List.of("10.0.0.0/8"), 5, 10 * DAY);
+    assertInstanceOf(AccessOutcome.KeyStored.class, byRoot(command));
+    byRoot(new AccessCommand.RotateKey(id("shop"), secret("new"), DAY));
+
+    KeyRecord key = stored("shop");
+    assertTrue(key != null);
+    long now = cluster.nowMillis();
+    assertTrue(key.accepts(secret("old"), now));
+    assertTrue(key.accepts(secret("new"), now));
+    assertFalse(key.accepts(secret("other"), now));
+    assertFalse(key.accepts(secret("old"), now + DAY));
+    assertTrue(key.accepts(secret("new"), now + 10 * DAY - 1));
+    assertFalse(key.accepts(secret("new"), now + 10 * DAY));
+    assertEquals(now + DAY, key.endOf(secret("old")));
+    assertEquals(now + 10 * DAY, key.endOf(secret("new")));
+
+    cluster.passMillis(10 * DAY);
+    assertRejected(
+        RejectionReason.NOT_ALLOWED,
+        propose(Principal.of(id("shop")), TenantId.DEFAULT, create("late", ISSUER)));
+  }
+
+  @Test
+  void accessIsEnforcedOnlyWithARootKeyThatLasts() {
+    makeRoot();
+    long generation = access().generation();
+    byRoot(new AccessCommand.SetAccessMode(AccessMode.ENFORCE));
+    assertEquals(AccessMode.ENFORCE, access().mode());
+    assertTrue(access().generation() > generation);
+
+    byRoot(
+        new AccessCommand.CreateKey(
+            id("short"), secret("short"), "", Grants.ROOT, List.of(), 0, DAY));
+    assertRejected(RejectionReason.LAST_ROOT_KEY, byRoot(new AccessCommand.RevokeKey(root)));
+    byRoot(create("other", Grants.ROOT));
+    assertInstanceOf(AccessOutcome.KeyRevoked.class, byRoot(new AccessCommand.RevokeKey(root)));
+  }
+
+  @Test
+  void aChangeThatIsRepeatedIsMadeOnce() {
+    makeRoot();
+    long nonce = cluster.nextNonce();
+    Principal by = Principal.of(root);
+    Outcome first = propose(by, TenantId.DEFAULT, nonce, create("shop", ISSUER));
+    assertEquals(first, propose(by, TenantId.DEFAULT, nonce, create("shop", ISSUER)));
+    long rotating = cluster.nextNonce();
+    AccessCommand rotation = new AccessCommand.RotateKey(id("shop"), secret("next"), 0);
+    Outcome rotated = propose(by, TenantId.DEFAULT, rotating, rotation);
+    assertEquals(rotated, propose(by, TenantId.DEFAULT, rotating, rotation));
+    assertEquals(2, cluster.find(view -> TenantRecord.of(view, TenantId.DEFAULT)).get().keys());
+  }
+
+  /** Replicated time may be behind the clock of the node that was asked. */
+  @Test
+  void aSecretThatIsRotatedWithoutAnOverlapEndsAtOnce() {
+    makeRoot();
+    byRoot(create("shop", ISSUER));
+    byRoot(new AccessCommand.RotateKey(id("shop"), secret("next"), 0));
+    KeyRecord key = stored("shop");
+    assertTrue(key != null);
+    assertFalse(key.accepts(secret("shop"), cluster.nowMillis() - 1));
+    assertTrue(key.accepts(secret("next"), cluster.nowMillis() - 1));
+  }
+
+  @Test
+  void aClusterThatBeginsEnforcedDoesSoOnce() {
+    AccessCommand founding = new AccessCommand.FoundAccess(root, secret("root"));
+    Outcome founded = propose(Principal.ANONYMOUS, TenantId.DEFAULT, founding);
+    assertEquals(new AccessOutcome.AccessSet(access()), founded);
+    assertEquals(AccessMode.ENFORCE, access().mode());
+    assertEquals(List.of(root), access().roots());
+
+    Outcome again =
+        propose(
+            Principal.ANONYMOUS,
+            TenantId.DEFAULT,
+            new AccessCommand.FoundAccess(id("thief"), secret("thief")));
+    assertEquals(founded, again);
+    assertNull(stored("thief"));
+  }
+
+  @Test
+  void theUseOfKeysIsNotedToTheHourAndJudgesNobodyAnew() {
+    makeRoot();
+    AccessRecord before = access();
+    propose(
+        Principal.ANONYMOUS,
+        TenantId.DEFAULT,
+        new AccessCommand.NoteKeyUse(List.of(root, id("gone"))));
+    KeyRecord key = stored("root");
+    assertTrue(key != null && key.usedMillis() % 3_600_000 == 0 && key.usedMillis() > 0);
+    assertEquals(before, access());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ROOT", "OPERATOR", "MONITOR", "CLUSTER_AUDITOR", "BACKUP"})
+  void clusterWideRolesAreGrantedInTheDefaultTenantOnly(Role role) {
+    makeRoot();
+    byRoot(new AccessCommand.PutTenant(ACME, TenantLimits.NONE));
+    Grants grants = new Grants(List.of(new Grant(Role.ISSUER), new Grant(role)));
+    assertRejected(
+        RejectionReason.NOT_ALLOWED, propose(Principal.of(root), ACME, create("wide", grants)));
+    byRoot(create("admin", ADMIN));
+    assertRejected(
+        RejectionReason.NOT_ALLOWED,
+        propose(Principal.of(id("admin")), TenantId.DEFAULT, create("wide", grants)));
+    assertInstanceOf(AccessOutcome.KeyStored.class, byRoot(create("wide", grants)));
+  }
+
+  @Test
+  void aTenantsOperatorKeyFromLevel5CannotBeCopiedOrRotated() {
+    makeRoot();
+    byRoot(new AccessCommand.PutTenant(ACME, TenantLimits.NONE));
+    Grants operator = new Grants(List.of(new Grant(Role.ADMIN), new Grant(Role.OPERATOR)));
+    Principal old = Principal.of(id("old"));
+    Command rotation = new AccessCommand.RotateKey(id("old"), secret("next"), 0);
+    Command trust =
+        new TokenCommand.PutTokenIssuer(
+            new IssuerName("ci"),
+            new TokenIssuer("i", "a", List.of("ES256"), List.of(), "", operator),
+            List.of("k"));
+    cluster.changeFeatureLevel(FeatureLevel.ACCESS);
+    propose(Principal.of(root), ACME, create("old", operator));
+    assertInstanceOf(AccessOutcome.KeyStored.class, propose(old, ACME, rotation));
+    assertInstanceOf(
+        TokenOutcome.TokenIssuerStored.class, propose(Principal.of(root), ACME, trust));
+
+    cluster.changeFeatureLevel(FeatureLevel.REGISTRY);
+    assertRejected(RejectionReason.NOT_ALLOWED, propose(old, ACME, create("copy", operator)));
+    assertRejected(RejectionReason.NOT_ALLOWED, propose(old, ACME, rotation));
+    assertRejected(RejectionReason.NOT_ALLOWED, propose(Principal.of(root), ACME, trust));
+    assertInstanceOf(AccessOutcome.KeyStored.class, propose(old, ACME, create("admin", ADMIN)));
+    assertInstanceOf(
+        AccessOutcome.KeyRevoked.class,
+        propose(Principal.of(root), ACME, new AccessCommand.RevokeKey(id("old"))));
+  }
+}

@@ -1,0 +1,169 @@
+package io.tidemark.core.access;
+
+import static io.tidemark.core.TestCluster.assertRejected;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.KeyId;
+import io.tidemark.access.Principal;
+import io.tidemark.access.Role;
+import io.tidemark.access.SecretHash;
+import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestProcess;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.TenantId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class TokenRulesTest {
+
+  private static final KeyId FIRST = new KeyId("1000000000000000");
+  private static final KeyId SECOND = new KeyId("2000000000000000");
+
+  private final TestCluster cluster = TestCluster.withTime();
+  private final TestProcess n1 = cluster.start("n1");
+
+  private static Command register(KeyId id, String key) {
+    return new TokenCommand.RegisterSigningKey(id, key);
+  }
+
+  private List<KeyId> known() {
+    return cluster.store.read(
+        view -> {
+          List<KeyId> ids = new ArrayList<>();
+          view.table(SigningKeyRecord.TABLE).scanAll((id, key) -> ids.add(id));
+          return ids;
+        });
+  }
+
+  @Test
+  void aKeyIsRegisteredOnceHoweverOftenItIsAsked() {
+    Outcome first = n1.propose(register(FIRST, "a"));
+    assertInstanceOf(TokenOutcome.SigningKeyRegistered.class, first);
+    assertEquals(first, n1.propose(register(FIRST, "a")));
+    assertRejected(RejectionReason.BAD_COMMAND, n1.propose(register(FIRST, "b")));
+    assertRejected(RejectionReason.BAD_COMMAND, n1.propose(register(SECOND, "b".repeat(1_025))));
+    assertEquals(List.of(FIRST), known());
+  }
+
+  @Test
+  void aKeyIsForgottenWhenNoTokenOfItCanCount() {
+    n1.propose(register(FIRST, "a"));
+    cluster.passMillis(SigningKeyRecord.LIFE_MILLIS - 1);
+    n1.propose(register(SECOND, "b"));
+    assertEquals(List.of(FIRST, SECOND), known());
+    cluster.passMillis(120_000);
+    n1.propose(register(new KeyId("3000000000000000"), "c"));
+    assertEquals(List.of(SECOND, new KeyId("3000000000000000")), known());
+  }
+
+  private static final IssuerName CORP = new IssuerName("corp");
+  private static final KeyId ROOT = new KeyId("4000000000000000");
+
+  private Outcome by(Principal principal, Command command) {
+    return cluster
+        .apply(
+            new Envelope(
+                n1.node(),
+                n1.incarnation(),
+                cluster.nowMillis(),
+                cluster.nextNonce(),
+                TenantId.DEFAULT,
+                principal.text(),
+                "r-1",
+                command.featureLevel(),
+                command))
+        .outcome();
+  }
+
+  private static Command put(String algorithm, Grants grants, List<String> keys) {
+    return new TokenCommand.PutTokenIssuer(
+        CORP, new TokenIssuer("i", "a", List.of(algorithm), List.of(), "", grants), keys);
+  }
+
+  @Test
+  void onlyARootKeyTrustsAnIssuerAndNeverWithEverything() {
+    Grants reader = new Grants(List.of(new Grant(Role.READER)));
+    List<String> keys = List.of("k");
+    by(Principal.ofDisk("n1"), new AccessCommand.ResetRootKey(ROOT, SecretHash.of("s")));
+    Principal root = Principal.of(ROOT);
+    assertRejected(
+        RejectionReason.NOT_ALLOWED, by(Principal.ANONYMOUS, put("ES256", reader, keys)));
+    assertRejected(RejectionReason.BAD_COMMAND, by(root, put("HS256", reader, keys)));
+    assertRejected(RejectionReason.BAD_COMMAND, by(root, put("none", reader, keys)));
+    assertRejected(RejectionReason.BAD_COMMAND, by(root, put("ES256", Grants.ROOT, keys)));
+    assertRejected(RejectionReason.BAD_COMMAND, by(root, put("ES256", reader, List.of())));
+    assertRejected(
+        RejectionReason.BAD_COMMAND,
+        by(root, put("ES256", reader, Collections.nCopies(TokenIssuerRecord.KEYS_MAX + 1, "k"))));
+    assertInstanceOf(TokenOutcome.TokenIssuerStored.class, by(root, put("ES256", reader, keys)));
+    assertRejected(
+        RejectionReason.NOT_ALLOWED,
+        by(Principal.ANONYMOUS, new TokenCommand.DeleteTokenIssuer(CORP)));
+  }
+
+  @Test
+  void ofSeveralNodesThatFetchedKeysOneWinsAndOnceAMinute() {
+    by(Principal.ofDisk("n1"), new AccessCommand.ResetRootKey(ROOT, SecretHash.of("s")));
+    by(
+        Principal.of(ROOT),
+        put("ES256", new Grants(List.of(new Grant(Role.READER))), List.of("old")));
+    Command first = new TokenCommand.RenewIssuerKeys(CORP, 1, List.of("new"));
+    assertRejected(RejectionReason.STALE_GENERATION, n1.propose(first));
+    cluster.passMillis(TokenIssuerRecord.KEYS_PAUSE_MILLIS);
+    assertInstanceOf(TokenOutcome.TokenIssuerStored.class, n1.propose(first));
+    cluster.passMillis(TokenIssuerRecord.KEYS_PAUSE_MILLIS);
+    assertRejected(RejectionReason.STALE_GENERATION, n1.propose(first));
+    assertRejected(
+        RejectionReason.TOKEN_ISSUER_NOT_FOUND,
+        n1.propose(new TokenCommand.RenewIssuerKeys(new IssuerName("x"), 1, List.of("new"))));
+  }
+
+  private static final Grants READER = new Grants(List.of(new Grant(Role.READER)));
+
+  private Outcome trust(String name, String audience, String... subjects) {
+    TokenIssuer trusted =
+        new TokenIssuer("i", audience, List.of("ES256"), List.of(subjects), "", READER);
+    return by(
+        Principal.of(ROOT),
+        new TokenCommand.PutTokenIssuer(new IssuerName(name), trusted, List.of("k")));
+  }
+
+  private static void assertStored(Outcome outcome) {
+    assertInstanceOf(TokenOutcome.TokenIssuerStored.class, outcome);
+  }
+
+  @Test
+  void entriesForOneIssuerAndAudienceShareNoSubject() {
+    by(Principal.ofDisk("n1"), new AccessCommand.ResetRootKey(ROOT, SecretHash.of("s")));
+    assertStored(trust("first", "a", "repo:acme/*", "ann"));
+    for (String subject : List.of("*", "repo:*", "repo:acme/", "repo:acme/x*", "ann", "ann*")) {
+      assertRejected(RejectionReason.BAD_COMMAND, trust("second", "a", "bob", subject));
+    }
+    assertRejected(RejectionReason.BAD_COMMAND, trust("second", "a"));
+    assertStored(trust("second", "a", "repo:acme", "repo:beta/*", "anna*", "an"));
+    assertStored(trust("third", "another audience"));
+    assertStored(trust("first", "a", "repo:acme/shop"));
+  }
+
+  @Test
+  void level5AcceptsOverlapsAndNoMoreThan16Keys() {
+    by(Principal.ofDisk("n1"), new AccessCommand.ResetRootKey(ROOT, SecretHash.of("s")));
+    Command put = put("ES256", READER, Collections.nCopies(TokenIssuerRecord.KEYS_MAX, "k"));
+    Command renew = new TokenCommand.RenewIssuerKeys(CORP, 1, Collections.nCopies(17, "k"));
+    assertStored(by(Principal.of(ROOT), put));
+    cluster.changeFeatureLevel(FeatureLevel.ACCESS);
+    assertRejected(RejectionReason.UNKNOWN_FEATURE, by(Principal.of(ROOT), put));
+    assertRejected(RejectionReason.UNKNOWN_FEATURE, n1.propose(renew));
+    assertStored(by(Principal.of(ROOT), put("ES256", READER, Collections.nCopies(16, "k"))));
+    assertStored(trust("second", "a"));
+  }
+}

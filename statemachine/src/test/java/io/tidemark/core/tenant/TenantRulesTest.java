@@ -1,0 +1,266 @@
+package io.tidemark.core.tenant;
+
+import static io.tidemark.core.TestCluster.assertRejected;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.KeyId;
+import io.tidemark.access.Principal;
+import io.tidemark.access.Role;
+import io.tidemark.access.SecretHash;
+import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestProcess;
+import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.AccessOutcome;
+import io.tidemark.core.access.TenantLimits;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.compensation.Compensation;
+import io.tidemark.core.compensation.CompensationCommand;
+import io.tidemark.core.compensation.CompensationKey;
+import io.tidemark.core.compensation.CompensationRecord;
+import io.tidemark.core.compensation.CompensationState;
+import io.tidemark.core.compensation.WebhookSecret;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.namespace.NamespaceOutcome;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.transaction.TransactionCommand;
+import io.tidemark.core.transaction.TransactionOutcome;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.core.value.TimeWindow;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class TenantRulesTest {
+  private static final TenantId ACME = new TenantId("acme");
+  private static final KeyId ROOT = new KeyId("root000000000000");
+  private static final KeyId SHOP = new KeyId("shop000000000000");
+  private static final SecretHash SECRET = SecretHash.of("secret");
+  private static final long DAY = 86_400_000;
+
+  private final TestCluster cluster = TestCluster.withTime();
+  private final TestProcess n1 = cluster.start("n1");
+
+  @BeforeEach
+  void makeRoot() {
+    propose(Principal.ofDisk("n1"), TenantId.DEFAULT, new AccessCommand.ResetRootKey(ROOT, SECRET));
+  }
+
+  private Outcome propose(Principal principal, TenantId tenant, Command command) {
+    return cluster
+        .apply(
+            new Envelope(
+                n1.node(),
+                n1.incarnation(),
+                cluster.nowMillis(),
+                cluster.nextNonce(),
+                tenant,
+                principal.text(),
+                "r-1",
+                command.featureLevel(),
+                command))
+        .outcome();
+  }
+
+  private Outcome byRoot(TenantId tenant, Command command) {
+    return propose(Principal.of(ROOT), tenant, command);
+  }
+
+  private Outcome put(TenantId tenant, String namespace) {
+    return propose(
+        Principal.ANONYMOUS,
+        tenant,
+        new NamespaceCommand.PutNamespace(
+            new NamespaceName(namespace),
+            NamespaceRule.of(SequenceRule.DEFAULT),
+            Precondition.none()));
+  }
+
+  private void limit(long perDay, long namespaces) {
+    assertInstanceOf(
+        AccessOutcome.TenantStored.class,
+        byRoot(
+            TenantId.DEFAULT,
+            new AccessCommand.PutTenant(ACME, new TenantLimits(0, perDay, namespaces))));
+  }
+
+  @Test
+  void onlyARootKeyMakesTenants() {
+    assertRejected(
+        RejectionReason.NOT_ALLOWED,
+        propose(
+            Principal.ANONYMOUS,
+            TenantId.DEFAULT,
+            new AccessCommand.PutTenant(ACME, TenantLimits.NONE)));
+  }
+
+  @Test
+  void aTenantHasNoMoreNamespacesThanItMay() {
+    limit(0, 2);
+    put(ACME, "a");
+    put(ACME, "b");
+    assertRejected(RejectionReason.LIMIT_REACHED, put(ACME, "c"));
+    assertInstanceOf(NamespaceOutcome.NamespacePut.class, put(ACME, "b"));
+    assertInstanceOf(NamespaceOutcome.NamespacePut.class, put(TenantId.DEFAULT, "c"));
+    limit(0, 3);
+    assertInstanceOf(NamespaceOutcome.NamespacePut.class, put(ACME, "c"));
+  }
+
+  @Test
+  void sharesOfADayNeverAddUpToMoreThanTheLimit() {
+    limit(100, 0);
+    assertEquals(60, taken(1, 60));
+    assertEquals(40, taken(1, 60));
+    assertRejected(
+        RejectionReason.LIMIT_REACHED,
+        propose(Principal.ANONYMOUS, ACME, new AccessCommand.TakeAllowance(1, 60)));
+    cluster.passMillis(DAY);
+    assertEquals(60, taken(1, 60));
+  }
+
+  @Test
+  void whatWasTakenWithoutALimitCountsOnceThereIsOne() {
+    limit(0, 0);
+    assertEquals(60, taken(1, 60));
+    limit(100, 0);
+    assertEquals(40, taken(1, 60));
+  }
+
+  private long taken(long min, long wanted) {
+    return assertInstanceOf(
+            AccessOutcome.AllowanceTaken.class,
+            propose(Principal.ANONYMOUS, ACME, new AccessCommand.TakeAllowance(min, wanted)))
+        .count();
+  }
+
+  @Test
+  void aTenantThatHadNumbersIsNotMadeAnew() {
+    limit(0, 0);
+    assertInstanceOf(NamespaceOutcome.NamespacePut.class, put(ACME, "orders"));
+    assertInstanceOf(
+        LineOutcome.RangeReserved.class,
+        propose(
+            Principal.ANONYMOUS,
+            ACME,
+            new LineCommand.ReserveRange(
+                new NamespaceName("orders"), 1, PeriodLabel.NONE, 1, 1, TimeWindow.EMPTY)));
+    propose(
+        Principal.ANONYMOUS,
+        ACME,
+        new NamespaceCommand.DeleteNamespace(new NamespaceName("orders"), Precondition.none()));
+    byRoot(TenantId.DEFAULT, new AccessCommand.DeleteTenant(ACME));
+    assertRejected(
+        RejectionReason.TENANT_IN_USE,
+        byRoot(TenantId.DEFAULT, new AccessCommand.PutTenant(ACME, TenantLimits.NONE)));
+  }
+
+  @Test
+  void aTenantGoesOnlyWithoutKeysAndNamespaces() {
+    limit(0, 0);
+    put(ACME, "orders");
+    byRoot(
+        ACME,
+        new AccessCommand.CreateKey(
+            SHOP, SECRET, "", new Grants(List.of(new Grant(Role.ISSUER))), List.of(), 0, 0));
+    AccessCommand deletion = new AccessCommand.DeleteTenant(ACME);
+
+    assertRejected(RejectionReason.TENANT_IN_USE, byRoot(TenantId.DEFAULT, deletion));
+    byRoot(ACME, new AccessCommand.RevokeKey(SHOP));
+    assertRejected(RejectionReason.TENANT_IN_USE, byRoot(TenantId.DEFAULT, deletion));
+    propose(
+        Principal.ANONYMOUS,
+        ACME,
+        new NamespaceCommand.DeleteNamespace(new NamespaceName("orders"), Precondition.none()));
+    assertEquals(new AccessOutcome.TenantDeleted(ACME), byRoot(TenantId.DEFAULT, deletion));
+    assertRejected(RejectionReason.TENANT_NOT_FOUND, byRoot(TenantId.DEFAULT, deletion));
+    assertRejected(
+        RejectionReason.TENANT_IN_USE,
+        byRoot(TenantId.DEFAULT, new AccessCommand.DeleteTenant(TenantId.DEFAULT)));
+  }
+
+  @Test
+  void aTenantLeavesNoCompensationsToALaterOneOfItsName() {
+    limit(0, 0);
+    NamespaceName name = new NamespaceName("orders");
+    put(ACME, "orders");
+    String url = "https://shop.example/undo";
+    byRoot(
+        ACME,
+        new CompensationCommand.PutDestination(name, url, WebhookSecret.of(new byte[24]), false));
+    TransactionCommand.Place place =
+        new TransactionCommand.Place(PeriodLabel.NONE, TimeWindow.EMPTY);
+    String saga =
+        assertInstanceOf(
+                TransactionOutcome.Stands.class,
+                byRoot(
+                    ACME,
+                    new TransactionCommand.Reserve(
+                        "a",
+                        List.of(new TransactionCommand.Wanted(name, 1, false, place)),
+                        "",
+                        DAY,
+                        List.of(new Compensation(url, "{}")))))
+            .transaction()
+            .saga();
+    byRoot(ACME, new TransactionCommand.Annul("a", ""));
+    byRoot(ACME, new NamespaceCommand.DeleteNamespace(name, Precondition.none()));
+    AccessCommand deletion = new AccessCommand.DeleteTenant(ACME);
+
+    assertRejected(RejectionReason.TENANT_IN_USE, byRoot(TenantId.DEFAULT, deletion));
+    byRoot(ACME, new CompensationCommand.Dismiss(saga, 1, "by hand"));
+    assertEquals(new AccessOutcome.TenantDeleted(ACME), byRoot(TenantId.DEFAULT, deletion));
+    assertEquals(
+        0L, cluster.find(view -> view.table(CompensationRecord.TABLE).rows()).orElseThrow());
+    limit(0, 0);
+  }
+
+  @Test
+  void aNameIsTakenAsLongAsTooManyCompensationsOfItAreOnRecord() {
+    limit(0, 0);
+    CompensationRecord done =
+        CompensationRecord.waiting("a", new Compensation("https://shop.example", ""), 1)
+            .ended(CompensationState.DONE, 200, "", 1, "");
+    cluster.corrupt(
+        tables -> {
+          for (int saga = 0; saga <= CompensationsOfTenant.REMOVED_MAX; saga++) {
+            String name = "00000000" + HexFormat.of().toHexDigits((long) saga);
+            tables.table(CompensationRecord.TABLE).put(new CompensationKey(ACME, name, 1), done);
+          }
+        });
+    assertEquals(
+        new AccessOutcome.TenantDeleted(ACME),
+        byRoot(TenantId.DEFAULT, new AccessCommand.DeleteTenant(ACME)));
+    assertRejected(
+        RejectionReason.TENANT_IN_USE,
+        byRoot(TenantId.DEFAULT, new AccessCommand.PutTenant(ACME, TenantLimits.NONE)));
+  }
+
+  @Test
+  void aTenantThatStoredItsOwnDefaultNamespaceCanBeDeletedFromLevel6On() {
+    limit(0, 0);
+    put(ACME, "default");
+    Command deletion =
+        new NamespaceCommand.DeleteNamespace(NamespaceName.DEFAULT, Precondition.none());
+    cluster.changeFeatureLevel(FeatureLevel.ACCESS);
+    assertRejected(RejectionReason.DEFAULT_NAMESPACE, byRoot(ACME, deletion));
+    cluster.changeFeatureLevel(FeatureLevel.REGISTRY);
+    assertRejected(RejectionReason.DEFAULT_NAMESPACE, byRoot(TenantId.DEFAULT, deletion));
+    assertInstanceOf(NamespaceOutcome.NamespaceDeleted.class, byRoot(ACME, deletion));
+    assertEquals(
+        new AccessOutcome.TenantDeleted(ACME),
+        byRoot(TenantId.DEFAULT, new AccessCommand.DeleteTenant(ACME)));
+  }
+}

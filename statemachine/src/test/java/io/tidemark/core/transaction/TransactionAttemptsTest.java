@@ -1,0 +1,191 @@
+package io.tidemark.core.transaction;
+
+import static io.tidemark.core.TestCluster.assertRejected;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.NamePattern;
+import io.tidemark.access.Role;
+import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestProcess;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.compensation.Compensation;
+import io.tidemark.core.compensation.CompensationCommand;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.transaction.TransactionCommand.Annul;
+import io.tidemark.core.transaction.TransactionCommand.Commit;
+import io.tidemark.core.transaction.TransactionCommand.Place;
+import io.tidemark.core.transaction.TransactionCommand.Wanted;
+import io.tidemark.core.transaction.TransactionOutcome.Stands;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.core.value.TimeWindow;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Requests that arrive too late for their attempt, and voids that arrive before the opening. */
+final class TransactionAttemptsTest {
+
+  private static final Place PLACE = new Place(PeriodLabel.NONE, TimeWindow.EMPTY);
+  private static final long TTL = 30_000;
+
+  private final TestCluster cluster = TestCluster.withTime();
+  private final TestProcess node = cluster.start("n1");
+
+  TransactionAttemptsTest() {
+    node.put("invoices", SequenceRule.DEFAULT);
+    node.put("parcels", SequenceRule.DEFAULT);
+  }
+
+  private static Command open(String... namespaces) {
+    List<Wanted> wanted =
+        Stream.of(namespaces).map(n -> new Wanted(new NamespaceName(n), 1, true, PLACE)).toList();
+    return new TransactionCommand.Reserve("a", wanted, "", TTL);
+  }
+
+  private static IssueScope scope(String... patterns) {
+    return new IssueScope(Stream.of(patterns).map(NamePattern::new).toList());
+  }
+
+  private static Command voidIn(String... patterns) {
+    return new Annul("a", "", TransactionAttempts.NONE, scope(patterns));
+  }
+
+  private static List<Command> commandsOf(long attempt) {
+    return List.of(
+        new Commit("a", List.of(PLACE), attempt),
+        new Annul("a", "", attempt, IssueScope.ALL),
+        new CompensationCommand.Register("a", new Compensation("https://a.example", ""), attempt));
+  }
+
+  private TransactionRecord granted(Command command) {
+    return node.granted(Stands.class, command).transaction();
+  }
+
+  private Outcome by(String principal, Command command) {
+    return cluster.apply(node.envelope(cluster.nextNonce(), command).by(principal)).outcome();
+  }
+
+  private void assertStale(long attempt) {
+    for (Command command : commandsOf(attempt)) {
+      cluster.assertRejectedWithoutTrace(
+          RejectionReason.TRANSACTION_ENDED, () -> node.propose(command));
+    }
+  }
+
+  @Test
+  void aStaleAttemptIsRefusedWhileTheNextIsOpenAndAfterItIsCommitted() {
+    long first = granted(open("invoices")).attempt();
+    cluster.passMillis(1);
+    assertEquals(first, granted(open("invoices")).attempt());
+    cluster.passMillis(TTL);
+    long second = granted(open("invoices")).attempt();
+    assertNotEquals(first, second);
+    assertStale(first);
+
+    Command commit = new Commit("a", List.of(PLACE), second);
+    assertEquals(second, granted(commit).attempt());
+    assertTrue(node.granted(Stands.class, commit).again());
+    assertStale(first);
+  }
+
+  @Test
+  void anExpiredAttemptCanBeVoidedUntilItIsOpenedAgain() {
+    long attempt = granted(open("invoices")).attempt();
+    cluster.passMillis(TTL);
+    assertEquals(
+        TransactionState.VOIDED, granted(new Annul("a", "", attempt, IssueScope.ALL)).state());
+  }
+
+  @Test
+  void anAttemptStaysStaleAfterItsRowIsDeleted() {
+    TransactionRecord first = granted(open("invoices"));
+    TransactionKey key = new TransactionKey(TenantId.DEFAULT, "a");
+    cluster.corrupt(
+        tables -> {
+          tables.table(TransactionRecord.TABLE).delete(key);
+          tables.table(TransactionDeadline.TABLE).delete(first.deadline(key.tenant()));
+        });
+    cluster.passMillis(TTL);
+    for (Command command : commandsOf(first.attempt())) {
+      cluster.assertRejectedWithoutTrace(
+          RejectionReason.TRANSACTION_NOT_FOUND, () -> node.propose(command));
+    }
+    granted(open("invoices"));
+    assertStale(first.attempt());
+  }
+
+  @Test
+  void anAttemptOpenedAtLevel5IsCheckedAfterTheUpgrade() {
+    cluster.changeFeatureLevel(FeatureLevel.ACCESS);
+    long attempt = granted(open("invoices")).attempt();
+    for (Command command : commandsOf(attempt)) {
+      assertRejected(RejectionReason.UNKNOWN_FEATURE, node.propose(command));
+    }
+    assertRejected(RejectionReason.UNKNOWN_FEATURE, node.propose(voidIn("*")));
+
+    cluster.changeFeatureLevel(FeatureLevel.REGISTRY);
+    assertStale(attempt - 1);
+    assertEquals(
+        TransactionState.COMMITTED, granted(new Commit("a", List.of(PLACE), attempt)).state());
+  }
+
+  @Test
+  void anEarlyVoidBindsOthersOnlyIfItsCallerMayIssueInAllTheirNamespaces() {
+    by("key:voider", voidIn("inv*"));
+    assertRejected(RejectionReason.TRANSACTION_ENDED, by("key:other", open("invoices")));
+    assertInstanceOf(Stands.class, by("key:other", open("invoices", "parcels")));
+  }
+
+  @Test
+  void eachEarlyVoidAddsItsOwnScope() {
+    by("key:one", voidIn("invoices"));
+    assertFalse(assertInstanceOf(Stands.class, by("key:two", voidIn("parcels"))).again());
+    assertTrue(assertInstanceOf(Stands.class, by("key:two", voidIn("parcels"))).again());
+    assertRejected(RejectionReason.TRANSACTION_ENDED, by("key:other", open("invoices")));
+    assertRejected(RejectionReason.TRANSACTION_ENDED, by("key:other", open("parcels")));
+    assertInstanceOf(Stands.class, by("key:other", open("invoices", "parcels")));
+  }
+
+  @Test
+  void theScopesOfARowAreBoundedButAWiderOneAlwaysFits() {
+    List<Outcome> outcomes =
+        Stream.of("a", "b", "c")
+            .map(
+                prefix ->
+                    IntStream.range(0, IssueScope.PATTERNS_MAX)
+                        .mapToObj(i -> prefix + i)
+                        .toArray(String[]::new))
+            .map(patterns -> node.propose(voidIn(patterns)))
+            .toList();
+    assertInstanceOf(Stands.class, outcomes.get(1));
+    assertRejected(RejectionReason.LIMIT_REACHED, outcomes.get(2));
+    assertEquals(List.of(IssueScope.ALL), granted(voidIn("*")).voidScopes());
+  }
+
+  @Test
+  void aVoidThatIsOvertakenByTheOpeningStillNeedsItsNamespaces() {
+    granted(open("invoices", "parcels"));
+    cluster.assertRejectedWithoutTrace(
+        RejectionReason.NOT_ALLOWED, () -> node.propose(voidIn("invoices")));
+    assertEquals(TransactionState.VOIDED, granted(voidIn("invoices", "p*")).state());
+  }
+
+  @Test
+  void aScopeHasOnlyTheNamespacesInWhichTheCallerMayIssue() {
+    Grant issuer = new Grant(Role.ISSUER, List.of(new NamePattern("inv*")));
+    assertEquals(scope("inv*"), IssueScope.of(new Grants(List.of(new Grant(Role.READER), issuer))));
+    assertEquals(IssueScope.ALL, IssueScope.of(Grants.ROOT));
+  }
+}

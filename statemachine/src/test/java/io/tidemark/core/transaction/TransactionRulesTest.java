@@ -1,0 +1,328 @@
+package io.tidemark.core.transaction;
+
+import static io.tidemark.core.TestCluster.assertRejected;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestProcess;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.document.OnceCommand;
+import io.tidemark.core.document.OnceOutcome;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.namespace.NamespaceOutcome;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.restore.RestoredLivesTest;
+import io.tidemark.core.state.TableId;
+import io.tidemark.core.transaction.TransactionCommand.Place;
+import io.tidemark.core.transaction.TransactionCommand.Wanted;
+import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.core.value.TimeWindow;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+final class TransactionRulesTest {
+
+  private static final long MINUTE = 60_000;
+  private static final Place PLACE = new Place(PeriodLabel.NONE, TimeWindow.EMPTY);
+
+  private final TestCluster cluster = TestCluster.withTime();
+  private final TestProcess n1 = cluster.start("n1");
+  private final TestProcess n2 = cluster.start("n2");
+  private final NamespaceRecord invoices = n1.put("invoices", rule(1_000));
+  private final NamespaceRecord parcels = n1.put("parcels", SequenceRule.DEFAULT);
+
+  private static SequenceRule rule(long valueMax) {
+    return new SequenceRule(SequenceMode.GAPLESS, 1, 1, valueMax, 1, 100);
+  }
+
+  private static Wanted wanted(NamespaceRecord namespace, int count, boolean early) {
+    return new Wanted(namespace.name(), count, early, PLACE);
+  }
+
+  private static Command reserve(String id, Wanted... wanted) {
+    return new TransactionCommand.Reserve(id, List.of(wanted), "order " + id, 15 * MINUTE);
+  }
+
+  private static Command commit(String id, int items) {
+    return new TransactionCommand.Commit(id, List.of(PLACE, PLACE).subList(0, items));
+  }
+
+  private TransactionRecord stands(TestProcess node, Command command) {
+    return node.granted(TransactionOutcome.Stands.class, command).transaction();
+  }
+
+  /** Of the invoices, by their first values. */
+  private Map<Long, GapRecord.Cause> gaps() {
+    Map<Long, GapRecord.Cause> gaps = new TreeMap<>();
+    cluster.store.read(
+        view -> {
+          view.table(GapRecord.TABLE)
+              .scanAll(
+                  (key, gap) ->
+                      key.line().namespaceNumber() != invoices.number()
+                          || gaps.put(key.first(), gap.cause()) == null);
+          return gaps;
+        });
+    return gaps;
+  }
+
+  @Test
+  void aCommitGivesTheNumbersOfAllNamespacesAtOnceAndAgain() {
+    TransactionRecord opened =
+        stands(n1, reserve("a", wanted(invoices, 1, false), wanted(parcels, 3, false)));
+    assertFalse(opened.items().getFirst().isNumbered());
+    stands(n1, reserve("b", wanted(invoices, 1, false)));
+    assertEquals(1, stands(n2, commit("b", 1)).items().getFirst().range().first());
+
+    TransactionRecord committed = stands(n1, commit("a", 2));
+    assertEquals(new IdRange(2, 3, 1), committed.items().get(0).range());
+    assertEquals(new IdRange(1, 4, 1), committed.items().get(1).range());
+    assertEquals(committed, stands(n2, commit("a", 2)));
+    assertEquals(
+        committed, stands(n2, reserve("a", wanted(invoices, 1, false), wanted(parcels, 3, false))));
+    assertEquals(Map.of(), gaps());
+    assertRejected(
+        RejectionReason.TRANSACTION_ENDED, n1.propose(new TransactionCommand.Annul("a", "")));
+    assertRejected(
+        RejectionReason.KEY_REUSED, n1.propose(reserve("a", wanted(invoices, 2, false))));
+  }
+
+  @Test
+  void whoReservesEarlyAndNeedsNoNumberLeavesAGapThatSaysWhy() {
+    stands(n1, reserve("a", wanted(invoices, 2, true)));
+    stands(n1, reserve("b", wanted(invoices, 1, true)));
+    assertEquals(Map.of(1L, GapRecord.Cause.OPEN, 3L, GapRecord.Cause.OPEN), gaps());
+    stands(n1, new TransactionCommand.Annul("a", "typed twice"));
+    stands(n1, commit("b", 1));
+    assertEquals(Map.of(1L, GapRecord.Cause.VOIDED), gaps());
+    stands(n1, new TransactionCommand.Cancel("b", "sent back"));
+    assertEquals(Map.of(1L, GapRecord.Cause.VOIDED, 3L, GapRecord.Cause.CANCELLED), gaps());
+    assertRejected(RejectionReason.TRANSACTION_ENDED, n1.propose(commit("a", 1)));
+    assertRejected(RejectionReason.TRANSACTION_ENDED, n1.propose(commit("b", 1)));
+  }
+
+  @Test
+  void aTransactionExpiresByItsTimeWhoeverLooks() {
+    stands(n1, reserve("a", wanted(invoices, 1, true)));
+    stands(n1, reserve("b", wanted(invoices, 1, false)));
+    for (int minute = 0; minute < 14; minute++) {
+      cluster.passMillis(MINUTE);
+    }
+    assertEquals(TransactionState.COMMITTED, stands(n1, commit("b", 1)).state());
+    assertRejected(
+        RejectionReason.TRANSACTION_ENDED,
+        n1.propose(new TransactionCommand.Cancel("a", "not committed")));
+    cluster.passMillis(MINUTE);
+    assertEquals(Map.of(1L, GapRecord.Cause.EXPIRED), gaps());
+    assertRejected(RejectionReason.TRANSACTION_ENDED, n2.propose(commit("a", 1)));
+  }
+
+  private void expire(String id) {
+    stands(n1, reserve(id, wanted(invoices, 1, true)));
+    for (int minute = 0; minute < 15; minute++) {
+      cluster.passMillis(MINUTE);
+    }
+  }
+
+  @Test
+  void whoCommitsTooLateIsToldToOpenTheTransactionAgain() {
+    expire("a");
+    Outcome late = n1.propose(commit("a", 1));
+    assertEquals(
+        "transaction a is expired; to go on, open it again",
+        assertInstanceOf(Outcome.Rejected.class, late).detail());
+  }
+
+  @Test
+  void anExpiredTransactionBeginsAnew() {
+    expire("a");
+    assertEquals(new IdRange(2, 3, 1), first(n2, "a"));
+    assertEquals(TransactionState.COMMITTED, stands(n1, commit("a", 1)).state());
+    assertEquals(Map.of(1L, GapRecord.Cause.EXPIRED), gaps());
+  }
+
+  @Test
+  void anExpiredTransactionThatIsVoidedNeverBeginsAnew() {
+    expire("a");
+    assertEquals(
+        TransactionState.VOIDED, stands(n1, new TransactionCommand.Annul("a", "late")).state());
+    assertEquals(
+        TransactionState.VOIDED, stands(n2, reserve("a", wanted(invoices, 1, true))).state());
+    assertEquals(Map.of(1L, GapRecord.Cause.VOIDED), gaps());
+  }
+
+  @Test
+  void aDayWithoutAMajorityEndsNoTransaction() {
+    stands(n1, reserve("a", wanted(invoices, 1, false)));
+    cluster.passMillis(24 * 60 * MINUTE);
+    assertEquals(TransactionState.COMMITTED, stands(n1, commit("a", 1)).state());
+  }
+
+  @Test
+  void whatWasPromisedIsThereAtTheCommit() {
+    NamespaceRecord few = n1.put("few", rule(5));
+    stands(n1, reserve("a", wanted(few, 3, false)));
+    assertRejected(
+        RejectionReason.SEQUENCE_EXHAUSTED, n1.propose(reserve("b", wanted(few, 3, true))));
+    assertRejected(
+        RejectionReason.SEQUENCE_EXHAUSTED, n1.propose(reserve("b", wanted(few, 3, false))));
+    stands(n1, reserve("b", wanted(few, 2, true)));
+    for (Command breaking :
+        List.of(
+            new NamespaceCommand.DeleteNamespace(few.name(), Precondition.none()),
+            new NamespaceCommand.PutNamespace(
+                few.name(), NamespaceRule.of(rule(4)), Precondition.none()),
+            new LineCommand.RaiseHighWaterMark(few.name(), PeriodLabel.NONE, 4))) {
+      cluster.assertRejectedWithoutTrace(
+          RejectionReason.NUMBERS_PROMISED, () -> n1.propose(breaking));
+    }
+    cluster.fillUp();
+    assertEquals(new IdRange(3, 6, 1), stands(n1, commit("a", 1)).items().getFirst().range());
+    n1.granted(
+        NamespaceOutcome.NamespaceDeleted.class,
+        new NamespaceCommand.DeleteNamespace(few.name(), Precondition.none()));
+  }
+
+  @Test
+  void aTransactionThatWasVoidedBeforeItBeganNeverBegins() {
+    TransactionRecord barred = stands(n1, new TransactionCommand.Annul("late", "timed out"));
+    assertEquals(List.of(), barred.items());
+    assertRejected(
+        RejectionReason.TRANSACTION_ENDED, n2.propose(reserve("late", wanted(invoices, 1, true))));
+    assertRejected(RejectionReason.TRANSACTION_NOT_FOUND, n2.propose(commit("never", 1)));
+  }
+
+  @Test
+  void whoVoidsWhatNeverBeganBindsNobodyElse() {
+    stands(n1, new TransactionCommand.Annul("a", "not mine"));
+    Envelope byAnother =
+        new Envelope(
+            n1.node(),
+            n1.incarnation(),
+            cluster.nowMillis(),
+            cluster.nextNonce(),
+            TenantId.DEFAULT,
+            "key:other",
+            "r-1",
+            FeatureLevel.ACCESS,
+            reserve("a", wanted(invoices, 1, false)));
+    TransactionOutcome.Stands stands =
+        assertInstanceOf(TransactionOutcome.Stands.class, cluster.apply(byAnother).outcome());
+    assertEquals(TransactionState.OPEN, stands.transaction().state());
+  }
+
+  @Test
+  void aRefusedTransactionLeavesNothing() {
+    NamespaceRecord few = n1.put("few", rule(1));
+    cluster.assertRejectedWithoutTrace(
+        RejectionReason.SEQUENCE_EXHAUSTED,
+        () -> n1.propose(reserve("a", wanted(invoices, 1, true), wanted(few, 2, false))));
+    assertEquals(new IdRange(1, 2, 1), first(n1, "a"));
+  }
+
+  private IdRange first(TestProcess node, String id) {
+    return stands(node, reserve(id, wanted(invoices, 1, true))).items().getFirst().range();
+  }
+
+  @Test
+  void aGaplessLineIsForThoseWhoCanAskAgain() {
+    assertRejected(
+        RejectionReason.KEY_REQUIRED, n1.propose(TestProcess.reserveCommand(invoices, 1, 1)));
+    assertEquals(
+        1,
+        n1.granted(
+                OnceOutcome.RefBound.class,
+                new OnceCommand.BindRef("x", TestProcess.reserveCommand(invoices, 1, 1)))
+            .ref()
+            .value());
+  }
+
+  @Test
+  void aValueTellsItsTransactionUntilThatIsForgotten() {
+    stands(n1, reserve("a", wanted(invoices, 3, true)));
+    LineKey line = new LineKey(invoices.tenant(), invoices.number(), PeriodLabel.NONE);
+    for (long value = 1; value <= 4; value++) {
+      long asked = value;
+      String found =
+          cluster
+              .find(view -> TransactionOfValues.of(view, line, asked))
+              .map(TransactionRecord::id)
+              .orElse("");
+      assertEquals(value <= 3 ? "a" : "", found);
+    }
+    stands(n1, new TransactionCommand.Annul("a", ""));
+    long days = (TransactionRecord.KEPT_MILLIS_MAX + TransactionRecord.KEPT_MILLIS) / MINUTE;
+    for (long minute = 0; minute <= days; minute++) {
+      cluster.passMillis(MINUTE);
+    }
+    for (TableId<?, ?> table :
+        List.of(TransactionRecord.TABLE, TransactionDeadline.TABLE, TransactionOfValues.TABLE)) {
+      assertEquals(0L, cluster.find(view -> view.table(table).rows()).orElseThrow(), table::name);
+    }
+    assertEquals(Map.of(1L, GapRecord.Cause.VOIDED), gaps());
+  }
+
+  @Test
+  void aRestoreLeavesOpenTransactionsToAPersonAndExplainsTheJump() {
+    cluster.apply(
+        cluster.envelope(
+            new NodeName("n3"),
+            IncarnationNumber.NONE,
+            cluster.nowMillis(),
+            cluster.nextNonce(),
+            new IncarnationCommand.RegisterIncarnation(
+                "with-a-secret", ClusterSecret.of(new byte[ClusterSecret.BYTES]))));
+    stands(n1, reserve("early", wanted(invoices, 2, true)));
+    stands(n1, reserve("late", wanted(invoices, 1, false)));
+    stands(
+        n1, new TransactionCommand.Reserve("over", List.of(wanted(invoices, 1, true)), "", MINUTE));
+    cluster.passMillis(MINUTE);
+    cluster.corrupt(
+        new Restoration(RestoredLivesTest.NEW, 100, 10, cluster.nowMillis(), 1_000)::applyTo);
+    cluster.changeVoters("n1", "n2", "n3");
+    TestProcess after = cluster.start("n1");
+    cluster.start("n2");
+    cluster.start("n3");
+    cluster.passMillis(TransactionRecord.OPEN_MILLIS_MAX);
+    assertEquals(
+        Map.of(1L, GapRecord.Cause.OPEN, 3L, GapRecord.Cause.EXPIRED, 4L, GapRecord.Cause.RESTORED),
+        gaps());
+    assertEquals(
+        TransactionState.UNKNOWN,
+        cluster
+            .find(view -> view.table(TransactionRecord.TABLE).get(key("late")))
+            .orElseThrow()
+            .state());
+    assertEquals(
+        new IdRange(104, 105, 1), stands(after, commit("late", 1)).items().getFirst().range());
+    stands(after, new TransactionCommand.Annul("early", "printed by nobody"));
+    assertTrue(gaps().containsValue(GapRecord.Cause.VOIDED));
+  }
+
+  private static TransactionKey key(String id) {
+    return new TransactionKey(TenantId.DEFAULT, id);
+  }
+}
