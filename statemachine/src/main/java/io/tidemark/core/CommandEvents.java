@@ -52,15 +52,15 @@ final class CommandEvents {
 
   private static final long MINUTE_MILLIS = 60_000;
 
-  /** How many lines one reservation tells of, so that more leave than come. */
+  /** How many summaries one reservation may emit, so that deletion outpaces growth. */
   private static final int MINUTES_BY_COMMAND_MAX = 2;
 
-  /** How many lines a report of a clock tells of. */
+  /** How many summaries a clock report may emit. */
   static final int MINUTES_BY_CLOCK_MAX = 100;
 
   private CommandEvents() {}
 
-  /** Tells what came of a command that has changed something. */
+  /** Records the events of a successful command that changed the state. */
   static void tell(Transition transition, Envelope envelope, Outcome outcome) {
     Actor actor = EventRules.actor(transition, envelope);
     switch (outcome) {
@@ -79,7 +79,7 @@ final class CommandEvents {
           EventRules.started(transition, actor, envelope.proposer(), o.number());
       case AccessOutcome o -> access(transition, actor, envelope.command(), o);
       case OnceOutcome.Answered o when !o.again() ->
-          answered(transition, actor, envelope.command(), o.answer().outcome());
+          idempotent(transition, actor, envelope.command(), o.answer().outcome());
       case OnceOutcome.RefBound o when !o.again() -> bound(transition, actor, envelope, o);
       case TransactionOutcome.Stands o when !o.again() -> transaction(transition, actor, o);
       case CompensationOutcome o -> compensation(transition, actor, envelope.command(), o);
@@ -92,7 +92,7 @@ final class CommandEvents {
     }
   }
 
-  /** Tells what nodes reserved in minutes that are over. */
+  /** Emits one event for each reservation summary whose minute has passed. */
   static void endMinutes(Transition transition, int countMax) {
     if (transition.featureLevel() < ReservedRecord.TABLE.featureLevel()) {
       return;
@@ -120,9 +120,9 @@ final class CommandEvents {
   }
 
   /**
-   * Sums up what is given within a minute.
+   * Adds a reservation to the summary of the current minute.
    *
-   * @param by who asked for it; empty for nodes, which issue it from memory
+   * @param by the caller; empty if a node reserved the values to issue them from memory
    */
   private static void reserved(
       Transition transition,
@@ -162,7 +162,7 @@ final class CommandEvents {
     }
   }
 
-  private static void answered(
+  private static void idempotent(
       Transition transition, Actor actor, Command command, Outcome outcome) {
     if (!(command instanceof OnceCommand.Once once)) {
       return;
@@ -222,7 +222,7 @@ final class CommandEvents {
         numbers.isEmpty() ? none() : new EventText().put("numbers", numbers));
   }
 
-  /** Only how it ends: attempts that fail are no news, and are followed by others. */
+  /** Records final states and manual retries. Failed calls are retried and produce no event. */
   private static void compensation(
       Transition transition, Actor actor, Command command, CompensationOutcome outcome) {
     switch (outcome) {

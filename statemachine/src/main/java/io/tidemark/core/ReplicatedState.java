@@ -20,36 +20,35 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The pure function at the heart of the cluster: {@code apply(tables, entry) -> replies}. What it
- * decides is the same on every replica and in every replay.
+ * The cluster's state machine, a pure function: {@code apply(tables, entry) -> replies}.
  *
  * <ol>
- *   <li>Deterministic: same tables and entry, same replies and same rows.
- *   <li>Whatever can be computed from tables and entry is a value, {@link Rejected} included. An
- *       exception means that the stored state is broken, and the node must halt.
- *   <li>A command does all of it or nothing: one that is refused leaves no trace but the clock that
- *       its proposer reported.
- *   <li>A high-water mark only rises, and no two ranges of a line overlap.
- *   <li>Windows of one time line never overlap, and start where the last one ended or later.
+ *   <li>It is deterministic: the same tables and entry yield the same replies and rows, on every
+ *       replica and in every replay.
+ *   <li>Every result that follows from the tables and the entry is a value, including {@link
+ *       Rejected}. An exception means that the node must halt.
+ *   <li>A command is atomic. A rejected one changes nothing except its proposer's reported clock.
+ *   <li>A high-water mark only increases, and the ranges of a line never overlap.
+ *   <li>The windows of a time line never overlap: each starts at or after the previous one's end.
  *   <li>Incarnation and namespace numbers are never reused.
- *   <li>Replicated time never goes back, and never runs ahead of what a majority of the voters'
+ *   <li>Replicated time never decreases, and never exceeds the time that a majority of the voters'
  *       clocks has reached.
  * </ol>
  */
 public final class ReplicatedState {
 
-  /** What becomes of one command. */
+  /** Decides one command. */
   @FunctionalInterface
   interface Rules {
 
-    /** Whatever it has written when it refuses is taken back. */
+    /** Returns the outcome. If it is a rejection, all of the command's writes are rolled back. */
     Outcome decide(Transition transition, Envelope envelope);
   }
 
   private ReplicatedState() {}
 
   /**
-   * Fills empty tables: the cluster's record and the namespace {@code default}.
+   * Initializes empty tables with the cluster record and the namespace {@code default}.
    *
    * @param clusterId the cluster's random id
    */
@@ -60,19 +59,19 @@ public final class ReplicatedState {
   }
 
   /**
-   * Applies one entry of the log.
+   * Applies one log entry.
    *
-   * @param position where the entry stands; must be after the last applied one
-   * @return a reply per command, in order
-   * @throws BrokenInvariantException if the stored state contradicts itself
-   * @throws LaterLevelException if the cluster is at a level that this version doesn't know, or
-   *     rises to one
+   * @param position the entry's position, which must be after the last applied one
+   * @return one reply per command, in order
+   * @throws BrokenInvariantException if the stored state is inconsistent
+   * @throws LaterLevelException if the cluster is at, or advances to, a level that this version
+   *     doesn't support
    */
   public static List<Reply> apply(Tables tables, LogPosition position, Entry entry) {
     return apply(tables, position, entry, Dispatcher::decide);
   }
 
-  /** Applies one entry by other rules than its commands' own: by what tests make of those. */
+  /** Applies one entry with the given rules. Tests use this to substitute their own. */
   static List<Reply> apply(Tables tables, LogPosition position, Entry entry, Rules rules) {
     Transition transition = begin(tables, position);
     transition.carryClocks(entry.clockMillis());
@@ -101,10 +100,10 @@ public final class ReplicatedState {
   }
 
   /**
-   * Takes note of the members, as the log's configuration entry says. The clocks of others than
-   * voters are forgotten; the processes of others than members are fenced.
+   * Applies a configuration entry. It drops the clocks of non-voters, and fences the processes of
+   * non-members.
    *
-   * @param members of which the position tells the index
+   * @param members the new configuration, whose index is taken from the position
    */
   public static void changeMembers(Tables tables, LogPosition position, Membership members) {
     Transition transition = begin(tables, position);
@@ -114,7 +113,7 @@ public final class ReplicatedState {
     transition.finish(position);
   }
 
-  /** Takes note of a log entry that carries no commands. */
+  /** Applies a log entry that has no commands. */
   public static void advance(Tables tables, LogPosition position) {
     begin(tables, position).finish(position);
   }

@@ -9,7 +9,7 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import java.util.List;
 
-/** What changes who may do what, decided by {@link AccessRules} and {@code TenantRules}. */
+/** Commands that change keys, tenants, token issuers and the access mode. */
 public sealed interface AccessCommand extends Command
     permits AccessCommand.CreateKey,
         AccessCommand.DeleteTenant,
@@ -29,12 +29,11 @@ public sealed interface AccessCommand extends Command
   }
 
   /**
-   * Makes a key in the tenant that the envelope names; a root key belongs to {@link
-   * TenantId#DEFAULT}.
+   * Creates a key in the envelope's tenant. A root key always belongs to {@link TenantId#DEFAULT}.
    *
-   * @param networks from which it counts; none for any
-   * @param idsPerSecond how many IDs it gets in a second of each node; 0 for as many as there are
-   * @param lifeMillis how long it counts; 0 for ever
+   * @param networks the networks from which the key is accepted; empty for any
+   * @param idsPerSecond the rate limit on each node; 0 for unlimited
+   * @param lifeMillis how long the key is valid; 0 if it never expires
    */
   record CreateKey(
       KeyId id,
@@ -57,32 +56,34 @@ public sealed interface AccessCommand extends Command
   }
 
   /**
-   * Gives a key another secret.
+   * Replaces the secret of a key.
    *
-   * @param overlapMillis how long the former one counts as well
+   * @param overlapMillis how long the previous secret stays valid
    */
   record RotateKey(KeyId id, SecretHash secret, long overlapMillis) implements AccessCommand {}
 
-  /** Ends a key at once, and for ever. */
+  /** Revokes a key immediately and permanently. */
   record RevokeKey(KeyId id) implements AccessCommand {}
 
-  /** Says what becomes of requests that nobody granted. */
+  /** Sets how unauthorized requests are treated. */
   record SetAccessMode(AccessMode mode) implements AccessCommand {}
 
-  /** Puts one new root key in the place of all, for whoever can read the proposer's directory. */
+  /**
+   * Replaces all root keys with a new one. Requires read access to the proposer's data directory.
+   */
   record ResetRootKey(KeyId id, SecretHash secret) implements AccessCommand {}
 
-  /** Begins a new cluster with enforced access and this root key. */
+  /** Enables access enforcement in a new cluster, with this root key. */
   record FoundAccess(KeyId id, SecretHash secret) implements AccessCommand {}
 
   /**
-   * Takes note that keys were used lately.
+   * Records that keys were used recently.
    *
    * @param ids at most {@link #IDS_MAX}
    */
   record NoteKeyUse(List<KeyId> ids) implements AccessCommand {
 
-    /** The most keys of one command. */
+    /** The maximum number of keys in one command. */
     public static final int IDS_MAX = 500;
 
     public NoteKeyUse {
@@ -91,14 +92,14 @@ public sealed interface AccessCommand extends Command
   }
 
   /**
-   * Takes a share of what the envelope's tenant may use today, for the proposer to give out.
+   * Allocates part of the tenant's daily quota to the proposer.
    *
-   * @param countMin the fewest IDs of use to the proposer
-   * @param countWanted the most
+   * @param countMin the smallest acceptable number of IDs
+   * @param countWanted the preferred number of IDs
    */
   record TakeAllowance(long countMin, long countWanted) implements AccessCommand {}
 
-  /** Creates a tenant, or changes what it may use. */
+  /** Creates a tenant, or changes its limits. */
   record PutTenant(TenantId tenant, TenantLimits limits) implements AccessCommand {}
 
   /** Deletes a tenant that has no keys and no live namespaces. */

@@ -4,7 +4,7 @@ import io.tidemark.access.KeyId;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.value.TenantId;
 
-/** What the replicated state decided about an {@link AccessCommand}, if it did not refuse it. */
+/** The result of a successful {@link AccessCommand}. */
 public sealed interface AccessOutcome extends Outcome
     permits AccessOutcome.AccessSet,
         AccessOutcome.AllowanceTaken,
@@ -15,21 +15,21 @@ public sealed interface AccessOutcome extends Outcome
         AccessOutcome.TenantStored,
         TokenOutcome {
 
-  /** Whether somebody may be judged otherwise than before. */
+  /** Returns whether this outcome may change authorization decisions. */
   default boolean isOfAccess() {
     return true;
   }
 
-  /** The key stands as asked. */
+  /** The key was created or updated. */
   record KeyStored(KeyRecord key) implements AccessOutcome {}
 
-  /** The key has ended, for ever. */
+  /** The key was revoked. */
   record KeyRevoked(KeyId id) implements AccessOutcome {}
 
-  /** Access is as asked. */
+  /** The current access settings. */
   record AccessSet(AccessRecord access) implements AccessOutcome {}
 
-  /** The use of keys was taken note of. */
+  /** The use of the keys was recorded. */
   record KeyUseNoted() implements AccessOutcome {
 
     @Override
@@ -39,9 +39,9 @@ public sealed interface AccessOutcome extends Outcome
   }
 
   /**
-   * The tenant may use so many IDs on the proposer, on that day.
+   * The proposer may issue {@code count} IDs for the tenant on that day.
    *
-   * @param day of UTC, counted from 1970-01-01
+   * @param day the UTC day, counted from 1970-01-01
    */
   record AllowanceTaken(long day, long count) implements AccessOutcome {
 
@@ -52,12 +52,12 @@ public sealed interface AccessOutcome extends Outcome
   }
 
   /**
-   * The tenant stands as asked.
+   * The tenant was stored.
    *
-   * @param created whether it did not exist before
+   * @param created whether it is new
    */
   record TenantStored(TenantRecord tenant, boolean created) implements AccessOutcome {}
 
-  /** The tenant is no more. */
+  /** The tenant was deleted. */
   record TenantDeleted(TenantId tenant) implements AccessOutcome {}
 }

@@ -10,11 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whether access is granted to those only who may have it.
+ * The cluster's access mode and root keys.
  *
- * @param generation rises with every change of who may do what, so that what was judged before can
- *     be judged again
- * @param roots the keys that may do everything, at most {@link #ROOTS_MAX}
+ * @param generation increases with every change of permissions, which invalidates cached decisions
+ * @param roots the root keys, at most {@link #ROOTS_MAX}
  */
 public record AccessRecord(AccessMode mode, long generation, List<KeyId> roots) {
 
@@ -22,23 +21,23 @@ public record AccessRecord(AccessMode mode, long generation, List<KeyId> roots) 
   public static final TableId<OneRow, AccessRecord> TABLE =
       new TableId<>("access", 7, FeatureLevel.ACCESS, 1);
 
-  /** The most keys that may do everything. */
+  /** The maximum number of root keys. */
   public static final int ROOTS_MAX = 32;
 
-  /** Of a cluster in which nobody has said anything about it. */
+  /** The settings of a cluster in which access was never configured. */
   public static final AccessRecord OPEN = new AccessRecord(AccessMode.OFF, 0, List.of());
 
   public AccessRecord {
     roots = List.copyOf(roots);
   }
 
-  /** What is in force. */
+  /** Returns the current settings. */
   public static AccessRecord of(View view) {
     AccessRecord stored = view.table(TABLE).get(OneRow.KEY);
     return stored == null ? OPEN : stored;
   }
 
-  /** After a change of who may do what. */
+  /** Returns a copy with the next generation. */
   AccessRecord next() {
     return new AccessRecord(mode, generation + 1, roots);
   }

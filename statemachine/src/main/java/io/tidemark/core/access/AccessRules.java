@@ -18,23 +18,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides who may have access.
+ * Decides changes to keys and the access mode.
  *
  * <ol>
- *   <li>It changes only by a key that may change it, or by proof of a node's disk, whatever the
- *       mode: while access is open, nobody can make himself a key that outlives its opening.
- *   <li>The key is judged here again, so that a command that was on its way when its key was
- *       revoked changes nothing.
- *   <li>Nobody gives away more than he has.
- *   <li>While access is enforced, there is a key that may do everything and has no end.
+ *   <li>In every mode, a change needs a key with the right permission, or proof of access to a
+ *       node's disk. So a caller can't use an open cluster to create a key that survives
+ *       enforcement.
+ *   <li>The caller's key is checked again here, so a command that was in flight when the key was
+ *       revoked has no effect.
+ *   <li>A caller can only grant permissions that it has.
+ *   <li>While access is enforced, at least one root key without an expiry exists.
  * </ol>
  */
 public final class AccessRules {
 
-  /** The longest that a key, or a former secret, can be made to count. */
+  /** The maximum lifetime of a key, and the maximum overlap of a rotated secret. */
   private static final long LIFE_MILLIS_MAX = 100L * 366 * 24 * 3_600_000;
 
-  /** Use is noted to the hour: a finer time would cost an entry of the log for every call. */
+  /** Last use is recorded to the hour, because a finer time would cost a log entry per request. */
   private static final long USE_MILLIS = 3_600_000;
 
   private AccessRules() {}
@@ -56,7 +57,8 @@ public final class AccessRules {
     if (!own.cover(command.grants())) {
       return Rejected.of(
           RejectionReason.NOT_ALLOWED,
-          "%s can't give away more than it has".formatted(new Principal(envelope.principal())));
+          "%s can't grant permissions that it does not have"
+              .formatted(new Principal(envelope.principal())));
     }
     Rejected misplaced = ClusterRoles.refusal(transition, envelope.tenant(), command.grants());
     if (misplaced != null) {
@@ -95,7 +97,8 @@ public final class AccessRules {
     }
     if (!own.cover(stored.grants())) {
       return Rejected.of(
-          RejectionReason.NOT_ALLOWED, "key %s may do more than yours".formatted(command.id()));
+          RejectionReason.NOT_ALLOWED,
+          "key %s has permissions that yours lacks".formatted(command.id()));
     }
     Rejected misplaced = ClusterRoles.refusal(transition, stored.tenant(), stored.grants());
     if (misplaced != null) {
@@ -104,7 +107,7 @@ public final class AccessRules {
     if (command.overlapMillis() < 0 || command.overlapMillis() > LIFE_MILLIS_MAX) {
       return Rejected.of(RejectionReason.BAD_COMMAND, "the overlap is out of bounds");
     }
-    // Without an overlap the former secret ends now, not when replicated time has caught up.
+    // Without an overlap, the old secret expires now, even if replicated time is behind.
     long formerEndMillis =
         command.overlapMillis() == 0
             ? 0
@@ -128,11 +131,12 @@ public final class AccessRules {
     }
     if (!own.cover(stored.grants())) {
       return Rejected.of(
-          RejectionReason.NOT_ALLOWED, "key %s may do more than yours".formatted(command.id()));
+          RejectionReason.NOT_ALLOWED,
+          "key %s has permissions that yours lacks".formatted(command.id()));
     }
     AccessRecord access = AccessRecord.of(transition.view());
     if (access.mode() == AccessMode.ENFORCE
-        && !hasLasting(transition, access.without(stored.id()))) {
+        && !hasPermanentRoot(transition, access.without(stored.id()))) {
       return lastRoot();
     }
     remove(transition, stored);
@@ -149,13 +153,13 @@ public final class AccessRules {
     if (access.mode() == command.mode()) {
       return new AccessOutcome.AccessSet(access);
     }
-    if (command.mode() == AccessMode.ENFORCE && !hasLasting(transition, access)) {
+    if (command.mode() == AccessMode.ENFORCE && !hasPermanentRoot(transition, access)) {
       return lastRoot();
     }
     return new AccessOutcome.AccessSet(put(transition, access.in(command.mode())));
   }
 
-  /** Ends all keys that may do everything, and makes a new one for whoever can read the disk. */
+  /** Replaces all root keys with a new one, for a caller that can read the node's disk. */
   public static Outcome resetRoot(
       Transition transition, Envelope envelope, AccessCommand.ResetRootKey command) {
     KeyRecord stored = transition.view().table(KeyRecord.TABLE).get(command.id());
@@ -164,7 +168,7 @@ public final class AccessRules {
     }
     if (!new Principal(envelope.principal()).isDiskOf(envelope.proposer().value())) {
       return Rejected.of(
-          RejectionReason.NOT_ALLOWED, "a new root key needs proof of the disk of a node");
+          RejectionReason.NOT_ALLOWED, "a new root key needs proof of access to a node's disk");
     }
     for (KeyId root : AccessRecord.of(transition.view()).roots()) {
       remove(transition, rootOf(transition, root));
@@ -172,9 +176,7 @@ public final class AccessRules {
     return store(transition, rootKey(transition, envelope, command.id(), command.secret()));
   }
 
-  /**
-   * Begins a new cluster with enforced access. Does nothing once anything was said about access.
-   */
+  /** Enables enforcement in a new cluster. Does nothing if access was ever configured. */
   public static Outcome found(
       Transition transition, Envelope envelope, AccessCommand.FoundAccess command) {
     AccessRecord access = transition.view().table(AccessRecord.TABLE).get(OneRow.KEY);
@@ -189,7 +191,7 @@ public final class AccessRules {
             put(transition, AccessRecord.of(transition.view()).in(AccessMode.ENFORCE)));
   }
 
-  /** Takes note of which keys were used. Says nothing of those that have ended meanwhile. */
+  /** Records the last use of keys. Ignores keys that no longer exist. */
   public static Outcome noteUse(Transition transition, AccessCommand.NoteKeyUse command) {
     long hour = transition.replicatedTimeMillis() / USE_MILLIS * USE_MILLIS;
     for (KeyId id : command.ids()) {
@@ -201,7 +203,7 @@ public final class AccessRules {
     return new AccessOutcome.KeyUseNoted();
   }
 
-  /** Why whoever proposed this may not do it; null if he may. */
+  /** Returns a rejection if the caller lacks the permission, or null. */
   public static @Nullable Rejected denied(
       Transition transition, Envelope envelope, Permission permission) {
     return denied(grantsOf(transition, envelope), envelope, permission);
@@ -217,7 +219,7 @@ public final class AccessRules {
                 .formatted(permission.word(), new Principal(envelope.principal())));
   }
 
-  /** What the proposer's key allows now, in the tenant that the command is about. */
+  /** Returns the current grants of the caller's key in the envelope's tenant. */
   private static Grants grantsOf(Transition transition, Envelope envelope) {
     KeyRecord key =
         new Principal(envelope.principal())
@@ -231,7 +233,7 @@ public final class AccessRules {
         : Grants.NONE;
   }
 
-  /** The key, if it is of the tenant that the command is about. */
+  /** Returns the key if it belongs to the envelope's tenant, or null. */
   private static @Nullable KeyRecord ownKey(Transition transition, Envelope envelope, KeyId id) {
     KeyRecord stored = transition.view().table(KeyRecord.TABLE).get(id);
     return stored == null || !stored.tenant().equals(envelope.tenant()) ? null : stored;
@@ -287,7 +289,7 @@ public final class AccessRules {
     }
     AccessRecord access = AccessRecord.of(transition.view());
     boolean root = key.grants().isRoot();
-    // What others have used up must not keep anybody from getting back in.
+    // Root keys have their own limit, so that a full table can't prevent recovering access.
     boolean full =
         root
             ? access.roots().size() >= AccessRecord.ROOTS_MAX
@@ -295,7 +297,7 @@ public final class AccessRules {
     if (full) {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED,
-          "tenant %s has %d keys, %d of them root keys, and may have no further one; revoke some that nobody uses"
+          "tenant %s has %d keys, %d of them root keys, and has reached the limit; revoke unused keys"
               .formatted(key.tenant(), tenant.keys(), access.roots().size()));
     }
     transition.put(TenantRecord.TABLE, tenant.name(), tenant.withKeys(tenant.keys() + 1));
@@ -315,20 +317,20 @@ public final class AccessRules {
     put(transition, AccessRecord.of(transition.view()).without(key.id()));
   }
 
-  /** Has everybody judge anew. */
+  /** Increments the access generation, which invalidates cached authorization decisions. */
   public static void changed(Transition transition) {
     put(transition, AccessRecord.of(transition.view()));
   }
 
-  /** The one place where the access of a cluster changes. */
+  /** Stores the access record. All commands change it through this method. */
   private static AccessRecord put(Transition transition, AccessRecord access) {
     AccessRecord changed = access.next();
     transition.put(AccessRecord.TABLE, OneRow.KEY, changed);
     return changed;
   }
 
-  /** Whether one of the root keys has no end. */
-  private static boolean hasLasting(Transition transition, AccessRecord access) {
+  /** Returns whether some root key never expires. */
+  private static boolean hasPermanentRoot(Transition transition, AccessRecord access) {
     return access.roots().stream().anyMatch(id -> rootOf(transition, id).endMillis() == 0);
   }
 
@@ -341,15 +343,14 @@ public final class AccessRules {
   }
 
   private static Rejected unknown(KeyId id) {
-    return Rejected.of(
-        RejectionReason.KEY_NOT_FOUND, "key %s does not exist, or no longer".formatted(id));
+    return Rejected.of(RejectionReason.KEY_NOT_FOUND, "key %s does not exist".formatted(id));
   }
 
   private static Rejected lastRoot() {
     return Rejected.of(
         RejectionReason.LAST_ROOT_KEY,
-        "no root key without an end would be left, so that nobody could change access any more;"
-            + " make another one first");
+        "no root key without an expiry would be left to manage access;"
+            + " create another one first");
   }
 
   public static Rejected unknownTenant(TenantId name) {

@@ -22,7 +22,7 @@ public final class ClusterRoles {
 
   private ClusterRoles() {}
 
-  /** The cluster-wide roles among the grants that this tenant should not have. */
+  /** Returns the cluster-wide roles among the grants that this tenant should not have. */
   private static List<String> misplaced(TenantId tenant, Grants grants) {
     return tenant.equals(TenantId.DEFAULT)
         ? List.of()
@@ -34,7 +34,7 @@ public final class ClusterRoles {
             .toList();
   }
 
-  /** Warnings about a stored credential: one for each role that its tenant should not have. */
+  /** Returns a warning for each role of a stored credential that its tenant should not have. */
   public static List<String> warnings(TenantId tenant, Grants grants) {
     return misplaced(tenant, grants).stream()
         .map(
@@ -45,7 +45,7 @@ public final class ClusterRoles {
         .toList();
   }
 
-  /** Why the tenant gets no new credential with these grants; null if it may have one. */
+  /** Returns a rejection if the tenant can't have a new credential with these grants, or null. */
   public static @Nullable Rejected refusal(TenantId tenant, Grants grants) {
     List<String> roles = misplaced(tenant, grants);
     return roles.isEmpty()
@@ -57,12 +57,12 @@ public final class ClusterRoles {
                 .formatted(tenant, String.join(", ", roles)));
   }
 
-  /** The same, as the log decides it at the cluster's current level. */
+  /** Applies the same check in the log, if the cluster's feature level enables it. */
   static @Nullable Rejected refusal(Transition transition, TenantId tenant, Grants grants) {
     return transition.featureLevel() < FeatureLevel.REGISTRY ? null : refusal(tenant, grants);
   }
 
-  /** The lowest feature level that knows all of these roles. */
+  /** Returns the lowest feature level that supports all of these roles. */
   public static int featureLevel(Grants grants) {
     return grants.list().stream()
             .map(Grant::role)

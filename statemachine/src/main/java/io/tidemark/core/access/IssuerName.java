@@ -2,7 +2,7 @@ package io.tidemark.core.access;
 
 import io.tidemark.core.value.Names;
 
-/** How a cluster calls somebody whose tokens it trusts. */
+/** The name of a trusted token issuer within the cluster. */
 public record IssuerName(String value) implements Comparable<IssuerName> {
 
   /**

@@ -14,7 +14,7 @@ public final class IssuerOverlaps {
 
   private IssuerOverlaps() {}
 
-  /** The names of the other stored issuers that overlap with this one. */
+  /** Returns the names of the other stored issuers that overlap with this one. */
   public static List<String> of(
       IssuerName name, TokenIssuer trusted, List<TokenIssuerRecord> stored) {
     return stored.stream()
@@ -23,7 +23,7 @@ public final class IssuerOverlaps {
         .toList();
   }
 
-  /** Why the issuer can't be stored beside the others; null if it can. */
+  /** Returns a rejection if the issuer overlaps with a stored one, or null. */
   public static @Nullable Rejected refusal(
       IssuerName name, TokenIssuer trusted, List<TokenIssuerRecord> stored) {
     List<String> others = of(name, trusted, stored);

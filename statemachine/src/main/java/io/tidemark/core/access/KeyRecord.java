@@ -12,21 +12,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key by which a program or a person is known. Revoked keys have no row.
+ * An API key. Revoked keys are deleted.
  *
- * @param tenant whose namespaces the grants are about
- * @param description for people
- * @param networks from which it counts, as addresses or in CIDR notation; none for any
- * @param idsPerSecond how many IDs it gets in a second of each node; 0 for as many as there are
- * @param secret by which its owner is known
- * @param former the secret before it, if the key was rotated
- * @param formerEndMillis until when the former secret counts as well
- * @param createdMillis by replicated time
- * @param createdBy who made it
- * @param endMillis from when on the key counts no more; 0 if it has no end
- * @param usedMillis when it was used last, to the hour; 0 if never
- * @param changeNonce of the command that changed it last
- * @param changeIncarnation whose command that was
+ * @param tenant the tenant that the grants apply to
+ * @param description free text
+ * @param networks the addresses or CIDR blocks from which the key is accepted; empty for any
+ * @param idsPerSecond the rate limit on each node; 0 for unlimited
+ * @param secret the hash of the secret
+ * @param former the hash of the previous secret, if the key was rotated
+ * @param formerEndMillis when the previous secret expires
+ * @param createdMillis replicated time
+ * @param createdBy the principal that created the key
+ * @param endMillis when the key expires; 0 if never
+ * @param usedMillis the time of last use, rounded down to the hour; 0 if never used
+ * @param changeNonce the nonce of the command that last changed the key
+ * @param changeIncarnation the incarnation that proposed that command
  */
 public record KeyRecord(
     KeyId id,
@@ -49,28 +49,28 @@ public record KeyRecord(
   public static final TableId<KeyId, KeyRecord> TABLE =
       new TableId<>("keys", 8, FeatureLevel.ACCESS, 1_000_000);
 
-  /** The most keys of a tenant. */
+  /** The maximum number of keys in a tenant. */
   public static final long PER_TENANT_MAX = 10_000;
 
-  /** The most characters of a description. */
+  /** The maximum length of a description. */
   public static final int DESCRIPTION_LENGTH_MAX = 255;
 
   /** The most networks of a key. */
   public static final int NETWORKS_MAX = 16;
 
-  /** The most characters of a network. */
+  /** The maximum length of a network. */
   public static final int NETWORK_LENGTH_MAX = 64;
 
   public KeyRecord {
     networks = List.copyOf(networks);
   }
 
-  /** Whether the key counts at this time. */
+  /** Returns whether the key is valid at this time. */
   public boolean isLive(long millis) {
     return endMillis == 0 || millis < endMillis;
   }
 
-  /** Whether its owner has this secret, at this time. */
+  /** Returns whether the secret is valid for this key at this time. */
   public boolean accepts(SecretHash offered, long millis) {
     boolean present = secret.isSame(offered);
     SecretHash old = former;
@@ -78,9 +78,7 @@ public record KeyRecord(
     return isLive(millis) && (present || past);
   }
 
-  /**
-   * Until when this secret counts, if nobody changes the key; {@link Long#MAX_VALUE} without end.
-   */
+  /** Returns when this secret expires unless the key changes; {@link Long#MAX_VALUE} if never. */
   public long endOf(SecretHash offered) {
     long end = endMillis == 0 ? Long.MAX_VALUE : endMillis;
     return secret.isSame(offered) ? end : Math.min(end, formerEndMillis);

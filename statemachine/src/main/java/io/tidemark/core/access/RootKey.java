@@ -4,18 +4,18 @@ import io.tidemark.access.KeyId;
 import io.tidemark.access.SecretHash;
 
 /**
- * What is known of a root key before the state has it. No secret: nobody can find the key by it.
+ * A root key that is not stored yet. It is not confidential, because it holds only a hash.
  *
- * @param secret by which its owner will be known
+ * @param secret the hash of the secret
  */
 public record RootKey(KeyId id, SecretHash secret) {
 
   private static final char SEPARATOR = ':';
 
   /**
-   * Reads what {@link #text} wrote.
+   * Parses the output of {@link #text}.
    *
-   * @throws IllegalArgumentException for anything else
+   * @throws IllegalArgumentException if the text is malformed
    */
   public static RootKey parse(String text) {
     int separator = text.indexOf(SEPARATOR);
@@ -26,7 +26,7 @@ public record RootKey(KeyId id, SecretHash secret) {
         new KeyId(text.substring(0, separator)), new SecretHash(text.substring(separator + 1)));
   }
 
-  /** For files and command lines. */
+  /** Returns the form used in files and on command lines. */
   public String text() {
     return id.value() + SEPARATOR + secret.hex();
   }

@@ -6,12 +6,12 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 
 /**
- * The public half of a key by which a process signs tokens. The other half is in its memory only,
- * so that whoever has the whole state can sign nothing.
+ * The public key of a process that signs tokens. The private key exists only in that process's
+ * memory, so a copy of the state is not enough to sign a token.
  *
- * @param incarnation whose it is
- * @param publicKey as a JWK
- * @param endMillis when every token that it signed has ended, by replicated time
+ * @param incarnation the process that owns the key
+ * @param publicKey a JWK
+ * @param endMillis the replicated time by which all tokens signed with it have expired
  */
 public record SigningKeyRecord(
     KeyId id, IncarnationNumber incarnation, String publicKey, long endMillis) {
@@ -20,12 +20,12 @@ public record SigningKeyRecord(
   public static final TableId<KeyId, SigningKeyRecord> TABLE =
       new TableId<>("signing_keys", 10, FeatureLevel.ACCESS, 10_000);
 
-  /** The longest that a token can be made to count. */
+  /** The maximum lifetime of a token. */
   public static final long TOKEN_MILLIS_MAX = 24 * 3_600_000L;
 
-  /** How long the tokens of one key count: a process draws another one about once a day. */
+  /** How long a signing key is valid. A process generates a new one about once a day. */
   public static final long LIFE_MILLIS = 2 * TOKEN_MILLIS_MAX;
 
-  /** The most characters of a public key. */
+  /** The maximum length of a public key. */
   public static final int PUBLIC_KEY_LENGTH_MAX = 1_024;
 }

@@ -1,21 +1,21 @@
 package io.tidemark.core.access;
 
 /**
- * What a tenant may use; 0 for as much as there is.
+ * The limits of a tenant. 0 means unlimited.
  *
- * @param idsPerSecond of each node
- * @param idsPerDay of the whole cluster, in a day of UTC
- * @param namespaces how many it may have, deleted ones included
+ * @param idsPerSecond the rate limit on each node
+ * @param idsPerDay the cluster-wide quota per UTC day
+ * @param namespaces the maximum number of namespaces, including deleted ones
  */
 public record TenantLimits(long idsPerSecond, long idsPerDay, long namespaces) {
 
-  /** No limits but those of the cluster. */
+  /** No limits except those of the cluster. */
   public static final TenantLimits NONE = new TenantLimits(0, 0, 0);
 
-  /** The most that a limit of namespaces can say; the cost of a new one grows with it. */
+  /** The largest allowed namespace limit. Creating a namespace scans up to this many rows. */
   public static final long NAMESPACES_MAX = 100_000;
 
-  /** Whether no value is out of bounds. */
+  /** Returns whether all values are in range. */
   public boolean isValid() {
     return idsPerSecond >= 0 && idsPerDay >= 0 && namespaces >= 0 && namespaces <= NAMESPACES_MAX;
   }

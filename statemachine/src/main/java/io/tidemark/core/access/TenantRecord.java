@@ -7,12 +7,12 @@ import io.tidemark.core.value.TenantId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who owns namespaces and keys. {@link TenantId#DEFAULT} exists without a row, too.
+ * A tenant, which owns namespaces and keys. {@link TenantId#DEFAULT} exists even without a row.
  *
  * @param keys how many keys the tenant has
- * @param createdMillis by replicated time; 0 for the tenant that exists from the start
- * @param day of UTC, counted from 1970-01-01, on which nodes took something last
- * @param taken how many IDs they took that day
+ * @param createdMillis replicated time; 0 for the default tenant
+ * @param day the last UTC day on which quota was allocated, counted from 1970-01-01
+ * @param taken how many IDs of the quota were allocated on that day
  */
 public record TenantRecord(
     TenantId name, TenantLimits limits, long keys, long createdMillis, long day, long taken) {
@@ -21,17 +21,17 @@ public record TenantRecord(
   public static final TableId<TenantId, TenantRecord> TABLE =
       new TableId<>("tenants", 9, FeatureLevel.ACCESS, 10_000);
 
-  /** The tenant that exists from the start, as long as nothing was changed about it. */
+  /** The default tenant before its first change. */
   public static final TenantRecord BEGINNING =
       new TenantRecord(TenantId.DEFAULT, TenantLimits.NONE, 0, 0, 0, 0);
 
-  /** The tenant; null if there is none of that name. */
+  /** Returns the tenant, or null if it does not exist. */
   public static @Nullable TenantRecord of(View view, TenantId name) {
     TenantRecord stored = view.table(TABLE).get(name);
     return stored == null && name.equals(TenantId.DEFAULT) ? BEGINNING : stored;
   }
 
-  /** Whether there are others than the tenant that exists from the start. */
+  /** Returns whether any tenant other than the default one exists. */
   public static boolean areSeveral(View view) {
     boolean[] found = new boolean[1];
     view.table(TABLE)

@@ -3,19 +3,19 @@ package io.tidemark.core.access;
 import io.tidemark.access.KeyId;
 import java.util.List;
 
-/** What changes whose tokens count, decided by {@link TokenRules}. */
+/** Commands on signing keys and trusted token issuers, decided by {@link TokenRules}. */
 public sealed interface TokenCommand extends AccessCommand {
 
   /**
-   * Makes known by which key the proposing process signs tokens. A node does it by itself: what a
-   * token allows comes from the key that it was made for.
+   * Publishes the key with which the proposing process signs tokens. It needs no permission,
+   * because a token's grants come from the API key that it was issued for.
    *
    * @param publicKey a JWK, at most {@link SigningKeyRecord#PUBLIC_KEY_LENGTH_MAX} characters
    */
   record RegisterSigningKey(KeyId id, String publicKey) implements TokenCommand {}
 
   /**
-   * Trusts an issuer, in the place of whoever had the name. The tokens reach the envelope's tenant.
+   * Creates or replaces a trusted issuer. Its tokens are valid in the envelope's tenant.
    *
    * @param keys as in {@link TokenIssuerRecord}
    */
@@ -33,13 +33,13 @@ public sealed interface TokenCommand extends AccessCommand {
     }
   }
 
-  /** Trusts an issuer no longer. */
+  /** Deletes a trusted issuer. */
   record DeleteTokenIssuer(IssuerName name) implements TokenCommand {}
 
   /**
-   * Takes the keys that an issuer publishes now. A node does it by itself.
+   * Stores the keys that an issuer currently publishes. Nodes propose this on their own.
    *
-   * @param revision of the record that the proposer saw
+   * @param revision the revision of the record that the proposer read
    */
   record RenewIssuerKeys(IssuerName name, long revision, List<String> keys)
       implements TokenCommand {

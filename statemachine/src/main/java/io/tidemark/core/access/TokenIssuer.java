@@ -5,15 +5,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Whose tokens count, and for what. All that a token could lie about is said here.
+ * The configuration of a trusted token issuer. Tokens are checked against it, so they can't choose
+ * their own algorithm, keys or grants.
  *
- * @param issuer whom the tokens name as their issuer
- * @param audience for whom they must be
- * @param algorithms by which they may be signed
- * @param subjects whom they may be about; a {@code *} at the end stands for any further characters;
- *     none for anybody
- * @param keysFrom where the issuer's public keys are fetched; empty if they were given and stay
- * @param grants what each of the subjects may do; never everything
+ * @param issuer the required {@code iss} claim
+ * @param audience the required {@code aud} claim
+ * @param algorithms the allowed signature algorithms
+ * @param subjects the allowed subjects, where a trailing {@code *} matches any suffix; empty for
+ *     all
+ * @param keysFrom the URL of the issuer's public keys; empty if the keys are static
+ * @param grants the grants of each subject; never root
  */
 public record TokenIssuer(
     String issuer,
@@ -23,14 +24,14 @@ public record TokenIssuer(
     String keysFrom,
     Grants grants) {
 
-  /** What signs with a key that nobody else has. */
+  /** The supported algorithms. All are asymmetric, so only the issuer can sign. */
   public static final Set<String> ALGORITHMS =
       Set.of("RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512");
 
-  /** The most characters of each text. */
+  /** The maximum length of each text field. */
   public static final int LENGTH_MAX = 255;
 
-  /** The most subjects. */
+  /** The maximum number of subjects. */
   public static final int SUBJECTS_MAX = 16;
 
   public TokenIssuer {
@@ -38,14 +39,14 @@ public record TokenIssuer(
     subjects = List.copyOf(subjects);
   }
 
-  /** Whether a token may be about this subject. */
+  /** Returns whether the subject is allowed. */
   public boolean isAbout(String subject) {
     return specificity(subject) >= 0;
   }
 
   /**
-   * How closely the best pattern fits the subject: the length of its prefix, or more than any
-   * prefix if it is exact; -1 if none matches.
+   * Returns how closely the best pattern matches the subject: the length of its prefix, more than
+   * any prefix for an exact match, or -1 if none matches.
    */
   public int specificity(String subject) {
     return patterns().stream()
@@ -55,7 +56,7 @@ public record TokenIssuer(
         .orElse(-1);
   }
 
-  /** Whether both are for the same issuer and audience, and some subject matches both. */
+  /** Returns whether both are for the same issuer and audience, and some subject matches both. */
   public boolean overlaps(TokenIssuer other) {
     return issuer.equals(other.issuer)
         && audience.equals(other.audience)

@@ -6,12 +6,12 @@ import io.tidemark.core.value.TenantId;
 import java.util.List;
 
 /**
- * Somebody whose tokens count, with the public keys by which every node verifies them.
+ * A trusted token issuer, with the public keys that nodes use to verify its tokens.
  *
- * @param tenant whose things the tokens reach
- * @param keys as JWKs, 1 to {@link #KEYS_MAX}
- * @param keysMillis when they changed last, by replicated time
- * @param revision grows with every change
+ * @param tenant the tenant in which the tokens are valid
+ * @param keys 1 to {@link #KEYS_MAX} JWKs
+ * @param keysMillis the replicated time at which the keys last changed
+ * @param revision increases with every change
  */
 public record TokenIssuerRecord(
     IssuerName name,
@@ -25,28 +25,28 @@ public record TokenIssuerRecord(
   public static final TableId<IssuerName, TokenIssuerRecord> TABLE =
       new TableId<>("token_issuers", 11, FeatureLevel.ACCESS, 100);
 
-  /** The most keys of an issuer. */
+  /** The maximum number of keys of an issuer. */
   public static final int KEYS_MAX = 100;
 
-  /** The most keys of an issuer below {@link FeatureLevel#REGISTRY}. */
+  /** The maximum number of keys below {@link FeatureLevel#REGISTRY}. */
   private static final int LEVEL_5_KEYS_MAX = 16;
 
-  /** The most characters of a key. */
+  /** The maximum length of a key. */
   public static final int KEY_LENGTH_MAX = 1_024;
 
-  /** The keys of an issuer change no faster than this, whatever it publishes. */
+  /** The minimum interval between automatic updates of an issuer's keys. */
   public static final long KEYS_PAUSE_MILLIS = 60_000;
 
   public TokenIssuerRecord {
     keys = List.copyOf(keys);
   }
 
-  /** The most keys of an issuer in a cluster at this feature level. */
+  /** Returns the maximum number of keys of an issuer at this feature level. */
   public static int keysMax(int featureLevel) {
     return featureLevel < FeatureLevel.REGISTRY ? LEVEL_5_KEYS_MAX : KEYS_MAX;
   }
 
-  /** The lowest feature level that stores so many keys. */
+  /** Returns the lowest feature level that can store this many keys. */
   static int featureLevel(List<String> keys) {
     return keys.size() > LEVEL_5_KEYS_MAX ? FeatureLevel.REGISTRY : FeatureLevel.ACCESS;
   }

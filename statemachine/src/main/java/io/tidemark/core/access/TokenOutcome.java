@@ -1,9 +1,9 @@
 package io.tidemark.core.access;
 
-/** What the replicated state decided about a {@link TokenCommand}, if it did not refuse it. */
+/** The result of a successful {@link TokenCommand}. */
 public sealed interface TokenOutcome extends AccessOutcome {
 
-  /** Every node knows the key, or will before it refuses a token by it. */
+  /** The key was stored. A node catches up before it rejects a token signed with it. */
   record SigningKeyRegistered(SigningKeyRecord key) implements TokenOutcome {
 
     @Override
@@ -13,12 +13,12 @@ public sealed interface TokenOutcome extends AccessOutcome {
   }
 
   /**
-   * The issuer stands as asked.
+   * The issuer was stored.
    *
-   * @param created whether nobody had the name before
+   * @param created whether it is new
    */
   record TokenIssuerStored(TokenIssuerRecord issuer, boolean created) implements TokenOutcome {}
 
-  /** The issuer is trusted no longer. */
+  /** The issuer was deleted. */
   record TokenIssuerDeleted(IssuerName name) implements TokenOutcome {}
 }

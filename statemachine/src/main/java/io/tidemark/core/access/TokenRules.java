@@ -11,7 +11,7 @@ import io.tidemark.core.value.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Decides whose tokens count. */
+/** Decides changes to signing keys and trusted token issuers. */
 public final class TokenRules {
 
   private TokenRules() {}
@@ -42,7 +42,7 @@ public final class TokenRules {
     if (transition.isNearlyFull(SigningKeyRecord.TABLE)) {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED,
-          "too many processes have signed tokens lately; old ones are forgotten after two days");
+          "too many processes have signed tokens lately; their signing keys expire after two days");
     }
     SigningKeyRecord key =
         new SigningKeyRecord(

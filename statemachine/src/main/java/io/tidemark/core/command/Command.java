@@ -1,19 +1,20 @@
 package io.tidemark.core.command;
 
 /**
- * What a node asks of the replicated state. Who asks, and when, stands in the {@link Envelope}.
- * Commands are data: a command with bad values is rejected by value, it never throws in {@code
- * apply}.
+ * A request to change the replicated state. Its {@link Envelope} identifies the proposer and the
+ * caller. A command with invalid values yields {@link Outcome.Rejected}; applying it never throws.
+ *
+ * <p>Each subject of the core declares its commands in a sealed subinterface.
  */
 public interface Command {
 
-  /** The lowest feature level of a cluster whose every member understands the command. */
+  /** Returns the lowest feature level that supports this command. */
   default int featureLevel() {
     return 1;
   }
 
   /**
-   * A command of a later version, kept by the decoder so that it can be rejected by value.
+   * A command from a newer version. The decoder keeps it so that it can be rejected.
    *
    * @param type its name in the encoding
    */

@@ -5,18 +5,17 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 
 /**
- * A command and who proposed it.
+ * A command and its origin.
  *
- * @param proposer the node
- * @param incarnation the proposing process; {@link IncarnationNumber#NONE} only for {@code
- *     IncarnationCommand.RegisterIncarnation}
- * @param clockMillis the proposer's wall clock, Unix time; feeds replicated time
- * @param nonce rises with every new proposal of the incarnation, so that a late one can be told
- *     from its successors; echoed by the reply; a retry that must not act twice repeats it
- * @param tenant whose namespaces the command is about
- * @param principal who asked, for audit; empty for the node itself
- * @param requestId the HTTP request that asked; empty for the node itself
- * @param featureLevel the lowest cluster feature level that knows the command
+ * @param proposer the proposing node
+ * @param incarnation the proposing process; {@link IncarnationNumber#NONE} only when it registers
+ * @param clockMillis the proposer's wall clock in Unix time; an input to replicated time
+ * @param nonce increases with each new proposal of the incarnation, so that a delayed proposal can
+ *     be recognized. The reply echoes it. A retry that must not take effect twice reuses it
+ * @param tenant the tenant that the command applies to
+ * @param principal the caller, for audit; empty for the node's own commands
+ * @param requestId the id of the HTTP request; empty for the node's own commands
+ * @param featureLevel the lowest feature level that supports the command
  */
 public record Envelope(
     NodeName proposer,
@@ -29,7 +28,7 @@ public record Envelope(
     int featureLevel,
     Command command) {
 
-  /** The same, with another name for who asked. */
+  /** Returns a copy with another principal. */
   public Envelope by(String name) {
     return name.equals(principal)
         ? this

@@ -3,14 +3,18 @@ package io.tidemark.core.command;
 import io.tidemark.core.value.FieldFault;
 import java.util.List;
 
-/** What the replicated state decided about a command. Refusals are values: see {@link Rejected}. */
+/**
+ * The result of a command. A rejection is a value too: see {@link Rejected}.
+ *
+ * <p>Each subject of the core declares its outcomes in a sealed subinterface.
+ */
 public interface Outcome {
 
   /**
-   * Nothing was changed.
+   * The command changed nothing.
    *
-   * @param detail names the thing, the value and the way out
-   * @param faults the fields at fault, if any
+   * @param detail says what is wrong and how to fix it
+   * @param faults the invalid fields, if any
    */
   record Rejected(RejectionReason reason, String detail, List<FieldFault> faults)
       implements Outcome {
@@ -19,7 +23,7 @@ public interface Outcome {
       faults = List.copyOf(faults);
     }
 
-    /** A rejection that is not about a field. */
+    /** Creates a rejection without field errors. */
     public static Rejected of(RejectionReason reason, String detail) {
       return new Rejected(reason, detail, List.of());
     }

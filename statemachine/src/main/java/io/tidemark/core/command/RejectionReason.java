@@ -1,6 +1,6 @@
 package io.tidemark.core.command;
 
-/** Why a command was refused. */
+/** Why a command was rejected. */
 public enum RejectionReason {
   /** The command needs a newer feature level than the cluster's. */
   UNKNOWN_FEATURE,
@@ -13,13 +13,13 @@ public enum RejectionReason {
   /** A value of the command is out of bounds; a proposer of this version never sends it. */
   BAD_COMMAND,
   NAMESPACE_NOT_FOUND,
-  /** The namespace changed since the proposer looked. */
+  /** The namespace has changed since the proposer read it. */
   STALE_GENERATION,
   /** The namespace is of a kind that has no number line. */
   WRONG_KIND,
-  /** Fewer values are left below the rule's maximum than are of use. */
+  /** Fewer values than requested are left below the rule's maximum. */
   SEQUENCE_EXHAUSTED,
-  /** A field that decides printed IDs would change after IDs may have been issued. */
+  /** A field that shapes IDs would change after IDs may have been issued. */
   RULE_FROZEN,
   RULE_INVALID,
   PRECONDITION_FAILED,
@@ -33,42 +33,42 @@ public enum RejectionReason {
   CLOCK_OUT_OF_BOUNDS,
   /** Every worker number of the class is in use. */
   NO_WORKER_FREE,
-  /** The range or worker is not the proposer's. */
+  /** The proposer does not own the range or worker number. */
   NOT_OWNER,
-  /** The state has reached the share of its size limit from which nothing may grow. */
+  /** The state is too close to its row limit to grow. */
   STATE_FULL,
   /** All incarnation numbers are used up. */
   INCARNATIONS_EXHAUSTED,
-  /** The principal may not do this, or no longer. */
+  /** The principal lacks the permission. */
   NOT_ALLOWED,
   KEY_NOT_FOUND,
-  /** Nobody could change access any more. */
+  /** No root key without an expiry would be left. */
   LAST_ROOT_KEY,
   TENANT_NOT_FOUND,
   /** The tenant still has keys or namespaces. */
   TENANT_IN_USE,
-  /** A tenant has as much as it may have. */
+  /** A limit of the tenant or the cluster is reached. */
   LIMIT_REACHED,
-  /** The name of a request was used for another one. */
+  /** The idempotency key or transaction id was used for a different request. */
   KEY_REUSED,
-  /** The IDs of the namespace can't be printed a second time. */
+  /** The namespace's IDs can't be reproduced for a retry. */
   NOT_REPEATABLE,
-  /** Values of the line are for requests that can be made again. */
+  /** The sequence is gapless and accepts only idempotent requests. */
   KEY_REQUIRED,
   TRANSACTION_NOT_FOUND,
-  /** The transaction has another end than the one that is asked for. */
+  /** The transaction has already ended in a different way. */
   TRANSACTION_ENDED,
-  /** Open transactions are to get numbers of the namespace. */
+  /** Numbers of the namespace are promised to open transactions. */
   NUMBERS_PROMISED,
-  /** The lease is somebody else's. */
+  /** The lease has another holder. */
   LEASE_HELD,
   TOKEN_ISSUER_NOT_FOUND,
-  /** Nobody is known by the name. */
+  /** No person has this pseudonym. */
   PERSON_NOT_FOUND,
   COMPENSATION_NOT_FOUND,
-  /** As the compensation stands, this can't be done with it. */
+  /** The compensation's state does not allow this operation. */
   COMPENSATION_CONFLICT,
-  /** Nobody has allowed calls to that address. */
+  /** No destination allows calls to this URL. */
   DESTINATION_NOT_ALLOWED,
   DESTINATION_NOT_FOUND
 }

@@ -3,7 +3,7 @@ package io.tidemark.core.command;
 import io.tidemark.core.value.IncarnationNumber;
 
 /**
- * What became of one command. The proposer checks the echo before it believes the outcome.
+ * The reply to one command. The proposer checks the echoed fields before it trusts the outcome.
  *
  * @param incarnation echoed from the envelope
  * @param nonce echoed from the envelope

@@ -6,16 +6,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where the cluster calls. The grammar is narrow, so that no two programs read one address in
- * different ways: no user, no fragment, no path that leads upwards, however it is written.
+ * A webhook URL. The grammar is strict, so that all URL parsers agree on its meaning: no user info,
+ * no fragment, and no path traversal in any encoding.
  *
- * @param secure whether it is HTTPS
- * @param host in lower case; an IPv6 address without its brackets
- * @param path with the query, if any; begins with a slash
+ * @param secure whether the scheme is HTTPS
+ * @param host in lower case; an IPv6 address has no brackets
+ * @param path starts with a slash, and includes the query
  */
 public record CallAddress(boolean secure, String host, int port, String path) {
 
-  /** The most characters of an address. */
+  /** The maximum length of a URL. */
   public static final int LENGTH_MAX = 500;
 
   private static final int PORT_MAX = 65_535;
@@ -25,11 +25,11 @@ public record CallAddress(boolean secure, String host, int port, String path) {
           "(https?)://(?:([A-Za-z0-9](?:[A-Za-z0-9._-]*[A-Za-z0-9])?)|\\[([0-9A-Fa-f:.]+)])(?::([0-9]{1,5}))?"
               + "((?:/[A-Za-z0-9._~!$&'()*+,;=:@%-]*)*(?:\\?[A-Za-z0-9._~!$&'()*+,;=:@%/?-]*)?)");
 
-  /** What some programs read as a way upwards, or as another path. */
+  /** Sequences that some servers interpret as path traversal or as a different path. */
   private static final Pattern MISLEADING =
       Pattern.compile("\\.\\.|//|/\\.(?:/|$)|%(?:25|2e|2f|5c|00|(?![0-9a-f]{2}))");
 
-  /** The address that a text is; empty if it is none, or one that could be misread. */
+  /** Parses a URL. Returns empty if it is malformed or ambiguous. */
   public static Optional<CallAddress> parse(String text) {
     Matcher parts = TEXT.matcher(text);
     if (text.length() > LENGTH_MAX || !parts.matches()) {
@@ -47,12 +47,15 @@ public record CallAddress(boolean secure, String host, int port, String path) {
         : Optional.of(new CallAddress(secure, host.toLowerCase(Locale.ROOT), port, path));
   }
 
-  /** Whether the address has a query, so that nothing can lie below it. */
+  /** Returns whether the URL has a query, in which case it can't serve as a prefix. */
   public boolean hasQuery() {
     return path.indexOf('?') >= 0;
   }
 
-  /** Whether another address is this one, or lies below it: {@code /a} covers no {@code /ab}. */
+  /**
+   * Returns whether the other URL equals this one or is below it: {@code /a} does not cover {@code
+   * /ab}.
+   */
   public boolean covers(CallAddress other) {
     return secure == other.secure
         && host.equals(other.host)

@@ -3,20 +3,22 @@ package io.tidemark.core.compensation;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A call that undoes a step of a transaction elsewhere.
+ * A webhook call that undoes one step of a transaction in an external system.
  *
- * @param url a {@link CallAddress}, as it was given
- * @param body what is posted there
+ * @param url a {@link CallAddress}, as the caller wrote it
+ * @param body the body of the POST request
  */
 public record Compensation(String url, String body) {
 
-  /** The most that one transaction can have. */
+  /** The maximum number of compensations in a transaction. */
   public static final int COUNT_MAX = 16;
 
-  /** The most bytes of a body, as UTF-8. */
+  /** The maximum size of a body in UTF-8. */
   public static final int BODY_BYTES_MAX = 2_048;
 
-  /** Whether it may be kept: whoever proposes it has said what is wrong with any other. */
+  /**
+   * Returns whether the call is valid. The proposer has already reported any details to the caller.
+   */
   boolean isWithinBounds() {
     return CallAddress.parse(url).isPresent()
         && body.getBytes(StandardCharsets.UTF_8).length <= BODY_BYTES_MAX;

@@ -5,8 +5,8 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 
 /**
- * What becomes of the compensations of transactions, decided by {@link CompensationRules}, and
- * where they may go, decided by {@link DestinationRules}.
+ * Commands on compensations, decided by {@link CompensationRules}, and on their allowed
+ * destinations, decided by {@link DestinationRules}.
  */
 public sealed interface CompensationCommand extends Command {
 
@@ -16,14 +16,14 @@ public sealed interface CompensationCommand extends Command {
   }
 
   /**
-   * Adds a compensation to an open transaction; the same again is the same.
+   * Adds a compensation to an open transaction; a duplicate is ignored.
    *
-   * @param attempt of the transaction, or 0 for the current one
+   * @param attempt the transaction's attempt, or 0 for the current one
    */
   record Register(String transaction, Compensation call, long attempt)
       implements CompensationCommand {
 
-    /** For whichever attempt is current. */
+    /** Applies to the current attempt. */
     public Register(String transaction, Compensation call) {
       this(transaction, call, 0);
     }
@@ -35,20 +35,19 @@ public sealed interface CompensationCommand extends Command {
   }
 
   /**
-   * Says that a compensation is about to be called. Only whoever is granted this may do so.
+   * Records that a call is about to be made. A node may call only after this command succeeds.
    *
-   * @param attempt one more than there were
+   * @param attempt the number of previous calls plus one
    */
   record BeginCall(String saga, int step, int attempt) implements CompensationCommand {}
 
   /**
-   * Says what came of a call.
+   * Records the result of a call.
    *
-   * @param attempt as it was begun
-   * @param status of the answer; 0 if there was none
-   * @param detail why there was none; may be empty
-   * @param retryAfterMillis how long the receiver asked to wait before the next call; 0 if it
-   *     didn't
+   * @param attempt as in {@link BeginCall}
+   * @param status the HTTP status; 0 if there was no response
+   * @param detail why there was no response; may be empty
+   * @param retryAfterMillis the delay that the receiver requested before the next call; 0 if none
    */
   record EndCall(
       String saga, int step, int attempt, int status, String detail, long retryAfterMillis)
@@ -65,21 +64,21 @@ public sealed interface CompensationCommand extends Command {
     }
   }
 
-  /** Has a compensation called at once, and its failures forgotten. */
+  /** Makes a compensation due immediately and resets its failure count. */
   record Retry(String saga, int step) implements CompensationCommand {}
 
-  /** Says that a compensation is not needed, or was made by hand. */
+  /** Marks a compensation as unnecessary or as done manually. */
   record Dismiss(String saga, int step, String reason) implements CompensationCommand {}
 
   /**
-   * Lets a tenant's compensations go somewhere, in place of where the name allowed before.
+   * Creates or replaces a destination that a tenant's compensations may call.
    *
-   * @param secret for a name that has none
-   * @param renews whether it replaces one that there is
+   * @param secret the signing secret, used if the destination is new or {@code renews} is set
+   * @param renews whether to rotate an existing secret
    */
   record PutDestination(NamespaceName name, String url, WebhookSecret secret, boolean renews)
       implements CompensationCommand {}
 
-  /** Allows it no longer. */
+  /** Deletes a destination. */
   record DeleteDestination(NamespaceName name) implements CompensationCommand {}
 }

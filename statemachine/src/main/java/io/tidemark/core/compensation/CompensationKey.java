@@ -9,14 +9,13 @@ import java.util.regex.Pattern;
 /**
  * Key of a compensation.
  *
- * @param saga what the compensations of one transaction have in common, {@value #SAGA_LENGTH}
- *     hexadecimal digits
- * @param step 1 for the one that was registered first
+ * @param saga identifies the compensations of one transaction; {@value #SAGA_LENGTH} hex digits
+ * @param step the order of registration, starting at 1
  */
 public record CompensationKey(TenantId tenant, String saga, int step)
     implements Comparable<CompensationKey> {
 
-  /** How many digits name a saga. */
+  /** The length of a saga id. */
   public static final int SAGA_LENGTH = 24;
 
   static final CompensationKey LOWEST =
@@ -29,12 +28,12 @@ public record CompensationKey(TenantId tenant, String saga, int step)
           .thenComparing(CompensationKey::saga)
           .thenComparingInt(CompensationKey::step);
 
-  /** Not above any key of the tenant. */
+  /** Returns a lower bound for the tenant's keys. */
   public static CompensationKey first(TenantId tenant) {
     return new CompensationKey(tenant, LOWEST.saga, 0);
   }
 
-  /** The key that an {@linkplain #id id} stands for; empty if the text is none. */
+  /** Parses an {@linkplain #id id}. Returns empty if it is malformed. */
   public static Optional<CompensationKey> parse(TenantId tenant, String text) {
     Matcher id = ID.matcher(text);
     return id.matches()
@@ -43,9 +42,9 @@ public record CompensationKey(TenantId tenant, String saga, int step)
   }
 
   /**
-   * What the receiver knows it by, whatever cluster calls. Nothing of it is chosen by callers,
-   * because signatures rely on that. It is the same on every machine: a format would take its
-   * digits from the locale.
+   * Returns the id that the receiver sees, which is the same whichever cluster makes the call.
+   * Callers control no part of it, which signatures rely on. It is built by concatenation, because
+   * a format string would use the locale's digits.
    */
   public String id() {
     return "cp_" + saga + "_" + step;

@@ -3,27 +3,25 @@ package io.tidemark.core.compensation;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.value.NamespaceName;
 
-/**
- * What the replicated state decided about a {@link CompensationCommand}, if it did not refuse it.
- */
+/** The result of a successful {@link CompensationCommand}. */
 public sealed interface CompensationOutcome extends Outcome {
 
   /**
-   * How the compensation stands now.
+   * The current state of a compensation.
    *
-   * @param again whether it stood so before
+   * @param again whether the command changed nothing
    */
   record Stands(CompensationKey key, CompensationRecord compensation, boolean again)
       implements CompensationOutcome {}
 
   /**
-   * Calls may go there.
+   * The destination was stored.
    *
-   * @param created whether nothing had the name before
+   * @param created whether it is new
    */
   record DestinationPut(NamespaceName name, DestinationRecord destination, boolean created)
       implements CompensationOutcome {}
 
-  /** No call is allowed by that name. */
+  /** The destination was deleted. */
   record DestinationDeleted(NamespaceName name) implements CompensationOutcome {}
 }

@@ -8,17 +8,17 @@ import io.tidemark.core.value.TenantId;
 import java.util.function.BiPredicate;
 
 /**
- * A compensation and what has become of it.
+ * A compensation and its delivery state.
  *
- * @param transaction whose step it undoes
- * @param attempts how many calls were begun
- * @param forgiven how many of them don't count, because a person had it tried again
- * @param underway whether an answer may still come: of the last call, or of one of the next step
- * @param dueMillis when the next call may begin, by replicated time; 0 if it is not its turn
- * @param status of the last answer; 0 if there was none
+ * @param transaction the transaction whose step it undoes
+ * @param attempts how many calls were started
+ * @param forgiven how many of them preceded a manual retry, and so don't count toward the limit
+ * @param underway whether a response may still arrive, to the last call or to one of the next step
+ * @param dueMillis when the next call may start, in replicated time; 0 unless it is pending
+ * @param status the HTTP status of the last response; 0 if there was none
  * @param detail why the last call failed or the compensation was dismissed; may be empty
- * @param changedMillis when it changed last, by replicated time
- * @param by who had it tried again or dismissed it; may be empty
+ * @param changedMillis the replicated time of the last change
+ * @param by the principal that retried or dismissed it; may be empty
  */
 public record CompensationRecord(
     String transaction,
@@ -39,20 +39,20 @@ public record CompensationRecord(
   public static final TableId<CompensationKey, CompensationRecord> TABLE =
       new TableId<>("compensations", 34, FeatureLevel.ACCESS, ROWS_MAX);
 
-  /** Which of them are {@linkplain CompensationState#DEAD dead}. */
+  /** The index of {@linkplain CompensationState#DEAD dead} compensations. */
   public static final TableId<CompensationKey, OneRow> DEAD =
       new TableId<>("compensations_dead", 36, FeatureLevel.ACCESS, ROWS_MAX);
 
-  /** How many calls may fail before a person has to decide: they take about a day. */
+  /** How many calls may fail before an operator must intervene. They take about a day. */
   public static final int ATTEMPTS_MAX = 30;
 
   /**
-   * How long the cluster waits for the answer of a call before it takes it for lost. The next
-   * leader's clock may be a minute ahead, so that by others no more than a minute has passed.
+   * How long to wait for a response before a call is considered lost. The next leader's clock may
+   * be a minute ahead, so the real wait can be as short as one minute.
    */
   public static final long ANSWER_MILLIS_MAX = 120_000;
 
-  /** The most characters of a detail. */
+  /** The maximum length of a detail. */
   public static final int DETAIL_LENGTH_MAX = 255;
 
   private static final long PAUSE_MILLIS_MIN = 1_000;
@@ -76,15 +76,15 @@ public record CompensationRecord(
     view.table(TABLE).scanGroup(first, first::isOfSameSaga, visitor);
   }
 
-  /** Whether one more failure is one too many. */
+  /** Returns whether all attempts are used up. */
   boolean isWornOut() {
     return attempts - forgiven >= ATTEMPTS_MAX;
   }
 
   /**
-   * How long to wait after a failed call: twice as long as before, or as long as the receiver asked
-   * if that is longer, but at most an hour. Jitter of up to a quarter is added. It is derived from
-   * the key, so that all replicas agree.
+   * Returns the backoff after a failed call: twice the previous one, or the receiver's {@code
+   * Retry-After} if that is longer, but at most an hour. Jitter of up to a quarter is added. It is
+   * derived from the key, so that all replicas agree.
    */
   long pauseMillis(CompensationKey key, long retryAfterMillis, int featureLevel) {
     int doublings = Math.clamp(attempts - forgiven - 1, 0, 12);
@@ -95,9 +95,16 @@ public record CompensationRecord(
     return pause + Math.floorMod((key.id() + attempts).hashCode(), jitter);
   }
 
-  CompensationRecord due(boolean answerToCome, long millis, long nowMillis) {
+  CompensationRecord due(boolean responseOutstanding, long millis, long nowMillis) {
     return with(
-        CompensationState.PENDING, attempts, answerToCome, millis, status, detail, nowMillis, by);
+        CompensationState.PENDING,
+        attempts,
+        responseOutstanding,
+        millis,
+        status,
+        detail,
+        nowMillis,
+        by);
   }
 
   CompensationRecord called(long nowMillis) {
@@ -112,17 +119,17 @@ public record CompensationRecord(
         by);
   }
 
-  CompensationRecord failed(int answer, String why, long millis, long nowMillis) {
-    return with(CompensationState.PENDING, attempts, false, millis, answer, why, nowMillis, by);
+  CompensationRecord failed(int httpStatus, String why, long millis, long nowMillis) {
+    return with(CompensationState.PENDING, attempts, false, millis, httpStatus, why, nowMillis, by);
   }
 
   public CompensationRecord ended(
-      CompensationState as, int answer, String why, long nowMillis, String who) {
-    return with(as, attempts, false, 0, answer, why, nowMillis, who);
+      CompensationState as, int httpStatus, String why, long nowMillis, String principal) {
+    return with(as, attempts, false, 0, httpStatus, why, nowMillis, principal);
   }
 
-  /** As if it had never failed. */
-  CompensationRecord forgiven(long millis, long nowMillis, String who) {
+  /** Returns a pending copy whose failure count is reset. */
+  CompensationRecord forgiven(long millis, long nowMillis, String principal) {
     return new CompensationRecord(
         transaction,
         call,
@@ -134,7 +141,7 @@ public record CompensationRecord(
         status,
         detail,
         nowMillis,
-        who);
+        principal);
   }
 
   private CompensationRecord with(
@@ -142,11 +149,11 @@ public record CompensationRecord(
       int calls,
       boolean open,
       long due,
-      int answer,
+      int httpStatus,
       String why,
       long now,
-      String who) {
+      String principal) {
     return new CompensationRecord(
-        transaction, call, as, calls, forgiven, open, due, answer, why, now, who);
+        transaction, call, as, calls, forgiven, open, due, httpStatus, why, now, principal);
   }
 }

@@ -16,24 +16,22 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which compensation is called when.
+ * Decides when each compensation is called.
  *
  * <ol>
- *   <li>None is called unless its transaction was voided or has expired.
- *   <li>They are called one after the other, the last one first. None begins before those of later
- *       steps are done, or a person has dismissed them; one that has failed too often holds up the
- *       others.
- *   <li>A call is on record before it is made. If its answer never comes it is made again: a
- *       receiver may be called twice, but no call is lost.
- *   <li>A transaction is known as long as one of its compensations is not over, and doesn't begin
- *       anew before.
+ *   <li>Compensations are called only if their transaction was voided or has expired.
+ *   <li>They are called one at a time, in reverse order. A step starts only when all later steps
+ *       are done or dismissed, so a dead step blocks the earlier ones.
+ *   <li>A call is recorded before it is made, and repeated if no response arrives. Delivery is at
+ *       least once.
+ *   <li>While any of its compensations is unfinished, a transaction is kept and can't be reopened.
  * </ol>
  */
 public final class CompensationRules {
 
   private CompensationRules() {}
 
-  /** Why a transaction can't have these calls as well; null if it can. */
+  /** Returns a rejection if these calls can't be added to a transaction, or null. */
   public static @Nullable Rejected refusal(
       Transition transition, TenantId tenant, List<Compensation> calls, int before) {
     if (before + calls.size() > Compensation.COUNT_MAX) {
@@ -44,8 +42,8 @@ public final class CompensationRules {
     if (!calls.isEmpty() && transition.isNearlyFull(CompensationRecord.TABLE)) {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED,
-          "the cluster knows as many compensations as it can; commit or void open transactions, and"
-              + " retry or dismiss dead compensations");
+          "the cluster has reached its limit of compensations; commit or void open transactions,"
+              + " and retry or dismiss dead compensations");
     }
     for (Compensation call : calls) {
       if (!call.isWithinBounds()) {
@@ -66,7 +64,7 @@ public final class CompensationRules {
             .formatted(call.url()));
   }
 
-  /** The calls of a transaction, in the order in which they were registered. */
+  /** Returns the calls of a saga in the order of registration. */
   public static List<Compensation> callsOf(View view, TenantId tenant, String saga) {
     List<Compensation> calls = new ArrayList<>();
     if (!saga.isEmpty()) {
@@ -82,7 +80,7 @@ public final class CompensationRules {
     return calls;
   }
 
-  /** Whether something is still to come of a transaction's compensations. */
+  /** Returns whether any compensation of the saga is unfinished. */
   public static boolean isUnfinished(Transition transition, TenantId tenant, String saga) {
     boolean[] unfinished = new boolean[1];
     if (!saga.isEmpty()) {
@@ -98,7 +96,7 @@ public final class CompensationRules {
     return unfinished[0];
   }
 
-  /** Removes what is on record of a transaction's compensations. */
+  /** Deletes the compensations of a saga. */
   public static void forget(Transition transition, TenantId tenant, String saga) {
     int count = callsOf(transition.view(), tenant, saga).size();
     for (int step = 1; step <= count; step++) {
@@ -106,9 +104,11 @@ public final class CompensationRules {
     }
   }
 
-  /** Makes it the turn of the next step before that is not over, once no answer can come. */
-  private static void passOn(
-      Transition transition, CompensationKey last, boolean answerToCome, long dueMillis) {
+  /**
+   * Schedules the closest earlier step that is waiting, for a time when no response is outstanding.
+   */
+  private static void scheduleEarlierStep(
+      Transition transition, CompensationKey last, boolean responseOutstanding, long dueMillis) {
     for (int step = last.step() - 1; step > 0; step--) {
       CompensationKey next = last.at(step);
       CompensationRecord waiting = transition.view().table(CompensationRecord.TABLE).get(next);
@@ -117,7 +117,7 @@ public final class CompensationRules {
             transition,
             next,
             waiting,
-            waiting.due(answerToCome, dueMillis, transition.replicatedTimeMillis()));
+            waiting.due(responseOutstanding, dueMillis, transition.replicatedTimeMillis()));
         return;
       }
     }
@@ -136,15 +136,16 @@ public final class CompensationRules {
         || known.dueMillis() > transition.soonMillis(envelope)) {
       return Rejected.of(
           RejectionReason.STALE_GENERATION,
-          "call %d of compensation %s is not to be made now".formatted(command.attempt(), key));
+          "call %d of compensation %s is not due".formatted(command.attempt(), key));
     }
-    // Whether a destination still allows it is seen when it is made, by whoever needs the secret.
-    // If none does, that is a failure like others, so that there is time to mend it.
+    // The destination is checked when the call is made, by the node that reads its secret. A
+    // missing
+    // destination is an ordinary failure, which leaves time to fix it.
     CompensationRecord next =
         known.isWornOut()
             ? dead(known, known.status(), "the last call was not answered", now)
             : known.called(now);
-    return stands(transition, key, known, next);
+    return update(transition, key, known, next);
   }
 
   private static CompensationRecord dead(
@@ -171,13 +172,13 @@ public final class CompensationRules {
     if (done) {
       CompensationRecord next =
           known.ended(CompensationState.DONE, command.status(), "", now, known.by());
-      Outcome outcome = stands(transition, key, known, next);
-      // An earlier call may have done it while a later one is still on its way.
+      Outcome outcome = update(transition, key, known, next);
+      // An earlier call may have succeeded while a later one is still in flight.
       boolean another = known.underway() && !latest;
-      passOn(transition, key, another, another ? known.dueMillis() : now);
+      scheduleEarlierStep(transition, key, another, another ? known.dueMillis() : now);
       return outcome;
     }
-    return stands(
+    return update(
         transition,
         key,
         known,
@@ -201,11 +202,11 @@ public final class CompensationRules {
     long now = transition.recordedMillis(envelope);
     return switch (known.state()) {
       case DONE -> new CompensationOutcome.Stands(key, known, true);
-      case DEAD -> stands(transition, key, known, known.forgiven(now, now, envelope.principal()));
+      case DEAD -> update(transition, key, known, known.forgiven(now, now, envelope.principal()));
       case PENDING ->
           known.underway() || known.dueMillis() <= now
               ? new CompensationOutcome.Stands(key, known, true)
-              : stands(transition, key, known, known.forgiven(now, now, envelope.principal()));
+              : update(transition, key, known, known.forgiven(now, now, envelope.principal()));
       case WAITING, DISMISSED -> conflict(key, known);
     };
   }
@@ -227,7 +228,7 @@ public final class CompensationRules {
       return unknown(key);
     }
     boolean undecided = isUndecided.test(stored.transaction());
-    CompensationRecord known = stored(transition, key); // Its turn may have come just now.
+    CompensationRecord known = stored(transition, key); // Expiry may just have made it pending.
     if (command.reason().length() > CompensationRecord.DETAIL_LENGTH_MAX) {
       return Rejected.of(RejectionReason.BAD_COMMAND, "the reason is too long");
     }
@@ -240,7 +241,7 @@ public final class CompensationRules {
     }
     long now = transition.recordedMillis(envelope);
     Outcome outcome =
-        stands(
+        update(
             transition,
             key,
             known,
@@ -251,12 +252,13 @@ public final class CompensationRules {
                 now,
                 envelope.principal()));
     if (known.state() != CompensationState.WAITING) {
-      passOn(transition, key, known.underway(), known.underway() ? known.dueMillis() : now);
+      scheduleEarlierStep(
+          transition, key, known.underway(), known.underway() ? known.dueMillis() : now);
     }
     return outcome;
   }
 
-  private static Outcome stands(
+  private static Outcome update(
       Transition transition,
       CompensationKey key,
       CompensationRecord known,
@@ -265,7 +267,7 @@ public final class CompensationRules {
     return new CompensationOutcome.Stands(key, next, false);
   }
 
-  /** Keeps both indexes true. */
+  /** Stores the record and updates both indexes. */
   private static void store(
       Transition transition,
       CompensationKey key,
@@ -310,12 +312,12 @@ public final class CompensationRules {
                 known.state() == CompensationState.WAITING
                     ? "is called once transaction %s was voided or has expired, and later steps are undone"
                         .formatted(known.transaction())
-                    : "stays so"));
+                    : "can no longer change"));
   }
 
   /** Makes the last step of a saga due now. */
   public static void start(Transition transition, TenantId tenant, String saga) {
     CompensationKey behind = new CompensationKey(tenant, saga, Compensation.COUNT_MAX + 1);
-    passOn(transition, behind, false, Math.max(1, transition.replicatedTimeMillis()));
+    scheduleEarlierStep(transition, behind, false, Math.max(1, transition.replicatedTimeMillis()));
   }
 }

@@ -1,19 +1,19 @@
 package io.tidemark.core.compensation;
 
-/** How a {@link CompensationRecord compensation} stands. */
+/** The state of a {@link CompensationRecord compensation}. */
 public enum CompensationState {
-  /** Its transaction is undecided, or later steps have to be undone first. */
+  /** The transaction is undecided, or later steps must be undone first. */
   WAITING,
-  /** It is its turn: it is being called, until it is done or has failed too often. */
+  /** The call is retried until it succeeds or runs out of attempts. */
   PENDING,
-  /** The receiver has said that it is done. */
+  /** The receiver confirmed the call. */
   DONE,
-  /** It has failed too often. Those of the steps before wait until a person decides. */
+  /** The call ran out of attempts. Earlier steps wait until an operator retries or dismisses it. */
   DEAD,
-  /** A person has said that nobody needs it. */
+  /** An operator marked it as unnecessary. */
   DISMISSED;
 
-  /** Whether nothing will come of it any more. */
+  /** Returns whether this state is final. */
   public boolean isOver() {
     return this == DONE || this == DISMISSED;
   }

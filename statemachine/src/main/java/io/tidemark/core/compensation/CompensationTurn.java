@@ -5,10 +5,7 @@ import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.FeatureLevel;
 import java.util.Comparator;
 
-/**
- * Which compensation is to be called next, in the order of time: the key of an index that has those
- * whose turn it is.
- */
+/** Key of the index of pending compensations, ordered by due time. */
 public record CompensationTurn(long dueMillis, CompensationKey compensation)
     implements Comparable<CompensationTurn> {
 

@@ -10,13 +10,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where an administrator lets the cluster call.
+ * A URL prefix that an administrator allows the cluster to call.
  *
- * @param url a {@link CallAddress}; so are all below it
+ * @param url a {@link CallAddress}; every URL below it is allowed too
  * @param secret signs the calls
- * @param former signs them too until its end, so that receivers can change it; null without one
- * @param formerEndMillis by replicated time
- * @param changedMillis by replicated time
+ * @param former the previous secret, which also signs until it expires so that receivers can
+ *     switch; null if there is none
+ * @param formerEndMillis when the previous secret expires, in replicated time
+ * @param changedMillis the replicated time of the last change
  */
 public record DestinationRecord(
     String url,
@@ -29,17 +30,17 @@ public record DestinationRecord(
   public static final TableId<NamespaceKey, DestinationRecord> TABLE =
       new TableId<>("destinations", 37, FeatureLevel.ACCESS, 1_000);
 
-  /** How long the secret before signs as well. */
+  /** How long the previous secret stays in use after a rotation. */
   public static final long OVERLAP_MILLIS = 86_400_000;
 
   /**
-   * The destination that allows a tenant's call; empty if none does. Of several it is the one with
-   * the longest path, whose secret the receiver has.
+   * Returns the destination that allows a tenant's call, if any. If several match, the longest path
+   * wins, and the receiver is expected to have its secret.
    */
   public static Optional<DestinationRecord> allowing(View view, TenantId tenant, String url) {
     Optional<CallAddress> wanted = CallAddress.parse(url);
     DestinationRecord[] found = new DestinationRecord[1];
-    int[] longest = new int[1]; // A path has a slash at least.
+    int[] longest = new int[1]; // A path is never empty.
     view.table(TABLE)
         .scanGroup(
             NamespaceKey.first(tenant),
@@ -59,7 +60,7 @@ public record DestinationRecord(
     return Optional.ofNullable(found[0]);
   }
 
-  /** By what to sign at a moment of replicated time. */
+  /** Returns the signing secrets that are valid at a replicated time. */
   public List<WebhookSecret> secretsAt(long nowMillis) {
     return former == null || formerEndMillis <= nowMillis
         ? List.of(secret)

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides where compensations may go. Only a root key changes that, whatever the access mode:
- * otherwise whoever reaches a node could have the cluster call whatever it reaches.
+ * Decides which URLs compensations may call. Changes need a root key in every access mode.
+ * Otherwise any client could make the cluster call any host that it can reach.
  */
 public final class DestinationRules {
 
@@ -76,7 +76,7 @@ public final class DestinationRules {
     return new CompensationOutcome.DestinationDeleted(command.name());
   }
 
-  /** Leaves nothing to a later tenant of the same name. */
+  /** Deletes a tenant's destinations, so that a new tenant of that name inherits none. */
   public static void forget(Transition transition, TenantId tenant) {
     List<NamespaceKey> own = new ArrayList<>();
     transition

@@ -4,17 +4,18 @@ import java.util.Base64;
 import java.util.regex.Pattern;
 
 /**
- * By which a receiver knows that a call comes from the cluster, as Standard Webhooks describes it.
- * Shown once: {@link #toString} hides it.
+ * The secret that signs webhook calls, as specified by Standard Webhooks. {@link #toString} hides
+ * it.
  *
- * @param text {@value #PREFIX}, and {@value #BYTES_MIN} to {@value #BYTES_MAX} bytes in base 64
+ * @param text {@value #PREFIX}, followed by {@value #BYTES_MIN} to {@value #BYTES_MAX} bytes in
+ *     base 64
  */
 public record WebhookSecret(String text) {
 
-  /** The fewest bytes. */
+  /** The minimum length of the key. */
   public static final int BYTES_MIN = 24;
 
-  /** The most bytes. */
+  /** The maximum length of the key. */
   public static final int BYTES_MAX = 64;
 
   private static final String PREFIX = "whsec_";
@@ -22,7 +23,7 @@ public record WebhookSecret(String text) {
       Pattern.compile("whsec_(?:[A-Za-z0-9+/]{4}){8,22}(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?");
 
   /**
-   * @throws IllegalArgumentException if the text is not {@linkplain #isSecret one}
+   * @throws IllegalArgumentException if the text is not {@linkplain #isSecret well-formed}
    */
   public WebhookSecret {
     if (!isSecret(text)) {
@@ -31,17 +32,17 @@ public record WebhookSecret(String text) {
     }
   }
 
-  /** The secret of random bytes. */
+  /** Creates a secret from random bytes. */
   public static WebhookSecret of(byte[] bytes) {
     return new WebhookSecret(PREFIX + Base64.getEncoder().encodeToString(bytes));
   }
 
-  /** Whether a text is a secret. */
+  /** Returns whether a text is a well-formed secret. */
   public static boolean isSecret(String text) {
     return TEXT.matcher(text).matches() && decoded(text).length <= BYTES_MAX;
   }
 
-  /** The key of signatures. */
+  /** Returns the signing key. */
   public byte[] bytes() {
     return decoded(text);
   }

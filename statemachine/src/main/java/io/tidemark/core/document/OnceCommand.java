@@ -8,7 +8,7 @@ import io.tidemark.core.value.RequestHash;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What takes effect once, however often it is asked for; decided by {@link OnceRules}. */
+/** Idempotent commands, decided by {@link OnceRules}. */
 public sealed interface OnceCommand extends Command {
 
   @Override
@@ -17,10 +17,11 @@ public sealed interface OnceCommand extends Command {
   }
 
   /**
-   * Does a command, or tells what became of it when it was done for the same request before.
+   * Executes a command, or returns the stored outcome if the request was executed before.
    *
-   * @param request the hash of whose request it is, and of the name that they gave it
-   * @param asked the hash of what is asked for, so that another request of the same name is refused
+   * @param request the hash of the caller and the idempotency key
+   * @param asked the hash of the request's parameters, to detect reuse of the key for another
+   *     request
    * @param command {@link LineCommand.ReserveRange}, {@link LineCommand.RaiseHighWaterMark} or
    *     {@link KeepIds}
    */
@@ -33,16 +34,16 @@ public sealed interface OnceCommand extends Command {
   }
 
   /**
-   * Keeps IDs that the proposer has made, to be told again.
+   * Stores IDs that the proposer generated, so that a retry returns the same ones.
    *
-   * @param namespace by whose rule; null for a kind without a namespace
-   * @param generation the namespace's generation that the proposer knows; another one is refused
+   * @param namespace the namespace that generated them; null for a built-in kind
+   * @param generation the namespace generation that the proposer expects; a mismatch is rejected
    * @param ids 1 to {@link #IDS_MAX}
    */
   record KeepIds(@Nullable NamespaceName namespace, long generation, List<String> ids)
       implements OnceCommand {
 
-    /** The most IDs that are kept word for word. */
+    /** The maximum number of IDs that are stored verbatim. */
     public static final int IDS_MAX = 100;
 
     public KeepIds {
@@ -51,14 +52,14 @@ public sealed interface OnceCommand extends Command {
   }
 
   /**
-   * Gives a document its number for ever, or tells the one that it has.
+   * Assigns a permanent number to a document, or returns the number that it already has.
    *
-   * @param ref what the caller calls the document, 1 to {@link #REF_LENGTH_MAX} characters
-   * @param reservation of a single value
+   * @param ref the caller's name for the document, 1 to {@link #REF_LENGTH_MAX} characters
+   * @param reservation reserves exactly one value
    */
   record BindRef(String ref, LineCommand.ReserveRange reservation) implements OnceCommand {
 
-    /** The most characters of a reference. */
+    /** The maximum length of a reference. */
     public static final int REF_LENGTH_MAX = 255;
 
     @Override
@@ -68,9 +69,9 @@ public sealed interface OnceCommand extends Command {
   }
 
   /**
-   * Forgets what the caller calls a document, which keeps its number.
+   * Erases the text of a ref. The document keeps its number.
    *
-   * @param ref the hash of that, as in the document's {@link RefKey}: the log keeps commands
+   * @param ref the ref's hash, as in {@link RefKey}; the text itself would stay in the log
    */
   record EraseRef(NamespaceName namespace, RequestHash ref) implements OnceCommand {}
 }

@@ -4,18 +4,18 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.state.AnswerRecord;
 import java.util.List;
 
-/** What the replicated state decided about an {@link OnceCommand}, if it did not refuse it. */
+/** The result of a successful {@link OnceCommand}. */
 public sealed interface OnceOutcome extends Outcome {
 
   /**
-   * What became of the command, now or before.
+   * The outcome of the wrapped command.
    *
-   * @param again whether it was done before
-   * @param keptMillis how long that will be remembered
+   * @param again whether it is replayed from an earlier execution
+   * @param keptMillis how much longer the record is kept
    */
   record Answered(AnswerRecord answer, boolean again, long keptMillis) implements OnceOutcome {}
 
-  /** The IDs will be told again. */
+  /** The IDs were stored for retries. */
   record IdsKept(List<String> ids) implements OnceOutcome {
 
     public IdsKept {
@@ -24,10 +24,9 @@ public sealed interface OnceOutcome extends Outcome {
   }
 
   /**
-   * The document has this number.
+   * The document's number.
    *
-   * @param again whether nothing was changed, because it had it before or its name was erased
-   *     before
+   * @param again whether nothing changed, because the ref was already bound or already erased
    */
   record RefBound(long namespaceNumber, RefRecord ref, boolean again) implements OnceOutcome {}
 }

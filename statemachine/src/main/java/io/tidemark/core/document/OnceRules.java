@@ -25,25 +25,29 @@ import io.tidemark.core.value.TenantId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what is done once for a request that may be made again and again, through whichever node.
+ * Makes requests idempotent across retries and nodes.
  *
  * <ol>
- *   <li>The request is looked up and done in one command, so that a repetition is simply later in
- *       the log: there is nothing to wait for and no lock.
- *   <li>Only what took effect is remembered. A refusal changed nothing, and is decided anew.
- *   <li>What is remembered is forgotten by {@linkplain Transition#servedMillis served time}, a few
- *       at a time by later entries, and never early: without room, new requests are refused. Where
- *       there are several tenants, none gets more who has as many as are left for all.
- *   <li>The number of a document is never forgotten. Its name may be, but for the hash by which it
- *       is found.
+ *   <li>One command both looks up and executes a request. A retry is simply later in the log, so
+ *       there is no lock and no waiting.
+ *   <li>Only successful outcomes are stored. A rejection changes nothing, and a retry is decided
+ *       again.
+ *   <li>Records expire in {@linkplain Transition#servedMillis served time}, and later entries
+ *       delete a few at a time. They are never evicted early: when the table is full, new requests
+ *       are rejected. With several tenants, a tenant is also rejected once it has as many records
+ *       as there is room left.
+ *   <li>The number of a document is permanent. The text of its ref can be erased, but not the hash
+ *       by which it is found.
  * </ol>
  */
 public final class OnceRules {
 
-  /** How many answers one command forgets at least, so that more leave than come. */
-  private static final int FORGOTTEN_MIN = 3;
+  /**
+   * The minimum number of expired records that a command deletes, so that deletion outpaces growth.
+   */
+  private static final int DELETED_MIN = 3;
 
-  /** How many are forgotten when a node reports its clock, so that none stay if nobody asks. */
+  /** The minimum number that a clock report deletes, so that an idle cluster is cleaned up too. */
   public static final int FORGOTTEN_BY_CLOCK_MIN = 1_000;
 
   private OnceRules() {}
@@ -69,7 +73,7 @@ public final class OnceRules {
               RejectionReason.KEY_REUSED,
               "this Idempotency-Key was used for another request; give each request its own");
     }
-    answers.forget(FORGOTTEN_MIN);
+    answers.forget(DELETED_MIN);
     Rejected full =
         refusal(
             transition.view(),
@@ -79,7 +83,7 @@ public final class OnceRules {
     if (full != null) {
       return full;
     }
-    Outcome outcome = done(transition, envelope, command.command());
+    Outcome outcome = execute(transition, envelope, command.command());
     if (outcome instanceof Rejected) {
       return outcome;
     }
@@ -88,34 +92,35 @@ public final class OnceRules {
   }
 
   /**
-   * Why no further request of a tenant can be remembered; null if one can.
+   * Returns a rejection if there is no room for another record of the tenant, or null.
    *
-   * @param size how many there are of all tenants
-   * @param own how many there are of this one
+   * @param size the number of records of all tenants
+   * @param own the number of records of this tenant
    */
   static @Nullable Rejected refusal(View view, TenantId tenant, long size, long own) {
     long left = AnswerBatch.TABLE.rowsForPeopleMax() - size;
     if (left <= 0) {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED,
-          "the cluster remembers as many requests as it can; the oldest are forgotten after a day");
+          "the cluster has reached its limit of idempotency records; they expire after a day");
     }
     if (own >= left && TenantRecord.areSeveral(view)) {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED,
-          "tenant %s has made as many requests with keys as are left for all tenants; they are forgotten after a day"
+          "tenant %s has used its share of idempotency records; they expire after a day"
               .formatted(tenant));
     }
     return null;
   }
 
-  private static Outcome done(Transition transition, Envelope envelope, Command command) {
+  private static Outcome execute(Transition transition, Envelope envelope, Command command) {
     return switch (command) {
       case LineCommand.ReserveRange c -> LineRules.reserveForOne(transition, envelope, c);
       case LineCommand.RaiseHighWaterMark c -> LineRules.raise(transition, envelope, c);
       case OnceCommand.KeepIds c -> keep(transition, envelope, c);
       default ->
-          Rejected.of(RejectionReason.BAD_COMMAND, "such a command can't be done for a request");
+          Rejected.of(
+              RejectionReason.BAD_COMMAND, "this command does not support an idempotency key");
     };
   }
 
@@ -166,7 +171,7 @@ public final class OnceRules {
     }
     if (transition.isNearlyFull(RefRecord.TABLE)) {
       return Rejected.of(
-          RejectionReason.LIMIT_REACHED, "the cluster knows as many documents as it can");
+          RejectionReason.LIMIT_REACHED, "the cluster has reached its limit of documents");
     }
     Outcome outcome = LineRules.reserveForOne(transition, envelope, reservation);
     if (!(outcome instanceof LineOutcome.RangeReserved reserved)) {
@@ -185,7 +190,7 @@ public final class OnceRules {
     return new OnceOutcome.RefBound(namespace.number(), bound, false);
   }
 
-  /** Also of a namespace that was deleted: its documents keep their numbers. */
+  /** Erases a ref. This also works in a deleted namespace, whose documents keep their numbers. */
   private static Outcome erase(
       Transition transition, Envelope envelope, OnceCommand.EraseRef command) {
     NamespaceRecord namespace =

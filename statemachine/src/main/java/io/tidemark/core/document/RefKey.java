@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Key of a document's number: tenant, the namespace's never-reused number, and the hash of what the
- * caller calls the document, which can be any text.
+ * Key of a document: the tenant, the namespace's never-reused number, and the hash of the ref,
+ * which can be any text.
  */
 public record RefKey(TenantId tenant, long namespaceNumber, RequestHash ref)
     implements Comparable<RefKey> {
@@ -18,12 +18,12 @@ public record RefKey(TenantId tenant, long namespaceNumber, RequestHash ref)
           .thenComparingLong(RefKey::namespaceNumber)
           .thenComparing(RefKey::ref);
 
-  /** The key of a document. */
+  /** Returns the key of a document. */
   public static RefKey of(NamespaceRecord namespace, String ref) {
     return new RefKey(namespace.tenant(), namespace.number(), hashOf(ref));
   }
 
-  /** What stands for a document's name. */
+  /** Returns the hash of a ref. */
   public static RequestHash hashOf(String ref) {
     return RequestHash.of(List.of(ref));
   }

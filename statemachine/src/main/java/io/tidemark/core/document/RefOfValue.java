@@ -6,7 +6,7 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.RequestHash;
 
 /**
- * Whose number a value is, by its key: the same as of a range that begins with it.
+ * The reverse index from a number to its document. The key is the line and the value.
  *
  * @param document the hash in the document's {@link RefKey}
  */

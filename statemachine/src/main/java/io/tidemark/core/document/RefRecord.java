@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The number of a document.
  *
- * @param ref what the caller calls the document; empty once that was erased
- * @param label of the period that the number is of
- * @param period where that period lies in time; {@link TimeWindow#EMPTY} without reset
- * @param boundMillis when it got the number, by replicated time
- * @param epoch of the cluster at that time; printed by some templates
+ * @param ref the caller's name for the document; empty after erasure
+ * @param label the period of the number
+ * @param period the start and end of that period; {@link TimeWindow#EMPTY} without reset
+ * @param boundMillis the replicated time at which the number was assigned
+ * @param epoch the cluster's epoch at that time; some templates print it
  */
 public record RefRecord(
     String ref, PeriodLabel label, TimeWindow period, long value, long boundMillis, long epoch) {
@@ -25,12 +25,12 @@ public record RefRecord(
   public static final TableId<RefKey, RefRecord> TABLE =
       new TableId<>("refs", 22, FeatureLevel.ACCESS, 20_000_000);
 
-  /** The same number, of a document that nobody can name by it. */
+  /** Returns a copy with the ref erased. */
   RefRecord withoutName() {
     return new RefRecord("", label, period, value, boundMillis, epoch);
   }
 
-  /** The document that a value is the number of; null if there is none. */
+  /** Returns the document that has this number, or null. */
   public static @Nullable RefRecord ofValue(View view, LineKey line, long value) {
     RefOfValue found = view.table(RefOfValue.TABLE).get(new RangeKey(line, value));
     return found == null

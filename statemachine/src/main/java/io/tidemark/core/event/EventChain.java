@@ -9,27 +9,27 @@ import java.time.Instant;
 import java.util.HexFormat;
 
 /**
- * Tells what was changed, in the log's order and with the same bytes on every node.
+ * Appends events in log order, with identical bytes on every node.
  *
  * <ol>
- *   <li>Numbers rise by one, and each line holds the hash of the one before: what is missing or was
- *       changed shows.
- *   <li>The oldest events leave a few at a time, once there are too many or they are too old. Who
- *       needs them for longer fetches them in time; no reader can hold the cluster up.
+ *   <li>Events are numbered consecutively, and each contains the hash of the previous one, so a
+ *       missing or altered event is detectable.
+ *   <li>The oldest events are deleted a few at a time when there are too many or they are too old.
+ *       Consumers must fetch them before that; a slow consumer never blocks the cluster.
  * </ol>
  */
 public final class EventChain {
 
-  /** How much is kept. */
+  /** The maximum total length of the retained events. */
   static final long CHARACTERS_MAX = 200_000_000;
 
-  /** How long anything is kept at most. */
+  /** The maximum age of a retained event. */
   static final long KEPT_MILLIS_MAX = 90 * 86_400_000L;
 
-  /** How many one event makes leave, so that more leave than come. */
-  private static final int FORGOTTEN_MAX = 3;
+  /** How many events each new one may delete, so that deletion outpaces growth. */
+  private static final int DELETED_MAX = 3;
 
-  /** How many a report of a clock makes leave. */
+  /** How many events a clock report may delete. */
   public static final int FORGOTTEN_BY_CLOCK_MAX = 100;
 
   private static final String DONE = "done";
@@ -37,21 +37,21 @@ public final class EventChain {
   private EventChain() {}
 
   /**
-   * Who did something.
+   * The originator of an event.
    *
-   * @param tenant whose it is
-   * @param principal as the log tells it
-   * @param requestId empty for what no request asked for
+   * @param tenant the tenant that owns the event
+   * @param principal the caller as stored in events
+   * @param requestId empty if no request caused the event
    */
   public record Actor(TenantId tenant, String principal, String requestId, long clockMillis) {}
 
-  /** Adds an event of something that was done. */
+  /** Appends an event with the outcome {@code done}. */
   public static void add(
       Transition transition, Actor actor, String action, String object, EventText facts) {
     add(transition, actor, action, object, DONE, facts);
   }
 
-  /** Adds an event. */
+  /** Appends an event. */
   static void add(
       Transition transition,
       Actor actor,
@@ -86,25 +86,25 @@ public final class EventChain {
             head.characters() == 0 ? time : head.firstMillis(),
             head.characters() + line.length(),
             time));
-    forgetSome(transition, FORGOTTEN_MAX);
+    forgetSome(transition, DELETED_MAX);
   }
 
-  /** Forgets the oldest events, if there are too many or they are too old. */
+  /** Deletes the oldest events if there are too many or they are too old. */
   public static void forgetSome(Transition transition, int countMax) {
     if (transition.featureLevel() < EventRecord.TABLE.featureLevel()) {
       return;
     }
     for (int i = 0; i < countMax && isTooLong(transition); i++) {
-      forgetFirst(transition);
+      deleteOldest(transition);
     }
   }
 
-  /** What an event is called, wherever it is told. */
+  /** Returns the globally unique id of an event. */
   public static String id(String clusterId, long number) {
     return clusterId + "-" + number;
   }
 
-  /** SHA-256 of a text, such as a line without its end, in hexadecimal. */
+  /** Returns the SHA-256 of a text in hex. Event lines are hashed without a line terminator. */
   public static String hash(String text) {
 
     return HexFormat.of().formatHex(Sha256.of(text));
@@ -117,8 +117,10 @@ public final class EventChain {
     return head.first() < head.next() - 1 && (full || old);
   }
 
-  /** Never the last event, whose hash the next one holds. */
-  private static void forgetFirst(Transition transition) {
+  /**
+   * Deletes the oldest event. It must not be the newest one, whose hash the next event contains.
+   */
+  private static void deleteOldest(Transition transition) {
     EventHead head = transition.events();
     EventRecord first = stored(transition, head.first());
     transition.delete(EventRecord.TABLE, head.first(), first);

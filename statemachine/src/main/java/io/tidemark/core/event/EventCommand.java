@@ -4,7 +4,7 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.value.TenantId;
 import java.util.List;
 
-/** What is about events themselves, decided by {@link EventRules}. */
+/** Commands on the audit log, decided by {@link EventRules}. */
 public sealed interface EventCommand extends Command {
 
   @Override
@@ -12,17 +12,17 @@ public sealed interface EventCommand extends Command {
     return EventRecord.TABLE.featureLevel();
   }
 
-  /** Somebody has got a copy of the whole state. */
+  /** Records that a backup was taken. */
   record TellBackup() implements EventCommand {}
 
   /**
-   * Requests were refused on the proposer, by its word.
+   * Records requests that the proposer reports as denied.
    *
    * @param refusals 1 to {@link #SORTS_MAX}
    */
   record TellRefusals(List<Refusal> refusals) implements EventCommand {
 
-    /** The most sorts of refusals of one command. */
+    /** The maximum number of groups in one command. */
     public static final int SORTS_MAX = 100;
 
     public TellRefusals {
@@ -31,18 +31,18 @@ public sealed interface EventCommand extends Command {
   }
 
   /**
-   * Forgets who somebody is whom events and records call by this name.
+   * Erases the identity behind a pseudonym that events and records use.
    *
-   * @param name as {@link PersonRecord#nameOf} gave it
+   * @param name as returned by {@link PersonRecord#nameOf}
    */
   record ErasePerson(String name) implements EventCommand {}
 
   /**
-   * Requests that were refused alike.
+   * A group of requests that were denied for the same reason.
    *
-   * @param principal who asked; empty for nobody in particular
-   * @param permission what they would have needed
-   * @param namespace for which one; empty if it was about none
+   * @param principal the caller; empty if anonymous
+   * @param permission the missing permission
+   * @param namespace the requested namespace; empty if there was none
    */
   record Refusal(
       TenantId tenant, String principal, String permission, String namespace, long count) {}

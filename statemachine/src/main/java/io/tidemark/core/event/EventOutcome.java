@@ -5,6 +5,6 @@ import io.tidemark.core.command.Outcome;
 /** The result of a successful {@link EventCommand}. */
 public sealed interface EventOutcome extends Outcome {
 
-  /** Everybody can read it among the events. */
+  /** The event was recorded. */
   record Told() implements EventOutcome {}
 }

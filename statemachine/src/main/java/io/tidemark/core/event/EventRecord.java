@@ -5,15 +5,15 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 
 /**
- * Something that people or programs have changed, as it is told for ever.
+ * An immutable audit event.
  *
- * @param tenant who may read it
- * @param timeMillis Unix time; never goes back from one event to the next
- * @param line JSON in ASCII, whose hash stands in the line of the next event
+ * @param tenant the tenant that may read it
+ * @param timeMillis Unix time; never decreases from one event to the next
+ * @param line ASCII JSON, whose hash is in the next event's line
  */
 public record EventRecord(TenantId tenant, long timeMillis, String line) {
 
-  /** Where these records are stored, by their numbers. */
+  /** Where these records are stored, keyed by event number. */
   public static final TableId<Long, EventRecord> TABLE =
       new TableId<>("events", 40, FeatureLevel.ACCESS, 1_000_000);
 }

@@ -15,18 +15,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Decides what is told of commands that were carried out: what people and programs change, and not
- * what nodes do for their own sake, such as reporting clocks. Names of actions and facts never
- * change, and only codes, names and numbers are told: what people write may have to be erased.
+ * Decides event commands, and records the events of the cluster itself. The names of actions and
+ * fields never change. Events contain only codes, names and numbers, because free text may have to
+ * be erased.
  */
 public final class EventRules {
 
-  /** Who does what nobody asked for. */
+  /** The principal of events that no caller triggered. */
   private static final String CLUSTER = "cluster";
 
   private EventRules() {}
 
-  /** Tells what a node has seen. */
+  /** Records what a node observed, or erases a person. */
   public static Outcome decide(Transition transition, Envelope envelope, EventCommand command) {
     Actor actor = actor(transition, envelope);
     switch (command) {
@@ -41,7 +41,8 @@ public final class EventRules {
         if (!PersonRecord.isName(c.name())
             || transition.view().table(PersonRecord.TABLE).get(c.name()) == null) {
           return Rejected.of(
-              RejectionReason.PERSON_NOT_FOUND, "nobody is known as '%s'".formatted(c.name()));
+              RejectionReason.PERSON_NOT_FOUND,
+              "no person has the pseudonym '%s'".formatted(c.name()));
         }
         transition.delete(PersonRecord.TABLE, c.name());
         EventChain.add(transition, actor, "person.erased", c.name(), new EventText());
@@ -86,7 +87,7 @@ public final class EventRules {
         new EventText().put("incarnation", number.value()));
   }
 
-  /** Tells who belongs to the cluster from now on. */
+  /** Records a membership change. */
   public static void members(Transition transition, Membership members) {
     EventText facts =
         new EventText().putIfAny("listeners", joined(members.listeners().stream().toList()));
@@ -98,7 +99,7 @@ public final class EventRules {
         facts);
   }
 
-  /** Tells that the cluster goes on from a backup of another one, whose events stand before. */
+  /** Records a restore. The preceding events are those of the backed-up cluster. */
   public static void restored(Transition transition, ClusterRecord backup, long millis) {
     EventText facts =
         new EventText().put("from", backup.clusterId()).put("epoch", transition.cluster().epoch());
@@ -114,7 +115,7 @@ public final class EventRules {
     return nodes.stream().map(NodeName::value).collect(Collectors.joining(","));
   }
 
-  /** Commands without a request are the node's own. */
+  /** Returns the originator of a command. A command without a request is the node's own. */
   public static Actor actor(Transition transition, Envelope envelope) {
     String principal =
         !envelope.principal().isEmpty()

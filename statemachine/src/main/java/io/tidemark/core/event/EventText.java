@@ -3,8 +3,8 @@ package io.tidemark.core.event;
 import java.util.List;
 
 /**
- * Writes JSON in ASCII, always the same for the same values. Of an event's line no byte may ever
- * change, because the next one holds its hash. Used by one thread, for one object.
+ * Writes a JSON object in ASCII, deterministically. The bytes of an event must never change,
+ * because the next event contains their hash. Used by one thread, for one object.
  */
 public final class EventText {
 
@@ -18,7 +18,7 @@ public final class EventText {
     return this;
   }
 
-  /** A number as text, which no reader rounds. */
+  /** Writes a number as a string, so that no JSON parser rounds it. */
   public EventText put(String name, long number) {
     return put(name, Long.toString(number));
   }
@@ -33,12 +33,12 @@ public final class EventText {
     return this;
   }
 
-  /** Puts nothing where there is nothing to say. */
+  /** Writes the field unless the value is empty. */
   public EventText putIfAny(String name, String value) {
     return value.isEmpty() ? this : put(name, value);
   }
 
-  /** Goes on with what another object says. */
+  /** Appends the fields of another object. */
   public EventText putAll(EventText other) {
     if (other.text.length() > 1) {
       separate();

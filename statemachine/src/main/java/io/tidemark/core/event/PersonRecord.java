@@ -9,14 +9,14 @@ import io.tidemark.core.value.FeatureLevel;
 import java.util.regex.Pattern;
 
 /**
- * Whom an outside issuer vouches for. Everything else that is stored calls them by a name that
- * tells nothing, for ever; this record can be erased.
+ * The identity of a subject from an external token issuer. All other stored data uses a permanent
+ * pseudonym, so that deleting this record erases the identity.
  *
- * @param principal as the log tells it
+ * @param principal the principal as it appears in commands
  */
 public record PersonRecord(String principal) {
 
-  /** Where these records are stored, by the names that events use. */
+  /** Where these records are stored, keyed by pseudonym. */
   public static final TableId<String, PersonRecord> TABLE =
       new TableId<>("persons", 43, FeatureLevel.ACCESS, 1_000_000);
 
@@ -26,12 +26,15 @@ public record PersonRecord(String principal) {
   private static final Pattern GRAMMAR =
       Pattern.compile("%s[0-9a-f]{%d}".formatted(NAME, NAME_DIGITS));
 
-  /** Whether anybody can be known by the text. */
+  /** Returns whether the text is a well-formed pseudonym. */
   public static boolean isName(String text) {
     return GRAMMAR.matcher(text).matches();
   }
 
-  /** By which name to store who asked; who it is is kept apart, if there is room for it. */
+  /**
+   * Returns the name to store for a caller. An external subject gets a pseudonym, and its identity
+   * is recorded here if there is room.
+   */
   public static String nameOf(Transition transition, String principal) {
     if (!principal.startsWith(OUTSIDER) || transition.featureLevel() < TABLE.featureLevel()) {
       return principal;
@@ -43,13 +46,15 @@ public record PersonRecord(String principal) {
     return name;
   }
 
-  /** Who somebody is by the name that is stored of them; the name itself if it was erased. */
+  /**
+   * Resolves a stored name to its principal. Returns the name itself if the identity was erased.
+   */
   public static String shown(View view, String name) {
     PersonRecord person = isName(name) ? view.table(TABLE).get(name) : null;
     return person == null ? name : person.principal();
   }
 
-  /** The name that is stored of them; without the cluster's secret nobody can guess whose it is. */
+  /** Returns a principal's pseudonym, which can't be guessed without the cluster secret. */
   public static String nameOf(ClusterRecord cluster, String principal) {
     ClusterSecret secret = cluster.secret();
     String salt = secret == null ? cluster.clusterId() : secret.hex();

@@ -1,9 +1,6 @@
 package io.tidemark.core.fault;
 
-/**
- * The stored state contradicts itself: a fault of this node, which must halt before it gives
- * anything away.
- */
+/** Thrown when the stored state is inconsistent. The node must halt before it issues more IDs. */
 public final class BrokenInvariantException extends IllegalStateException {
 
   private static final long serialVersionUID = 1L;

@@ -3,23 +3,21 @@ package io.tidemark.core.fault;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why this node must stop at once. Refusals of requests are values; a fault is about the node
- * itself.
+ * The reason why this node must halt immediately. A fault concerns the node itself, unlike the
+ * rejection of a request.
  *
- * @param detail names the thing, the value and the way out
- * @param thrown what was caught, if anything
+ * @param detail says what is wrong and how to fix it
+ * @param thrown the exception that was caught, if any
  */
 public record Fault(Cause cause, String detail, @Nullable Throwable thrown) {
 
-  /** What kind of fault, with the exit code of the process. */
+  /** The kind of fault, with the process's exit code. */
   public enum Cause {
-    /**
-     * The Raft log can't be written, as the disk is full or fails; or what is stored is damaged.
-     */
+    /** The Raft log is damaged, or can't be written because the disk is full or failing. */
     LOG_FAILED(70),
-    /** The stored state contradicts itself, or an entry can't be decoded. */
+    /** The stored state is inconsistent, or an entry can't be decoded. */
     STATE_BROKEN(71),
-    /** A snapshot is missing, torn or of another cluster. */
+    /** A snapshot is missing, incomplete or from another cluster. */
     SNAPSHOT_BROKEN(72),
     /** The live store failed. */
     STORE_FAILED(73),
@@ -38,7 +36,7 @@ public record Fault(Cause cause, String detail, @Nullable Throwable thrown) {
       this.exitCode = exitCode;
     }
 
-    /** The exit code of the process; outside the range that the command line uses for its own. */
+    /** Returns the process's exit code, which differs from all codes that the CLI uses. */
     public int exitCode() {
       return exitCode;
     }

@@ -1,11 +1,9 @@
 package io.tidemark.core.fault;
 
-/** Port: stops this node. What is in flight is abandoned; nothing is given away after the call. */
+/** Halts this node. Requests in flight are abandoned, and no ID is issued after the call. */
 @FunctionalInterface
 public interface FaultHandler {
 
-  /**
-   * Halts. In production it does not return. Safe for use by many threads; the first call counts.
-   */
+  /** Halts the node, and in production never returns. Thread-safe; the first call wins. */
   void halt(Fault fault);
 }

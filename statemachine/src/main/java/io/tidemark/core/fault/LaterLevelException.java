@@ -3,8 +3,8 @@ package io.tidemark.core.fault;
 import io.tidemark.core.value.FeatureLevel;
 
 /**
- * The cluster decides by rules that this version doesn't know. The node must halt, or its state
- * would differ from that of the others.
+ * Thrown when the cluster is at a feature level that this version doesn't support. The node must
+ * halt, or its state would diverge from the other replicas.
  */
 public final class LaterLevelException extends IllegalStateException {
 

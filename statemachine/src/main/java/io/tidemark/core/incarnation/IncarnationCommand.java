@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 public sealed interface IncarnationCommand extends Command {
 
   /**
-   * Gives the proposing process an incarnation number and supersedes the node's older incarnations.
-   * Idempotent per process.
+   * Assigns an incarnation number to the proposing process, and supersedes the node's older
+   * incarnations. Idempotent per process.
    *
-   * @param processNonce random name of the process, 1 to 64 characters
-   * @param offer a random secret for a cluster that has none; ignored below feature level 2
-   * @param knownLevel the highest feature level that the process knows; the cluster rises to what
-   *     the current process of every voter knows
+   * @param processNonce a random identifier of the process, 1 to 64 characters
+   * @param offer a random secret, used if the cluster has none; ignored below feature level 2
+   * @param knownLevel the highest feature level that the process supports; the cluster advances to
+   *     the highest level that the current processes of all voters support
    */
   record RegisterIncarnation(String processNonce, @Nullable ClusterSecret offer, int knownLevel)
       implements IncarnationCommand {
@@ -25,12 +25,12 @@ public sealed interface IncarnationCommand extends Command {
       this(processNonce, offer, FeatureLevel.LATEST);
     }
 
-    /** Registers a process of this version, which offers no secret. */
+    /** Registers a process of this version without offering a secret. */
     public RegisterIncarnation(String processNonce) {
       this(processNonce, null);
     }
   }
 
-  /** Carries nothing: the envelope's clock is the report. */
+  /** Reports the proposer's clock, which is in the envelope. */
   record ReportClock() implements IncarnationCommand {}
 }

@@ -10,6 +10,6 @@ public sealed interface IncarnationOutcome extends Outcome {
   record IncarnationRegistered(IncarnationNumber number, long epoch)
       implements IncarnationOutcome {}
 
-  /** The clock was taken note of. */
+  /** The clock was recorded. */
   record ClockReported() implements IncarnationOutcome {}
 }

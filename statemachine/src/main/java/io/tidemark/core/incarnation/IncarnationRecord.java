@@ -6,14 +6,13 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TimeWindow;
 
 /**
- * What is stored of an incarnation.
+ * The stored state of an incarnation.
  *
- * @param registeredMillis replicated time of the registration
- * @param processNonce the process's random name
- * @param window the last granted window of the time line; {@link TimeWindow#EMPTY} if there was
- *     none
- * @param windowNonce nonce of the command that granted it
- * @param knownLevel the highest feature level that the process knows
+ * @param registeredMillis the replicated time of the registration
+ * @param processNonce the process's random identifier
+ * @param window the last granted window; {@link TimeWindow#EMPTY} if there was none
+ * @param windowNonce the nonce of the command that granted it
+ * @param knownLevel the highest feature level that the process supports
  */
 public record IncarnationRecord(
     NodeName node,

@@ -17,10 +17,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Who is a node's current process. */
+/** Decides which process is a node's current incarnation. */
 public final class IncarnationRules {
 
-  /** How many past incarnations of a node stay on record, for decoding. */
+  /** How many incarnations of a node are kept for decoding IDs. */
   static final int KEPT_PER_NODE_MAX = 64;
 
   private static final int NONCE_LENGTH_MAX = 64;
@@ -66,7 +66,7 @@ public final class IncarnationRules {
     int levelBefore = transition.featureLevel();
     raiseFeatureLevel(transition);
     if (levelBefore < FeatureLevel.REGISTRY && transition.featureLevel() >= FeatureLevel.REGISTRY) {
-      transition.reportClock(node, envelope.clockMillis()); // The entry's clocks count now.
+      transition.reportClock(node, envelope.clockMillis()); // The entry's clocks apply now.
       if (levelBefore < EventRecord.TABLE.featureLevel()) {
         recordEarlierStarts(transition, node);
       }
@@ -76,9 +76,8 @@ public final class IncarnationRules {
   }
 
   /**
-   * A new command may be proposed once the current process of every voter knows it. The level
-   * follows from the log alone: a listener, or a voter that was put back to an earlier version, may
-   * know less.
+   * Raises the level to the highest one that the current processes of all voters support. The level
+   * depends only on the log, so a listener or a downgraded voter may not support it.
    */
   private static void raiseFeatureLevel(Transition transition) {
     if (transition.voters().isEmpty()) {
@@ -96,7 +95,9 @@ public final class IncarnationRules {
     transition.raiseFeatureLevel(level);
   }
 
-  /** Events begin with the last founder's registration, so the other founders get theirs then. */
+  /**
+   * Records the other founders' starts, because events are only enabled by the last registration.
+   */
   private static void recordEarlierStarts(Transition transition, NodeName last) {
     transition.voters().stream()
         .filter(voter -> !voter.equals(last))
@@ -122,10 +123,7 @@ public final class IncarnationRules {
                 transition.currentOf(envelope.proposer())));
   }
 
-  /**
-   * A registration whose reply was lost; one that comes late, after its process was superseded,
-   * must not revive it.
-   */
+  /** Handles a retried registration. A delayed one must not revive a superseded process. */
   private static Outcome repeated(
       Transition transition, Envelope envelope, IncarnationNumber number) {
     return number.equals(transition.currentOf(envelope.proposer()))

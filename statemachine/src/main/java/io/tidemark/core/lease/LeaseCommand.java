@@ -4,16 +4,16 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 
-/** What is somebody's for a while; decided by {@link LeaseRules}. */
+/** Commands on leases and pooled worker numbers, decided by {@link LeaseRules}. */
 public sealed interface LeaseCommand extends Command {
 
-  /** The shortest time for which anything is leased. */
+  /** The minimum duration of a lease. */
   long TTL_MILLIS_MIN = 1_000;
 
-  /** The longest time for which anything is leased. */
+  /** The maximum duration of a lease. */
   long TTL_MILLIS_MAX = 86_400_000;
 
-  /** The most characters of a holder's name. */
+  /** The maximum length of a holder's name. */
   int HOLDER_LENGTH_MAX = 255;
 
   @Override
@@ -22,24 +22,25 @@ public sealed interface LeaseCommand extends Command {
   }
 
   /**
-   * Takes a lease that is free, or goes on with one.
+   * Acquires a free lease, or renews it.
    *
-   * @param holder who wants it; the same again renews it
+   * @param holder identifies the caller; the current holder renews the lease
    */
   record Acquire(NamespaceName lease, String holder, long ttlMillis) implements LeaseCommand {}
 
   /**
-   * Gives a lease back.
+   * Releases a lease.
    *
-   * @param token that the holder was told with it
+   * @param token the fencing token that the holder received
    */
   record Release(NamespaceName lease, long token) implements LeaseCommand {}
 
   /**
-   * Takes a worker number of a pool for a generator outside the cluster, or goes on with it.
+   * Acquires or renews a worker number from a pool, for a generator outside the cluster.
    *
-   * @param holder one run of a generator: another run doesn't know what this one has stamped
-   * @param bits of a worker number, 1 to {@link PoolRecord#BITS_MAX}
+   * @param holder identifies one run of a generator, because another run doesn't know which
+   *     timestamps this one used
+   * @param bits the width of a worker number, 1 to {@link PoolRecord#BITS_MAX}
    */
   record ClaimNumber(NamespaceName pool, String holder, int bits, long ttlMillis)
       implements LeaseCommand {}

@@ -6,7 +6,7 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import java.util.Comparator;
 
-/** When a lease ends, in the order of time: the key of an index. */
+/** Key of the index of leases, ordered by expiry time. */
 public record LeaseEnd(long endMillis, NamespaceKey lease) implements Comparable<LeaseEnd> {
 
   /** Where the index is stored. */

@@ -3,28 +3,28 @@ package io.tidemark.core.lease;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.value.TimeWindow;
 
-/** What the replicated state decided about a {@link LeaseCommand}, if it did not refuse it. */
+/** The result of a successful {@link LeaseCommand}. */
 public sealed interface LeaseOutcome extends Outcome {
 
   /**
-   * The lease is the holder's.
+   * The caller holds the lease.
    *
-   * @param renewed whether it was so before
-   * @param leftMillis for how long, from the decision on
+   * @param renewed whether it already held it
+   * @param leftMillis how long the lease is valid, counted from the decision
    */
   record Leased(LeaseRecord lease, boolean renewed, long leftMillis) implements LeaseOutcome {}
 
   /**
-   * The lease is free, or somebody else's by now.
+   * The caller no longer holds the lease.
    *
-   * @param wasHeld whether it was held by the token until now
+   * @param wasHeld whether the token held it until this command
    */
   record Released(boolean wasHeld) implements LeaseOutcome {}
 
   /**
-   * The worker number is the generator's.
+   * The generator holds the worker number.
    *
-   * @param window of times that it may stamp, by whatever clock
+   * @param window the timestamps that it may use, whatever its clock says
    */
   record NumberClaimed(int number, TimeWindow window, long token) implements LeaseOutcome {}
 }

@@ -6,10 +6,10 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 
 /**
- * Whose something is for a while.
+ * The stored state of a lease.
  *
- * @param token larger than that of every holder before
- * @param endMillis by {@linkplain AgeRecord#servedMillis served time}
+ * @param token the fencing token, larger than that of every previous holder
+ * @param endMillis when the lease expires, in {@linkplain AgeRecord#servedMillis served time}
  */
 public record LeaseRecord(String holder, long token, long endMillis) {
 
@@ -17,7 +17,7 @@ public record LeaseRecord(String holder, long token, long endMillis) {
   public static final TableId<NamespaceKey, LeaseRecord> TABLE =
       new TableId<>("leases", 30, FeatureLevel.ACCESS, 1_000_000);
 
-  /** Whether it is somebody's at a moment of served time. */
+  /** Returns whether the lease is held at a served time. */
   public boolean isHeld(long nowMillis) {
     return endMillis > nowMillis;
   }

@@ -13,22 +13,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whose a lease is.
+ * Decides who holds a lease.
  *
  * <ol>
- *   <li>Tokens of one lease only rise, over restores too: they are at least the microseconds of
- *       replicated time, behind the floor of a restore. So a lease that is over can be forgotten.
- *   <li>A lease ends by {@linkplain Transition#servedMillis served time}, counted from the later of
- *       that and its proposer's clock. So it ends a little late, but not early because a majority's
- *       clocks were not known for a while.
+ *   <li>The fencing tokens of a lease only increase, even across restores: a token is at least
+ *       replicated time in microseconds, and at least the restore floor. So an expired lease can be
+ *       deleted.
+ *   <li>A lease expires in {@linkplain Transition#servedMillis served time}, counted from the later
+ *       of replicated time and the proposer's clock. So it may expire slightly late, but never
+ *       early because replicated time was behind.
  * </ol>
  */
 public final class LeaseRules {
 
   private static final long MICROS_PER_MILLI = 1_000;
 
-  /** How many leases one command forgets, so that more leave than come. */
-  private static final int FORGOTTEN_MAX = 3;
+  /** How many expired leases one command may delete, so that deletion outpaces growth. */
+  private static final int DELETED_MAX = 3;
 
   private LeaseRules() {}
 
@@ -56,10 +57,10 @@ public final class LeaseRules {
           "lease %s is held by %s, for %d ms more at most"
               .formatted(command.lease(), held.holder(), held.endMillis() - now));
     }
-    forgetSome(transition, key);
+    deleteExpired(transition, key);
     if (stored == null && transition.isNearlyFull(LeaseRecord.TABLE)) {
       return Rejected.of(
-          RejectionReason.LIMIT_REACHED, "the cluster knows as many leases as it can");
+          RejectionReason.LIMIT_REACHED, "the cluster has reached its limit of leases");
     }
     long last = stored == null ? 0 : stored.token();
     long behind = transition.soonMillis(envelope) - transition.replicatedTimeMillis();
@@ -68,7 +69,7 @@ public final class LeaseRules {
         new LeaseRecord(
             command.holder(),
             held == null ? nextToken(transition, last) : tokenToKeep(transition, last),
-            // An answer that was lost, or a request that comes late, takes nothing away.
+            // A retry or a delayed request never shortens the lease.
             held == null ? end : Math.max(held.endMillis(), end));
     store(transition, key, stored, leased);
     return new LeaseOutcome.Leased(leased, held != null, command.ttlMillis());
@@ -79,7 +80,7 @@ public final class LeaseRules {
     NamespaceKey key = new NamespaceKey(envelope.tenant(), command.lease());
     LeaseRecord stored = transition.view().table(LeaseRecord.TABLE).get(key);
     long now = transition.servedMillis();
-    // Whoever holds it by now holds it by another token, so that there is nothing to give back.
+    // A newer holder has a different token, so there is nothing to release.
     if (stored == null || stored.token() != command.token() || !stored.isHeld(now)) {
       return new LeaseOutcome.Released(false);
     }
@@ -87,31 +88,31 @@ public final class LeaseRules {
     return new LeaseOutcome.Released(true);
   }
 
-  /** Why nothing can be leased so; null if it can. */
+  /** Returns a rejection if the arguments are invalid or replicated time is unknown, or null. */
   static @Nullable Rejected refusal(Transition transition, String holder, long ttlMillis) {
     if (holder.isEmpty()
         || holder.length() > LeaseCommand.HOLDER_LENGTH_MAX
         || ttlMillis < LeaseCommand.TTL_MILLIS_MIN
         || ttlMillis > LeaseCommand.TTL_MILLIS_MAX) {
-      return Rejected.of(RejectionReason.BAD_COMMAND, "the holder or the time is out of bounds");
+      return Rejected.of(RejectionReason.BAD_COMMAND, "the holder or the TTL is out of bounds");
     }
     return transition.replicatedTimeMillis() == 0
         ? Rejected.of(
             RejectionReason.CLOCK_OUT_OF_BOUNDS,
-            "the clocks of a majority are not known yet; ask again in a second")
+            "the clocks of a majority are not known yet; retry in a second")
         : null;
   }
 
-  /**
-   * Larger than the last one, and than all that a cluster has given whose backup this one is of.
-   */
+  /** Returns a token above the last one, and above all tokens of the cluster before a restore. */
   static long nextToken(Transition transition, long last) {
     long time =
         Math.max(transition.replicatedTimeMillis(), transition.cluster().floor().timeMillis());
     return Math.max(last + 1, time * MICROS_PER_MILLI);
   }
 
-  /** The holder's own, unless the cluster of a backup may have given larger ones since. */
+  /**
+   * Returns the holder's token, or a new one if the cluster before a restore may have exceeded it.
+   */
   static long tokenToKeep(Transition transition, long own) {
     return own < transition.cluster().floor().timeMillis() * MICROS_PER_MILLI
         ? nextToken(transition, own)
@@ -127,14 +128,14 @@ public final class LeaseRules {
     transition.put(LeaseEnd.TABLE, new LeaseEnd(next.endMillis(), key), OneRow.KEY);
   }
 
-  private static void forgetSome(Transition transition, NamespaceKey wanted) {
+  private static void deleteExpired(Transition transition, NamespaceKey wanted) {
     long now = transition.servedMillis();
     List<LeaseEnd> over = new ArrayList<>();
     transition
         .view()
         .table(LeaseEnd.TABLE)
         .scanAll(
-            (end, row) -> end.endMillis() <= now && over.add(end) && over.size() < FORGOTTEN_MAX);
+            (end, row) -> end.endMillis() <= now && over.add(end) && over.size() < DELETED_MAX);
     for (LeaseEnd end : over) {
       LeaseRecord lease = transition.view().table(LeaseRecord.TABLE).get(end.lease());
       if (lease == null) {

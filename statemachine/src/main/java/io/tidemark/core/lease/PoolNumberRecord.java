@@ -5,10 +5,10 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TimeWindow;
 
 /**
- * Whose a worker number is.
+ * The latest holder of a pooled worker number.
  *
- * @param window of times that its latest holder may have stamped
- * @param token larger than that of every holder before
+ * @param window the timestamps that the holder may have used
+ * @param token the fencing token, larger than that of every previous holder
  */
 public record PoolNumberRecord(String holder, TimeWindow window, long token) {
 

@@ -5,10 +5,10 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 
 /**
- * Worker numbers for generators outside the cluster.
+ * A pool of worker numbers for generators outside the cluster.
  *
- * @param bits of a number
- * @param used how many numbers were ever taken, from 0 on
+ * @param bits the width of a number
+ * @param used how many numbers were ever leased, counting up from 0
  */
 public record PoolRecord(int bits, int used) {
 
@@ -16,7 +16,7 @@ public record PoolRecord(int bits, int used) {
   public static final TableId<NamespaceKey, PoolRecord> TABLE =
       new TableId<>("pools", 32, FeatureLevel.ACCESS, 10_000);
 
-  /** The most bits of a number: all of a pool are looked through if none is unused. */
+  /** The maximum width of a number. It is small because a claim scans the whole pool. */
   public static final int BITS_MAX = 12;
 
   int size() {

@@ -18,21 +18,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which worker number a generator outside the cluster has, and what it may stamp by it.
+ * Assigns worker numbers and time windows to generators outside the cluster.
  *
  * <ol>
- *   <li>No two holders of a number may stamp the same time, whatever their clocks say: a window
- *       begins where the last one ended, or later, and at a full second, so that they don't share a
- *       tick either.
- *   <li>A window ends a minute after replicated time at most, and after a restore none begins
- *       before the {@link EpochFloor}.
+ *   <li>Two holders of a number never get the same timestamp, whatever their clocks say. A window
+ *       starts at or after the end of the previous one, and on a full second, so that they don't
+ *       share a tick either.
+ *   <li>A window ends at most a minute after replicated time or the {@link EpochFloor}, whichever
+ *       is later, and never starts before that floor.
  * </ol>
  */
 final class PoolRules {
 
   private PoolRules() {}
 
-  /** A number, and who had it last. */
+  /** A number and its last holder. */
   private record Found(PoolNumberKey key, @Nullable PoolNumberRecord last) {}
 
   static Outcome claim(Transition transition, Envelope envelope, LeaseCommand.ClaimNumber command) {
@@ -46,7 +46,7 @@ final class PoolRules {
     NamespaceKey key = new NamespaceKey(envelope.tenant(), command.pool());
     PoolRecord pool = transition.view().table(PoolRecord.TABLE).get(key);
     if (pool != null && pool.bits() != command.bits()) {
-      if (!forgetNumbers(transition, key)) {
+      if (!deleteNumbers(transition, key)) {
         return invalid(
             "the numbers of pool %s have %d, as long as one is in use"
                 .formatted(command.pool(), pool.bits()));
@@ -55,13 +55,13 @@ final class PoolRules {
     }
     if (pool == null && transition.isNearlyFull(PoolRecord.TABLE)) {
       return Rejected.of(
-          RejectionReason.LIMIT_REACHED, "the cluster knows as many pools as it can");
+          RejectionReason.LIMIT_REACHED, "the cluster has reached its limit of pools");
     }
     PoolRecord known = pool == null ? new PoolRecord(command.bits(), 0) : pool;
     Found found = find(transition, key, known, command.holder());
     if (found != null && found.last() == null && transition.isNearlyFull(PoolNumberRecord.TABLE)) {
       return Rejected.of(
-          RejectionReason.LIMIT_REACHED, "the cluster knows as many worker numbers as it can");
+          RejectionReason.LIMIT_REACHED, "the cluster has reached its limit of worker numbers");
     }
     if (found == null) {
       return Rejected.of(
@@ -88,7 +88,7 @@ final class PoolRules {
     long start =
         own == null
             ? fullSecond(Math.max(lastEnd, floor))
-            // The cluster of a backup may have given the number to others since.
+            // The cluster before a restore may have leased the number to others.
             : Math.max(
                 own.window().startMillis(), fullSecond(transition.cluster().floor().timeMillis()));
     long end =
@@ -113,8 +113,8 @@ final class PoolRules {
     return Math.ceilDiv(millis, TimeWindow.UNIT_MILLIS_MAX) * TimeWindow.UNIT_MILLIS_MAX;
   }
 
-  /** Forgets whose the numbers of a pool were, unless one still may be somebody's. */
-  private static boolean forgetNumbers(Transition transition, NamespaceKey pool) {
+  /** Deletes the pool's numbers unless one may still be in use. Returns whether it did. */
+  private static boolean deleteNumbers(Transition transition, NamespaceKey pool) {
     long now = transition.replicatedTimeMillis();
     List<PoolNumberKey> numbers = new ArrayList<>();
     boolean[] used = new boolean[1];
@@ -134,7 +134,7 @@ final class PoolRules {
     return !used[0];
   }
 
-  /** The holder's own number, or else an unused one, or else the one that was free first. */
+  /** Returns the holder's own number, or else an unused one, or else the one that expired first. */
   private static @Nullable Found find(
       Transition transition, NamespaceKey key, PoolRecord pool, String holder) {
     long now = transition.replicatedTimeMillis();
@@ -172,7 +172,7 @@ final class PoolRules {
         RejectionReason.RULE_INVALID, "bits: " + detail, List.of(new FieldFault("bits", detail)));
   }
 
-  /** Tells that a generator outside the cluster has got a worker number. */
+  /** Records the event for a worker number that was leased to a new holder. */
   private static void recordLease(
       Transition transition, Envelope envelope, PoolNumberKey number, PoolNumberRecord leased) {
     EventText facts =

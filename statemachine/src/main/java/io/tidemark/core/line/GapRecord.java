@@ -4,14 +4,13 @@ import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.FeatureLevel;
 
 /**
- * Values of a line that no document has, and why. Its key is that of a range which begins with the
- * first of them.
+ * Explains why some values of a line belong to no document. The key is the first of those values.
  *
- * @param end behind the last one
- * @param reason as somebody gave it; may be empty
- * @param timeMillis by replicated time
- * @param by who did it; empty for the cluster itself
- * @param transaction whose values they were; empty if there was none
+ * @param end exclusive
+ * @param reason the reason that the caller gave; may be empty
+ * @param timeMillis replicated time
+ * @param by the principal that caused the gap; empty for the cluster itself
+ * @param transaction the transaction that reserved the values; empty if there was none
  */
 public record GapRecord(
     long end, Cause cause, String reason, long timeMillis, String by, String transaction) {
@@ -22,7 +21,7 @@ public record GapRecord(
 
   /** Why no document has the values. */
   public enum Cause {
-    /** It is not decided yet. */
+    /** The transaction is still undecided. */
     OPEN,
     VOIDED,
     EXPIRED,

@@ -10,20 +10,21 @@ import io.tidemark.core.value.TimeWindow;
 /** Commands on number lines, decided by {@link LineRules} and {@link RangeHistory}. */
 public sealed interface LineCommand extends Command {
 
-  /** How long before a period begins its values may be reserved. */
+  /** How long before a period starts its values may be reserved. */
   long PERIOD_AHEAD_MILLIS_MAX = 60_000;
 
   /**
-   * Reserves the next values of a line for the proposing incarnation. Not idempotent: made again,
-   * it reserves again.
+   * Reserves the next values of a line for the proposing incarnation. Not idempotent: a retry
+   * reserves another range.
    *
-   * @param generation the namespace's generation that the proposer knows; another one is refused
-   * @param countMin the fewest values of use to the proposer, at least 1
-   * @param countWanted the most values to reserve, at most {@link SequenceRule#RANGE_SIZE_MAX}
-   * @param period where the label's period lies in time by the proposer's time zone tables; {@link
-   *     TimeWindow#EMPTY} without reset
-   * @param late whether the period may be over, as long as the rule keeps it open: only for who was
-   *     asked for this very period, so that a node with a wrong clock goes on with no old one
+   * @param generation the namespace generation that the proposer expects; a mismatch is rejected
+   * @param countMin the smallest acceptable number of values, at least 1
+   * @param countWanted the preferred number of values, at most {@link SequenceRule#RANGE_SIZE_MAX}
+   * @param period the start and end of the label's period according to the proposer's time zone
+   *     data; {@link TimeWindow#EMPTY} if the sequence never resets
+   * @param late whether a period that has ended is acceptable while the rule keeps it open. Set
+   *     only if the caller named the period, so that a node with a wrong clock can't continue an
+   *     old one
    */
   record ReserveRange(
       NamespaceName namespace,
@@ -35,7 +36,7 @@ public sealed interface LineCommand extends Command {
       boolean late)
       implements LineCommand {
 
-    /** Reserves from the line of a period that is not over. */
+    /** Reserves from the line of a period that has not ended. */
     public ReserveRange(
         NamespaceName namespace,
         long generation,
@@ -46,7 +47,7 @@ public sealed interface LineCommand extends Command {
       this(namespace, generation, label, countMin, countWanted, period, false);
     }
 
-    /** Reserves from the one line of a namespace that never resets. */
+    /** Reserves from the only line of a namespace that never resets. */
     public ReserveRange(
         NamespaceName namespace,
         long generation,
@@ -63,26 +64,25 @@ public sealed interface LineCommand extends Command {
   }
 
   /**
-   * Records where the proposer stopped issuing from a range of its own. The rest is burned.
+   * Records where the proposer stopped issuing from one of its ranges. The rest is never issued.
    *
    * @param namespaceNumber the namespace's internal number
    * @param first the range's first value
-   * @param usedEnd exclusive: nothing at or after it was or will be issued from the range
+   * @param usedEnd exclusive: no value at or after it was or will be issued from the range
    */
   record SealRange(long namespaceNumber, PeriodLabel label, long first, long usedEnd)
       implements LineCommand {}
 
   /**
-   * Moves a line's high-water mark forward, never back.
+   * Raises a line's high-water mark.
    *
-   * @param to the first value that may be reserved afterwards; raised to the next value of the line
-   *     if between two
+   * @param to the first value that may be reserved afterwards, rounded up to the sequence's step
    * @param period as in {@link ReserveRange}
    */
   record RaiseHighWaterMark(NamespaceName namespace, PeriodLabel label, long to, TimeWindow period)
       implements LineCommand {
 
-    /** Raises the one mark of a namespace that never resets. */
+    /** Raises the only mark of a namespace that never resets. */
     public RaiseHighWaterMark(NamespaceName namespace, PeriodLabel label, long to) {
       this(namespace, label, to, TimeWindow.EMPTY);
     }

@@ -9,11 +9,11 @@ import io.tidemark.core.value.TimeWindow;
 public sealed interface LineOutcome extends Outcome {
 
   /**
-   * The values are the proposer's alone, for ever.
+   * The values belong exclusively and permanently to the proposer.
    *
-   * @param generation the namespace's generation at the reservation
-   * @param period when IDs of the label may be issued, whatever the proposer's tables say; {@link
-   *     TimeWindow#EMPTY} without reset
+   * @param generation the namespace's generation at the time of the reservation
+   * @param period when IDs with this label may be issued, which overrides the proposer's time zone
+   *     data; {@link TimeWindow#EMPTY} if the sequence never resets
    */
   record RangeReserved(
       long namespaceNumber, PeriodLabel label, IdRange range, long generation, TimeWindow period)
@@ -25,9 +25,9 @@ public sealed interface LineOutcome extends Outcome {
     }
   }
 
-  /** The end of issuing is recorded. */
+  /** The used part of the range was recorded. */
   record RangeSealed() implements LineOutcome {}
 
-  /** The line goes on at {@code to}. */
+  /** The line continues at {@code to}. */
   record HighWaterMarkRaised(long from, long to) implements LineOutcome {}
 }

@@ -5,15 +5,15 @@ import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.TimeWindow;
 
 /**
- * What is stored of a number line.
+ * The stored state of a number line.
  *
- * @param highWaterMark the first value that has never been reserved. It only rises
- * @param reservedTotal how many values were ever reserved (gaps of raises not counted)
+ * @param highWaterMark the first value that has never been reserved; it only increases
+ * @param reservedTotal how many values were ever reserved, excluding those skipped by raises
  * @param rangesKept how many range records of the line are stored
- * @param raiseNonce nonce of the last raise by an operator, so that its retry is recognised
- * @param raiseIncarnation incarnation that proposed the last raise, because a nonce is unique
- *     within one only; {@link IncarnationNumber#NONE} if there was none
- * @param period when values of the line may be reserved, as its first proposer had it; {@link
+ * @param raiseNonce the nonce of the last raise by an operator, to recognize its retry
+ * @param raiseIncarnation the incarnation that proposed that raise, because nonces are unique only
+ *     per incarnation; {@link IncarnationNumber#NONE} if there was none
+ * @param period when values may be reserved, as stated by the line's first proposer; {@link
  *     TimeWindow#EMPTY} for a line that never resets
  */
 public record LineRecord(

@@ -23,16 +23,18 @@ import io.tidemark.period.Reset;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Decides every reservation. Here alone a high-water mark moves. */
+/** Decides every reservation. No other rule moves a high-water mark. */
 public final class LineRules {
 
   /** What values are reserved for. */
   private enum Purpose {
-    /** A node that will issue them; they stand in the short history of the line. */
+    /** For a node that issues them from memory. The range is recorded in the line's history. */
     HOLDING,
-    /** A single request, which remembers them itself. */
+    /** For a single request, whose own record stores them. */
     REQUEST,
-    /** A transaction that they were promised to: no full state may stand in its way. */
+    /**
+     * For a transaction that they were promised to. This must succeed even if the state is full.
+     */
     PROMISE
   }
 
@@ -43,20 +45,20 @@ public final class LineRules {
     return reserve(transition, envelope, command, Purpose.HOLDING);
   }
 
-  /** Reserves for a single request. What can't be printed again is refused. */
+  /** Reserves for a single request. Rejects templates whose IDs can't be reproduced. */
   public static Outcome reserveForOne(
       Transition transition, Envelope envelope, LineCommand.ReserveRange command) {
     Rejected refusal = unprintable(transition, envelope.tenant(), command.namespace());
     return refusal == null ? reserve(transition, envelope, command, Purpose.REQUEST) : refusal;
   }
 
-  /** Reserves what was promised, and is not counted as such any more. */
+  /** Reserves promised values. The caller has already subtracted them from the promised count. */
   public static Outcome reservePromised(
       Transition transition, Envelope envelope, LineCommand.ReserveRange command) {
     return reserve(transition, envelope, command, Purpose.PROMISE);
   }
 
-  /** Why the values of a namespace can't be for a single request; null if they can. */
+  /** Returns a rejection if the namespace's IDs can't be reproduced for a retry, or null. */
   public static @Nullable Rejected unprintable(
       Transition transition, TenantId tenant, NamespaceName name) {
     NamespaceRecord namespace = NamespaceRules.live(transition, tenant, name);
@@ -65,13 +67,13 @@ public final class LineRules {
         ? null
         : Rejected.of(
             RejectionReason.NOT_REPEATABLE,
-            "namespace %s prints {rand} or {node}, so that an ID can't be told again; use another template"
+            "namespace %s prints {rand} or {node}, so an ID can't be reproduced for a retry; use another template"
                 .formatted(name));
   }
 
   /**
-   * How many values can be promised for the period that it will be then. Nodes may reserve from the
-   * next one already.
+   * Returns how many values can still be promised. The commit may fall in a later period, from
+   * which nodes may already be reserving, so this is the minimum over this line and all later ones.
    */
   public static long promisable(
       Transition transition, NamespaceRecord namespace, PeriodLabel label, TimeWindow period) {
@@ -98,7 +100,7 @@ public final class LineRules {
     return least[0];
   }
 
-  /** How many values of a period can still be reserved or promised. */
+  /** Returns how many values of a period can still be reserved or promised. */
   private static long left(
       Transition transition, NamespaceRecord namespace, PeriodLabel label, TimeWindow period) {
     SequenceRule rule = namespace.rule().sequence();
@@ -135,7 +137,7 @@ public final class LineRules {
     if (purpose == Purpose.HOLDING && rule.mode() == SequenceMode.GAPLESS) {
       return Rejected.of(
           RejectionReason.KEY_REQUIRED,
-          "namespace %s is gapless, so that a lost answer must be told again; send an Idempotency-Key or a ref, or use a transaction"
+          "namespace %s is gapless, so requests must be idempotent; send an Idempotency-Key or a ref, or use a transaction"
               .formatted(namespace.name()));
     }
     if (command.countMin() < 1
@@ -182,7 +184,7 @@ public final class LineRules {
     long count = Math.min(remaining, command.countWanted());
     RangeHistory.requireNothingFrom(transition.view(), key, first);
     IdRange range = new IdRange(first, first + count * rule.step(), rule.step());
-    // The first range of a line is always on record, to show that the line has begun.
+    // The first range of a line is always recorded, as evidence that the line was started.
     int kept =
         purpose == Purpose.HOLDING || line.reservedTotal() == 0
             ? RangeHistory.record(transition, envelope, key, line, range)
@@ -251,7 +253,7 @@ public final class LineRules {
     if (rule.remainingFrom(to) < promised) {
       return Rejected.of(
           RejectionReason.NUMBERS_PROMISED,
-          "a mark at %d would leave %d values, and open transactions are to get %d; commit or void them first"
+          "a mark at %d would leave %d values, and open transactions need %d; commit or void them first"
               .formatted(command.to(), rule.remainingFrom(to), promised));
     }
     passOver(
@@ -272,7 +274,7 @@ public final class LineRules {
     return new LineOutcome.HighWaterMarkRaised(line.highWaterMark(), to);
   }
 
-  /** The one place where a mark moves. */
+  /** Stores a higher mark. Every command that moves a mark goes through this method. */
   private static void raiseMark(
       Transition transition, LineKey key, LineRecord from, LineRecord to, SequenceRule rule) {
     if (to.highWaterMark() <= from.highWaterMark()) {
@@ -290,8 +292,8 @@ public final class LineRules {
   }
 
   /**
-   * The line as stored; null if it has not begun. A line without a mark that has given values away
-   * is a fault: starting it again would give them away twice.
+   * Returns the stored line, or null if it has not started. A used line whose mark is missing is a
+   * fault, because restarting it would issue duplicates.
    */
   static @Nullable LineRecord stored(
       Transition transition, LineKey key, NamespaceRecord namespace) {
@@ -300,7 +302,7 @@ public final class LineRules {
         namespace.reserved() && key.label().equals(PeriodLabel.NONE) && !hasPeriods(namespace);
     if (line == null && (begun || RangeHistory.isKept(transition.view(), key))) {
       throw new BrokenInvariantException(
-          "%s has given values away, but its high-water mark is missing".formatted(key));
+          "%s has issued values, but its high-water mark is missing".formatted(key));
     }
     return line;
   }
@@ -310,7 +312,7 @@ public final class LineRules {
     return rule != null && rule.reset() != Reset.NONE;
   }
 
-  /** The line as stored, or as it starts; null if a new one can't be stored any more. */
+  /** Returns the stored line or a new one, or null if there is no room for a new one. */
   private static @Nullable LineRecord orFresh(
       Transition transition,
       LineKey key,
@@ -321,7 +323,7 @@ public final class LineRules {
     if (stored != null) {
       return stored;
     }
-    // A nearly full state opens a period's line only in the place of one that may be forgotten.
+    // When the state is nearly full, a new period's line must replace one that can be deleted.
     return transition.isNearlyFull() && PeriodRules.forgettable(transition, key, rule) == null
         ? null
         : fresh(transition, key, namespace, rule, period);
@@ -353,7 +355,7 @@ public final class LineRules {
     return NamespaceRules.full();
   }
 
-  /** How many values a rule leaves in the line that has the fewest, of those that are open. */
+  /** Returns how many values the fullest open line would have left under a new rule. */
   public static long leftUnder(Transition transition, NamespaceRecord stored, NamespaceRule next) {
     SequenceRule rule = next.sequence();
     if (rule == null) {
@@ -386,9 +388,9 @@ public final class LineRules {
   }
 
   /**
-   * Explains the values that a mark passes over, if it does.
+   * Records a gap for the values that a high-water mark skips, if any.
    *
-   * @param by who did it; empty for the cluster itself
+   * @param by the principal that caused it; empty for the cluster itself
    */
   private static void passOver(
       Transition transition, LineKey line, long from, long to, GapRecord.Cause cause, String by) {

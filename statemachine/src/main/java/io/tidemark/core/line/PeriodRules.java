@@ -21,23 +21,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which period's line may be reserved from.
+ * Decides which periods are open for reservations.
  *
  * <ol>
- *   <li>A line of a label is open from a little before its period begins until it ends, by
- *       replicated time. So who prints the label prints the right date, as far as the majority's
- *       clocks are right. For those who ask for this very period it stays open for as long after
- *       its end as the rule says now.
- *   <li>Begin and end are those of the first proposer, who must have them within what time zones
- *       can differ. Later proposers are granted the stored ones: their tables may be older.
- *   <li>Only a line of mode {@code range} opens earlier than its period begins. Periods follow one
- *       another and replicated time never goes back, so in the order of the log, and with it of the
- *       IDs of the other modes, periods rise as values do.
- *   <li>That values are unique rests on the line's mark alone, not on any of this.
- *   <li>A nearly full state forgets a mark only once no end that a proposer may claim for its label
- *       lies ahead of replicated time, or so little behind that the period is kept open. A rule
- *       that keeps periods open for longer than before opens none again whose mark may be
- *       forgotten.
+ *   <li>A period's line is open from shortly before the period starts until it ends, in replicated
+ *       time. So an ID has the right date if the clocks of a majority are right. For requests that
+ *       name the period, it stays open after its end for the rule's current {@code late} duration.
+ *   <li>The first proposer sets the start and end, which must be possible in some time zone. Later
+ *       proposers get the stored ones, because their time zone data may differ.
+ *   <li>Only a line in mode {@code range} opens before its period starts. Periods are consecutive
+ *       and replicated time never decreases, so in the other modes periods increase in log order,
+ *       as values do.
+ *   <li>Uniqueness depends only on the line's high-water mark, not on these rules.
+ *   <li>When the state is nearly full, a mark is deleted only if its period is closed for every end
+ *       time that a proposer could claim. Increasing {@code late} never reopens a period whose mark
+ *       may have been deleted.
  * </ol>
  */
 final class PeriodRules {
@@ -48,10 +46,10 @@ final class PeriodRules {
   private PeriodRules() {}
 
   /**
-   * Why nothing may be reserved from the line now; null if it may.
+   * Returns a rejection if the line is not open now, or null.
    *
-   * @param late whether this very period was asked for
-   * @param stored the line, if it has begun
+   * @param late whether the caller named this period
+   * @param stored the line, if it has started
    */
   static @Nullable Rejected refusal(
       Transition transition,
@@ -102,7 +100,7 @@ final class PeriodRules {
   }
 
   /**
-   * Why a period that is over is not open any more; null if it is.
+   * Returns a rejection if a period that has ended is no longer open, or null.
    *
    * @param unbegun the namespace, if the period has no line
    */
@@ -149,8 +147,8 @@ final class PeriodRules {
   }
 
   /**
-   * Deletes ranges of the namespace's closed periods, some at a time: what is left of a closed line
-   * is its mark.
+   * Deletes some range records of the namespace's closed periods. A closed line keeps only its
+   * high-water mark.
    */
   static void shrinkClosedBefore(Transition transition, LineKey current, SequenceRule rule) {
     if (current.label().equals(PeriodLabel.NONE)) {
@@ -181,9 +179,9 @@ final class PeriodRules {
   }
 
   /**
-   * The namespace's oldest line whose period is over for everybody; null if there is none. Whatever
-   * end a later proposer claims for its label lies in the past, so that the line can't open again
-   * even though its mark is forgotten. One of mode {@code gapless} has its gaps to account for.
+   * Returns the namespace's oldest line if it can be deleted, or null. Every end that a proposer
+   * could claim for its period must be in the past, so that the line can't reopen without its mark.
+   * A {@code gapless} line is never deleted, because it must account for its gaps.
    */
   static @Nullable LineKey forgettable(Transition transition, LineKey current, SequenceRule rule) {
     if (current.label().equals(PeriodLabel.NONE) || rule.mode() == SequenceMode.GAPLESS) {
@@ -209,8 +207,8 @@ final class PeriodRules {
   }
 
   /**
-   * Deletes the line that is {@link #forgettable}, with what is left of its ranges; if there is
-   * one: the row of a line's first range may be the one that makes the state nearly full.
+   * Deletes the {@link #forgettable} line and its remaining ranges. There may be none, because the
+   * new line's first range may be the row that made the state nearly full.
    */
   static void forgetOldest(Transition transition, LineKey current, SequenceRule rule) {
     LineKey oldest = forgettable(transition, current, rule);

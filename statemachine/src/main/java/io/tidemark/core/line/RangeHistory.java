@@ -13,21 +13,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The short history of a line: its latest ranges, who holds them, and how far they were used. */
+/** The recent history of a line: its latest ranges, their holders, and how far they were used. */
 public final class RangeHistory {
 
-  /** How many of a line's latest ranges stay on record. */
+  /** How many of a line's latest ranges are kept. */
   static final int RANGES_KEPT_MAX = 256;
 
   private RangeHistory() {}
 
-  /**
-   * Puts a range on record, in the place of the oldest if there are too many; says how many are.
-   */
+  /** Records a range, replacing the oldest if there are too many. Returns how many are kept. */
   static int record(
       Transition transition, Envelope envelope, LineKey key, LineRecord line, IdRange range) {
     int kept = line.rangesKept();
-    // A nearly full state keeps no longer history of a line than it has.
+    // When the state is nearly full, a line's history doesn't grow.
     if (kept >= RANGES_KEPT_MAX || (kept > 0 && transition.isNearlyFull())) {
       Map.Entry<RangeKey, RangeRecord> oldest =
           firstRange(transition.view().table(RangeRecord.TABLE), key);
@@ -78,7 +76,9 @@ public final class RangeHistory {
     return new LineOutcome.RangeSealed();
   }
 
-  /** A range on record at or after the mark was given away by a later mark than the stored one. */
+  /**
+   * Throws if a range is recorded at or after the mark, which means that the mark went backward.
+   */
   static void requireNothingFrom(View view, LineKey line, long mark) {
     view.table(RangeRecord.TABLE)
         .scan(
@@ -93,7 +93,7 @@ public final class RangeHistory {
             });
   }
 
-  /** Whether any range of the line is on record. */
+  /** Returns whether any range of the line is recorded. */
   static boolean isKept(View view, LineKey line) {
     boolean[] found = new boolean[1];
     view.table(RangeRecord.TABLE)

@@ -4,11 +4,12 @@ import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.IncarnationNumber;
 
 /**
- * What is stored of a reserved range.
+ * A reserved range.
  *
  * @param end exclusive
- * @param reservedMillis replicated time of the reservation
- * @param sealedEnd exclusive end of what was issued, once the holder said so; {@link #OPEN} before
+ * @param reservedMillis the replicated time of the reservation
+ * @param sealedEnd the exclusive end of the issued values, or {@link #OPEN} until the holder
+ *     reports it
  */
 public record RangeRecord(
     long end, IncarnationNumber incarnation, long reservedMillis, long sealedEnd) {
@@ -16,6 +17,6 @@ public record RangeRecord(
   /** Where these records are stored. */
   public static final TableId<RangeKey, RangeRecord> TABLE = new TableId<>("ranges", 3);
 
-  /** The holder has not said where it stopped. */
+  /** The holder has not reported where it stopped. */
   public static final long OPEN = -1;
 }

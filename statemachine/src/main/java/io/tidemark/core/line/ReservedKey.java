@@ -3,10 +3,10 @@ package io.tidemark.core.line;
 import java.util.Comparator;
 
 /**
- * Whom values of a line were given to, and in which minute.
+ * Key of a reservation summary: the minute, the line and the caller.
  *
- * @param minute since 1970, by replicated time
- * @param by the principal that asked for them; empty for nodes, which issue them from memory
+ * @param minute minutes since 1970, in replicated time
+ * @param by the caller; empty if a node reserved the values to issue them from memory
  */
 public record ReservedKey(long minute, LineKey line, String by) implements Comparable<ReservedKey> {
 

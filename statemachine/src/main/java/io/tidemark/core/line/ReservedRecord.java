@@ -5,12 +5,12 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 
 /**
- * What somebody got of a line within a minute. It is told as one event when the minute is over:
- * busy lines would drown all others otherwise.
+ * The values that one caller got from a line within a minute. They become a single event when the
+ * minute has passed, so that busy lines don't flood the audit log.
  *
  * @param first the first value
- * @param last the last one
- * @param count how many; others may have had what lies between them
+ * @param last the last value
+ * @param count how many values; other callers may have some of those in between
  */
 public record ReservedRecord(NamespaceName namespace, long first, long last, long count) {
 

@@ -6,26 +6,26 @@ import io.tidemark.layout.TypeIdText;
 import io.tidemark.layout.UuidRendering;
 import java.util.List;
 
-/** What a rule says of the look of its IDs, where the kind leaves a choice. Frozen. */
+/** The format options of a namespace's kind. They can't change after the namespace is created. */
 public sealed interface Form {
 
-  /** The kind leaves no choice, or it is part of the sequence rule. */
+  /** The kind has no options, or they are part of the sequence rule. */
   record Fixed() implements Form {}
 
   /** How {@code uuid7} and {@code uuid4} are written. */
   record Rendered(UuidRendering rendering) implements Form {}
 
   /**
-   * What a {@code typeid} begins with.
+   * The prefix of a {@code typeid}.
    *
    * @param prefix may be empty
    */
   record Prefixed(String prefix) implements Form {}
 
-  /** How the bits of a {@code snowflake} or {@code snowflake53} are shared out. */
+  /** The bit layout of a {@code snowflake} or {@code snowflake53}. */
   record LaidOut(SnowflakeRule layout) implements Form {}
 
-  /** The form that a kind has unless a rule says otherwise. */
+  /** Returns the default form of a kind. */
   static Form standardOf(Kind kind) {
     return switch (kind) {
       case UUID7, UUID4 -> new Rendered(UuidRendering.CANONICAL);
@@ -36,7 +36,7 @@ public sealed interface Form {
     };
   }
 
-  /** The name of the field of a rule that decides the form. */
+  /** Returns the name of the rule's field that sets this form. */
   default String field() {
     return switch (this) {
       case Fixed _ -> "kind";
@@ -46,7 +46,7 @@ public sealed interface Form {
     };
   }
 
-  /** What is wrong with the form of a rule of this kind; empty if nothing is. */
+  /** Validates this form for a kind. Returns an empty list if it is valid. */
   default List<FieldFault> faults(Kind kind) {
     if (!getClass().equals(standardOf(kind).getClass())) {
       return List.of(

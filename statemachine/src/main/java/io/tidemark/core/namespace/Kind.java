@@ -4,28 +4,28 @@ package io.tidemark.core.namespace;
 public enum Kind {
   /** RFC 9562 version 7; unique by incarnation, window and counter. */
   UUID7,
-  /** RFC 9562 version 4; unique by probability only. */
+  /** RFC 9562 version 4; random, so unique only with high probability. */
   UUID4,
-  /** ULID; unique as {@link #UUID7} is. */
+  /** ULID; unique in the same way as {@link #UUID7}. */
   ULID,
   /** 63 bits of time, worker and sequence; unique by the worker number's window. */
   SNOWFLAKE,
   /** The values of a number line; unique by reserved ranges. */
   SEQUENCE,
-  /** As {@link #SNOWFLAKE}, but never above 2^53 - 1, so that JavaScript's numbers hold it. */
+  /** Like {@link #SNOWFLAKE}, but at most 2^53 - 1, so that it fits a JavaScript number. */
   SNOWFLAKE53,
-  /** A {@link #UUID7} in base 32 behind a prefix, by the TypeID specification. */
+  /** A {@link #UUID7} in base 32 with a prefix, as in the TypeID specification. */
   TYPEID,
-  /** KSUID; unique as {@link #UUID7} is. */
+  /** KSUID; unique in the same way as {@link #UUID7}. */
   KSUID,
-  /** 21 random symbols; unique by probability only. */
+  /** 21 random symbols; unique only with high probability. */
   NANOID,
   /** The ObjectID of BSON; unique by incarnation, second and counter. */
   OBJECTID;
 
   /**
-   * Whether IDs of the kind can be had without a namespace: all but those whose namespace gives
-   * them their line of values or their prefix.
+   * Returns whether this kind can be issued without a namespace. Sequences need one for their
+   * number line, and TypeIDs for their prefix.
    */
   public boolean isBuiltIn() {
     return this != SEQUENCE && this != TYPEID;

@@ -10,20 +10,20 @@ import io.tidemark.period.Reset;
 public final class LineStarts {
 
   /**
-   * By how much two versions of the time zone tables may differ about where a period begins: an
-   * hour if a country gives up its summer time at short notice, two if it changes its zone as well.
+   * How much two versions of the time zone data may disagree on the start of a period: one hour if
+   * a country drops daylight saving time at short notice, two if it also changes its zone.
    */
   public static final long TABLES_DIFFER_MILLIS_MAX = 2 * 3_600_000L;
 
   private LineStarts() {}
 
   /**
-   * Where a line begins that has no mark yet. A period that begins after the floor begins at its
-   * start: the old cluster had stopped before it could have opened it, whatever time zone tables
-   * its nodes had.
+   * Returns the first value of a line that has no high-water mark yet. A period that starts after
+   * the floor skips nothing: the old cluster stopped before it could open that period, whatever
+   * time zone data its nodes had.
    *
-   * @param label of the rule's reset, or {@link PeriodLabel#NONE}
-   * @param period where the label's period lies by the proposer's tables
+   * @param label the period's label, or {@link PeriodLabel#NONE}
+   * @param period the period's start and end according to the proposer's time zone data
    */
   public static long firstValueOf(
       EpochFloor floor, SequenceRule rule, PeriodLabel label, TimeWindow period) {
@@ -43,11 +43,11 @@ public final class LineStarts {
             .isPresent();
   }
 
-  /** Whether the period begins after the floor in the rule's zone. */
+  /** Returns whether the period starts after the floor in the rule's time zone. */
   private static boolean isAfter(
       EpochFloor floor, SequenceRule rule, Period named, TimeWindow period) {
     return rule.zone().equals(SequenceRule.ZONE_DEFAULT)
-        // No table is needed to know where a period of UTC begins.
+        // UTC periods don't depend on time zone data.
         ? named.beginsAfter(floor.timeMillis() - Period.OFFSET_MILLIS_MAX)
         : period.startMillis() - TABLES_DIFFER_MILLIS_MAX > floor.timeMillis();
   }

@@ -9,14 +9,14 @@ public sealed interface NamespaceCommand extends Command {
   /**
    * Creates or changes a namespace.
    *
-   * @param neverIssued whether an operator vouches that the cluster which this one was restored
-   *     from never issued under the name; nothing to a cluster whose floor is not exact
+   * @param neverIssued whether an operator asserts that the cluster from which this one was
+   *     restored never issued IDs under this name; ignored unless the cluster's floor is exact
    */
   record PutNamespace(
       NamespaceName namespace, NamespaceRule rule, Precondition precondition, boolean neverIssued)
       implements NamespaceCommand {
 
-    /** A change for which nobody vouches. */
+    /** Creates the command without the {@code neverIssued} assertion. */
     public PutNamespace(NamespaceName namespace, NamespaceRule rule, Precondition precondition) {
       this(namespace, rule, precondition, false);
     }
@@ -27,7 +27,7 @@ public sealed interface NamespaceCommand extends Command {
     }
   }
 
-  /** Deletes a namespace; a tombstone keeps its rule and marks. */
+  /** Deletes a namespace. A tombstone keeps its rule and high-water marks. */
   record DeleteNamespace(NamespaceName namespace, Precondition precondition)
       implements NamespaceCommand {}
 }

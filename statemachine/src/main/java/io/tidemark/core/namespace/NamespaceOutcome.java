@@ -6,12 +6,12 @@ import io.tidemark.core.command.Outcome;
 public sealed interface NamespaceOutcome extends Outcome {
 
   /**
-   * The namespace stands as asked.
+   * The namespace was stored.
    *
-   * @param created whether it did not exist before
+   * @param created whether it is new
    */
   record NamespacePut(NamespaceRecord namespace, boolean created) implements NamespaceOutcome {}
 
-  /** The namespace is a tombstone. */
+  /** The namespace was replaced by a tombstone. */
   record NamespaceDeleted(NamespaceRecord tombstone) implements NamespaceOutcome {}
 }

@@ -10,19 +10,19 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 
 /**
- * What is stored of a namespace.
+ * The stored state of a namespace.
  *
  * @param number internal, never reused
- * @param generation grows with every change, starting at 1
- * @param reserved whether anything was ever reserved: then the rule's printing fields are frozen
+ * @param generation starts at 1 and increases with every change
+ * @param reserved whether any value was ever reserved, which freezes the fields that shape IDs
  * @param deleted whether this is a tombstone
- * @param changeNonce nonce of the last change, so that its retry is recognised
- * @param changeIncarnation incarnation of the last change
- * @param changedMillis replicated time of the last change
- * @param closedMillis periods that ended until then stay closed if they have no line: it may have
- *     been forgotten
- * @param neverIssued whether an operator vouched that the cluster which this one was restored from
- *     never issued under the name: its lines begin at their start
+ * @param changeNonce the nonce of the last change, to recognize its retry
+ * @param changeIncarnation the incarnation that proposed the last change
+ * @param changedMillis the replicated time of the last change
+ * @param closedMillis periods that ended by this time and have no line stay closed, because their
+ *     line may have been deleted
+ * @param neverIssued whether an operator asserted that the cluster before a restore never issued
+ *     IDs under this name, so that its lines skip no values
  */
 public record NamespaceRecord(
     TenantId tenant,
@@ -41,7 +41,7 @@ public record NamespaceRecord(
   /** Where these records are stored. */
   public static final TableId<NamespaceKey, NamespaceRecord> TABLE = new TableId<>("namespaces", 1);
 
-  /** A namespace of which no line can have been forgotten, and nobody vouched for anything. */
+  /** Creates a record without closed periods and without the {@code neverIssued} assertion. */
   public NamespaceRecord(
       TenantId tenant,
       NamespaceName name,
@@ -69,14 +69,13 @@ public record NamespaceRecord(
   }
 
   /**
-   * Whether what decides printed IDs can never change: all kinds but sequences issue without asking
-   * first.
+   * Returns whether the fields that shape IDs are immutable. Kinds other than sequences are frozen
+   * from the start, because nodes issue them without a reservation in the namespace.
    */
   public boolean isFrozen() {
     return reserved || rule.kind() != Kind.SEQUENCE;
   }
 
-  /** The key of the record. */
   public NamespaceKey key() {
     return new NamespaceKey(tenant, name);
   }
@@ -85,7 +84,9 @@ public record NamespaceRecord(
     return reserved ? this : withReserved(neverIssued);
   }
 
-  /** The same namespace in a restored cluster: it may have been used, and nobody's word counts. */
+  /**
+   * Returns the record after a restore: it may have been used, and {@code neverIssued} is cleared.
+   */
   public NamespaceRecord restored() {
     return withReserved(false);
   }
@@ -107,10 +108,10 @@ public record NamespaceRecord(
   }
 
   /**
-   * Where a line of the namespace begins that has no mark yet.
+   * Returns the first value of a line that has no high-water mark yet.
    *
-   * @param floor of the cluster
-   * @param period where the label's period lies by the proposer's tables
+   * @param floor the cluster's floor
+   * @param period the period's start and end according to the proposer's time zone data
    */
   public long firstValueOf(
       EpochFloor floor, SequenceRule sequence, PeriodLabel label, TimeWindow period) {

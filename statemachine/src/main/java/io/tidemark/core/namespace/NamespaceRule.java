@@ -14,14 +14,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the IDs of a namespace look and are issued. May hold contradictions until {@link #faults()}
- * is empty.
+ * The configuration of a namespace: how its IDs look and how they are issued. The constructor does
+ * not validate it; see {@link #faults()}.
  *
  * @param kind frozen
- * @param sequence present exactly for {@link Kind#SEQUENCE}
- * @param description free text for people
- * @param labels free key-value pairs for people and tools
- * @param form how the IDs look, where the kind leaves a choice; frozen
+ * @param sequence present only for {@link Kind#SEQUENCE}
+ * @param description free text
+ * @param labels arbitrary key-value pairs
+ * @param form the format options of the kind; frozen
  */
 public record NamespaceRule(
     Kind kind,
@@ -30,24 +30,24 @@ public record NamespaceRule(
     SortedMap<String, String> labels,
     Form form) {
 
-  /** The most characters of a description, label name or label value. */
+  /** The maximum length of a description, label name or label value. */
   public static final int TEXT_LENGTH_MAX = 256;
 
-  /** The most characters of description and labels together, so that a row stays small. */
+  /** The maximum total length of description and labels, which keeps the row small. */
   public static final int TEXTS_LENGTH_MAX = 2_048;
 
-  /** The most labels. */
+  /** The maximum number of labels. */
   public static final int LABELS_MAX = 32;
 
-  /** The feature level that brought forms, and the kinds after {@link Kind#SEQUENCE}. */
+  /** The feature level that added forms, and the kinds after {@link Kind#SEQUENCE}. */
   static final int FORMS_LEVEL = 2;
 
-  /** The feature level that brought templates and periods. */
+  /** The feature level that added templates and periods. */
   static final int TEMPLATES_LEVEL = 2;
 
   /**
-   * The feature level that brought what numbering duties ask for: quarters, years that begin on
-   * another day, years of two digits, more checks, and layouts with fewer bits of time.
+   * The feature level that added options for statutory numbering (quarters, fiscal years, two-digit
+   * years, more check digits), and layouts with fewer time bits.
    */
   public static final int DUTIES_LEVEL = 4;
 
@@ -55,7 +55,7 @@ public record NamespaceRule(
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
   }
 
-  /** A rule whose IDs have the form that is usual for the kind. */
+  /** Creates a rule with the kind's default form. */
   public NamespaceRule(
       Kind kind,
       @Nullable SequenceRule sequence,
@@ -64,22 +64,22 @@ public record NamespaceRule(
     this(kind, sequence, description, labels, Form.standardOf(kind));
   }
 
-  /** A rule of a kind that has no number line. */
+  /** Creates a rule for a kind that has no number line. */
   public static NamespaceRule of(Kind kind) {
     return new NamespaceRule(kind, null, "", Collections.emptySortedMap());
   }
 
-  /** A sequence. */
+  /** Creates a rule for a sequence. */
   public static NamespaceRule of(SequenceRule sequence) {
     return new NamespaceRule(Kind.SEQUENCE, sequence, "", Collections.emptySortedMap());
   }
 
-  /** A rule of a kind that has no number line, and another form than is usual. */
+  /** Creates a rule with a custom form, for a kind that has no number line. */
   public static NamespaceRule of(Kind kind, Form form) {
     return new NamespaceRule(kind, null, "", Collections.emptySortedMap(), form);
   }
 
-  /** What contradicts itself or is out of bounds; empty for a rule that can be stored. */
+  /** Validates the rule. Returns an empty list if it can be stored. */
   public List<FieldFault> faults() {
     List<FieldFault> faults = new ArrayList<>(form.faults(kind));
     if (kind == Kind.SEQUENCE && sequence == null) {
@@ -128,10 +128,10 @@ public record NamespaceRule(
   }
 
   /**
-   * The first moment for which the rule has no IDs.
+   * Returns the time at which the rule runs out of IDs.
    *
-   * @return Unix time in milliseconds; empty if there is none before the year 10889, or if the rule
-   *     has faults
+   * @return Unix time in milliseconds; empty if that is not before the year 10889, or if the rule
+   *     is invalid
    */
   public OptionalLong exhaustionMillis() {
     return switch (form) {
@@ -149,8 +149,7 @@ public record NamespaceRule(
   }
 
   /**
-   * The lowest feature level of a cluster whose members all know the rule: what an older one would
-   * not know, it could not read.
+   * Returns the lowest feature level that supports this rule. Older versions could not decode it.
    */
   public int featureLevel() {
     return switch (kind) {
@@ -165,8 +164,8 @@ public record NamespaceRule(
   }
 
   /**
-   * The fields that decide printed IDs and differ between this rule and another. Once anything may
-   * have been issued they never change, because a changed rule can print an old ID again.
+   * Returns the frozen fields in which the other rule differs. They are immutable once IDs may have
+   * been issued, because a change could produce duplicates.
    */
   public List<String> frozenFieldsChangedBy(NamespaceRule other) {
     if (kind != other.kind) {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what a namespace's rule may become. */
+/** Decides the creation, change and deletion of namespaces. */
 public final class NamespaceRules {
 
   /** Reads how full the number lines of a namespace are. */
@@ -29,8 +29,8 @@ public final class NamespaceRules {
   }
 
   /**
-   * How long after its end a period's line may be forgotten. The stored end may lie as far before
-   * the label's end in UTC, and a claimed one as far after it, as time zones differ.
+   * How long after a period's end its line may be deleted. The stored end can be before the label's
+   * end in UTC, and a claimed end after it, each by the largest time zone offset.
    */
   public static final long FORGOTTEN_AFTER_MILLIS = 2 * Period.OFFSET_MILLIS_MAX;
 
@@ -73,7 +73,7 @@ public final class NamespaceRules {
               new FieldFault(
                   "template",
                   "{opaque} needs the cluster's secret, which this cluster does not have yet; it is"
-                      + " drawn when a node starts after the cluster has reached feature level"
+                      + " generated when a node starts after the cluster has reached feature level"
                       + " 2")));
     }
     NamespaceRecord stored =
@@ -100,7 +100,7 @@ public final class NamespaceRules {
         && promised > 0
         && promised > capacity.leftUnder(transition, stored, command.rule())) {
       String detail =
-          "leaves fewer values than the %d that open transactions are to get; commit or void them first"
+          "leaves fewer values than the %d that open transactions need; commit or void them first"
               .formatted(promised);
       return new Rejected(
           RejectionReason.NUMBERS_PROMISED,
@@ -182,7 +182,7 @@ public final class NamespaceRules {
     if (promised > 0) {
       return Rejected.of(
           RejectionReason.NUMBERS_PROMISED,
-          "open transactions are to get %d numbers of namespace %s; commit or void them first"
+          "open transactions need %d numbers of namespace %s; commit or void them first"
               .formatted(promised, command.namespace()));
     }
     NamespaceRecord tombstone =
@@ -201,7 +201,7 @@ public final class NamespaceRules {
     return new NamespaceOutcome.NamespaceDeleted(tombstone);
   }
 
-  /** The namespace, unless it is unknown or a tombstone. */
+  /** Returns the namespace, or null if it is unknown or deleted. */
   public static @Nullable NamespaceRecord live(
       Transition transition, TenantId tenant, NamespaceName name) {
     NamespaceRecord stored =
@@ -209,10 +209,10 @@ public final class NamespaceRules {
     return stored == null || stored.deleted() ? null : stored;
   }
 
-  /** What keeps a new rule from having IDs at this time. */
+  /** Returns the reasons why a new rule can't produce IDs at this time. */
   private static List<FieldFault> untimely(NamespaceRule rule, long nowMillis) {
     if (!(rule.form() instanceof Form.LaidOut(SnowflakeRule layout))
-        || rule.featureLevel() < NamespaceRule.FORMS_LEVEL // Decided as older versions decide it.
+        || rule.featureLevel() < NamespaceRule.FORMS_LEVEL // Older versions skip this check.
         || nowMillis == 0) {
       return List.of();
     }
@@ -228,7 +228,7 @@ public final class NamespaceRules {
         : List.of();
   }
 
-  /** Freezes the rule, because values were given away under it. */
+  /** Freezes the rule, because values were reserved under it. */
   public static void markReserved(Transition transition, NamespaceRecord namespace) {
     if (!namespace.reserved()) {
       transition.put(NamespaceRecord.TABLE, namespace.key(), namespace.withReserved());
@@ -243,11 +243,11 @@ public final class NamespaceRules {
   public static Rejected full() {
     return Rejected.of(
         RejectionReason.STATE_FULL,
-        "the replicated state is at 80 % of its limit of rows; existing namespaces go on, new ones"
-            + " are refused");
+        "the replicated state is at 80 % of its limit of rows; existing namespaces keep working,"
+            + " new ones are refused");
   }
 
-  /** The kind's name as people write it. */
+  /** Returns the kind's name in the API. */
   public static String textOf(Kind kind) {
     return kind.name().toLowerCase(Locale.ROOT);
   }
@@ -311,10 +311,10 @@ public final class NamespaceRules {
     return Rejected.of(RejectionReason.PRECONDITION_FAILED, detail);
   }
 
-  /** Of a name that was issued under nobody can vouch for the contrary. */
+  /** Rejects {@code never_issued} for a name that may have issued IDs. */
   private static Rejected used(NamespaceName name) {
     String detail =
-        "can't be said of %s: it has issued IDs, or the backup that this cluster was restored from has it; take another name"
+        "can't be set for %s: it has issued IDs, or the backup that this cluster was restored from has it; take another name"
             .formatted(name);
     return new Rejected(
         RejectionReason.RULE_FROZEN,
@@ -335,8 +335,8 @@ public final class NamespaceRules {
   }
 
   /**
-   * Until when periods without a line stay closed under a new rule. Under the old one a line may
-   * have been forgotten once its period was no longer open, and the new one may keep it open.
+   * Returns the time up to which periods without a line stay closed under a new rule. The old rule
+   * may have allowed deleting the line of a period that the new rule would keep open.
    */
   private static long closedMillis(NamespaceRecord stored, NamespaceRule next, long time) {
     long late = lateMillis(stored.rule());
@@ -352,11 +352,11 @@ public final class NamespaceRules {
     return sequence == null ? 0 : sequence.lateMillis();
   }
 
-  /** Why the tenant may have no further namespace; null if it may. */
+  /** Returns a rejection if the tenant can't have another namespace, or null. */
   private static @Nullable Rejected noMoreNamespaces(Transition transition, TenantId name) {
     TenantRecord tenant = TenantRecord.of(transition.view(), name);
     if (tenant == null) {
-      return AccessRules.unknownTenant(name); // Deleted while the command was on its way.
+      return AccessRules.unknownTenant(name); // Deleted while the command was in flight.
     }
     long most = tenant.limits().namespaces();
     if (most == 0 || countNamespaces(transition, name, most) < most) {

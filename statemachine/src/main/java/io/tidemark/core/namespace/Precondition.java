@@ -1,12 +1,12 @@
 package io.tidemark.core.namespace;
 
 /**
- * What must hold of a namespace for a change to be made: HTTP's {@code If-Match} and {@code
- * If-None-Match: *}.
+ * The condition for changing a namespace, as in HTTP's {@code If-Match} and {@code If-None-Match:
+ * *}.
  */
 public sealed interface Precondition {
 
-  /** Change whatever is there. */
+  /** The change is unconditional. */
   record None() implements Precondition {}
 
   /** The namespace must not exist (a tombstone doesn't count as existing). */
@@ -18,7 +18,6 @@ public sealed interface Precondition {
   /** The namespace must exist. */
   record Present() implements Precondition {}
 
-  /** No condition. */
   static Precondition none() {
     return new None();
   }

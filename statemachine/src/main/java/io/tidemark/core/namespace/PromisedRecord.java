@@ -8,8 +8,8 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 
 /**
- * How many numbers of a namespace open transactions will get with their commit. They are left for
- * them, so that no commit fails for want of a number.
+ * How many numbers of a namespace are promised to open transactions. This capacity is held back, so
+ * that a commit never fails because the sequence is exhausted.
  */
 public record PromisedRecord(long count) {
 
@@ -22,7 +22,7 @@ public record PromisedRecord(long count) {
     return stored == null ? 0 : stored.count();
   }
 
-  /** Promises some more, or some less. */
+  /** Adjusts the promised count by a positive or negative amount. */
   public static void add(Transition transition, NamespaceKey namespace, long added) {
     long count = count(transition.view(), namespace) + added;
     if (count < 0) {

@@ -15,21 +15,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a rule that shapes a number line. May hold contradictions until {@link #faults()} is
- * empty.
+ * The part of a rule that configures a sequence. The constructor does not validate it; see {@link
+ * #faults()}.
  *
  * @param mode how values are issued; frozen
  * @param start the first value; frozen
  * @param step the distance between values; frozen
- * @param max the last value that may be given away, inclusive; values end there, they never cycle
+ * @param max the last value that may be issued, inclusive; a sequence never wraps around
  * @param rangeSizeMin the fewest values that a node reserves at once in mode {@code range}
  * @param rangeSizeMax the most values that a node reserves at once in mode {@code range}
- * @param template what the IDs look like; null for plain decimal numbers; frozen
- * @param reset how often the values start again; frozen
- * @param zone the IANA time zone in which periods begin and end; {@link #ZONE_DEFAULT} without
- *     reset; frozen. Only its form is judged here, because tables of zones differ between machines
- * @param yearStart where years and quarters begin; frozen
- * @param lateMillis how long after its end a period is kept open for those who ask for it
+ * @param template the format of the IDs; null for plain decimal numbers; frozen
+ * @param reset how often the values restart; frozen
+ * @param zone the IANA time zone of the periods; {@link #ZONE_DEFAULT} without reset; frozen. Only
+ *     its syntax is checked here, because time zone data differs between machines
+ * @param yearStart the day on which years start, which also aligns quarters; frozen
+ * @param lateMillis how long after its end a period stays open for requests that name it
  */
 public record SequenceRule(
     SequenceMode mode,
@@ -49,7 +49,7 @@ public record SequenceRule(
 
   private static final int ZONE_LENGTH_MAX = 64;
 
-  /** The longest that a period can be kept open after its end: a year and a month or so. */
+  /** The longest that a period can stay open after its end: about 13 months. */
   public static final long LATE_MILLIS_MAX = 400 * 86_400_000L;
 
   /** The largest step. */
@@ -70,7 +70,7 @@ public record SequenceRule(
 
   private static final RecentTemplates TEMPLATES = new RecentTemplates();
 
-  /** A rule in the calendar's own years. */
+  /** Creates a rule that uses calendar years. */
   public SequenceRule(
       SequenceMode mode,
       long start,
@@ -95,13 +95,13 @@ public record SequenceRule(
         0);
   }
 
-  /** A rule that prints plain decimal numbers and never resets. */
+  /** Creates a rule that prints plain decimal numbers and never resets. */
   public SequenceRule(
       SequenceMode mode, long start, long step, long max, long rangeSizeMin, long rangeSizeMax) {
     this(mode, start, step, max, rangeSizeMin, rangeSizeMax, null, Reset.NONE, ZONE_DEFAULT);
   }
 
-  /** The same rule in another mode. */
+  /** Returns a copy with another mode. */
   public SequenceRule withMode(SequenceMode other) {
     return new SequenceRule(
         other,
@@ -117,7 +117,7 @@ public record SequenceRule(
         lateMillis);
   }
 
-  /** The same rule with other looks. */
+  /** Returns a copy with another template, reset and zone. */
   public SequenceRule withTemplate(@Nullable String other, Reset otherReset, String otherZone) {
     return new SequenceRule(
         mode,
@@ -133,7 +133,7 @@ public record SequenceRule(
         lateMillis);
   }
 
-  /** The same rule, whose years begin on another day. */
+  /** Returns a copy whose years start on another day. */
   public SequenceRule withYearStart(YearStart other) {
     return new SequenceRule(
         mode,
@@ -149,7 +149,7 @@ public record SequenceRule(
         lateMillis);
   }
 
-  /** The same rule, which keeps periods open for another time after their end. */
+  /** Returns a copy with another {@code late} duration. */
   public SequenceRule withLate(long millis) {
     return new SequenceRule(
         mode,
@@ -165,12 +165,12 @@ public record SequenceRule(
         millis);
   }
 
-  /** How often the values start again, and in which years. */
+  /** Returns the reset interval together with the start of the year. */
   public Recurrence recurrence() {
     return new Recurrence(reset, yearStart);
   }
 
-  /** The lowest feature level of a cluster whose members all know the rule. */
+  /** Returns the lowest feature level that supports this rule. */
   int featureLevel() {
     if (mode == SequenceMode.GAPLESS) {
       return FeatureLevel.ACCESS;
@@ -189,12 +189,12 @@ public record SequenceRule(
     try {
       return template != null && Template.compile(template, recurrence()).isLater();
     } catch (MalformedTemplateException e) {
-      return false; // Every version refuses it.
+      return false; // Every version rejects it.
     }
   }
 
   /**
-   * The compiled template, or null for plain decimal numbers.
+   * Returns the compiled template, or null for plain decimal numbers.
    *
    * @throws IllegalStateException if the rule has {@link #faults}
    */
@@ -209,25 +209,25 @@ public record SequenceRule(
     }
   }
 
-  /** Whether the IDs of a period can be told from those of every other one. */
+  /** Returns whether the template distinguishes this period from all others. */
   public boolean prints(Period period) {
     Template compiled = compiled();
     return compiled == null || compiled.prints(period);
   }
 
-  /** Whether a value is printed alike by every node, at any time. */
+  /** Returns whether a value yields the same ID on every node, at any time. */
   public boolean isRepeatable() {
     Template compiled = compiled();
     return compiled == null || compiled.isRepeatable();
   }
 
-  /** Whether the rule permutes its values. */
+  /** Returns whether the rule permutes its values. */
   boolean isOpaque() {
     Template compiled = compiled();
     return compiled != null && compiled.isOpaque();
   }
 
-  /** The same rule, whose values end where the template can't print them any more. */
+  /** Returns this rule with {@code max} capped at the largest value that the template can print. */
   public SequenceRule bounded() {
     Template compiled = compiled();
     return compiled == null || compiled.valueMax() >= max
@@ -269,7 +269,7 @@ public record SequenceRule(
                     : "; wait for the next period, or create a namespace with a wider template");
   }
 
-  /** What contradicts itself or is out of bounds; empty for a rule that can be stored. */
+  /** Validates the rule. Returns an empty list if it can be stored. */
   public List<FieldFault> faults() {
     List<FieldFault> faults = new ArrayList<>();
     if (start < 0 || start > VALUE_MAX) {
@@ -295,11 +295,11 @@ public record SequenceRule(
               "%d is not within range_size_min (%d)..%d"
                   .formatted(rangeSizeMax, rangeSizeMin, RANGE_SIZE_MAX)));
     }
-    faults.addAll(faultsOfLooks());
+    faults.addAll(formatFaults());
     return List.copyOf(faults);
   }
 
-  private List<FieldFault> faultsOfLooks() {
+  private List<FieldFault> formatFaults() {
     List<FieldFault> faults = new ArrayList<>();
     if (template != null) {
       try {
@@ -308,8 +308,8 @@ public record SequenceRule(
           faults.add(
               new FieldFault(
                   "template",
-                  "prints {rand} or {node}, so that an ID can't be told again, as mode gapless has"
-                      + " to"));
+                  "prints {rand} or {node}, so an ID can't be reproduced for a retry, which mode"
+                      + " gapless requires"));
         }
         long valueMax = compiled.valueMax();
         if (start > valueMax) {
@@ -366,7 +366,7 @@ public record SequenceRule(
   }
 
   /**
-   * How many values can still be reserved from a mark on.
+   * Returns how many values can still be reserved from a mark on.
    *
    * @param mark the first value never reserved; a whole number of steps after {@link #start}
    */
@@ -375,21 +375,18 @@ public record SequenceRule(
   }
 
   /**
-   * The value that comes so many after a mark of the line; behind the last value that any {@link
-   * #max} allows if there are not so many, never wrapped around.
+   * Returns the value {@code count} steps after a mark. Saturates at the first value above {@link
+   * #VALUE_MAX} instead of overflowing.
    *
    * @param mark a whole number of steps after {@link #start}
-   * @param count how many values are passed over
+   * @param count how many values to skip
    */
   public long skip(long mark, long count) {
     long left = mark > VALUE_MAX ? 0 : (VALUE_MAX - mark) / step + 1;
     return mark + Math.min(count, left) * step;
   }
 
-  /**
-   * The first value of the line that is not below the given one; {@code value} must not exceed
-   * {@link #VALUE_MAX}.
-   */
+  /** Rounds up to a value of the line. {@code value} must not exceed {@link #VALUE_MAX}. */
   public long alignUp(long value) {
     long past = Math.max(0, value - start);
     long steps = past / step + (past % step == 0 ? 0 : 1);

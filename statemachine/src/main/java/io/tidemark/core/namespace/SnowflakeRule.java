@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * How the bits of a namespace's snowflakes are shared out. May hold contradictions until {@link
- * #faults} is empty; all of it is frozen.
+ * The bit layout of a namespace's snowflakes. All fields are frozen. The constructor does not
+ * validate them; see {@link #faults}.
  *
- * @param epochMillis Unix time of tick 0
- * @param timeUnitMillis length of a tick
- * @param timeBits width of the tick
- * @param workerBits width of the worker number
- * @param sequenceBits width of the sequence within the tick
- * @param order of worker number and sequence
+ * @param epochMillis the Unix time of tick 0
+ * @param timeUnitMillis the length of a tick
+ * @param timeBits the width of the tick
+ * @param workerBits the width of the worker number
+ * @param sequenceBits the width of the counter within a tick
+ * @param order the order of worker number and counter
  */
 public record SnowflakeRule(
     long epochMillis,
@@ -26,16 +26,16 @@ public record SnowflakeRule(
     int sequenceBits,
     FieldOrder order) {
 
-  /** The lengths of a tick that can be chosen. Each is a class of worker numbers of its own. */
+  /** The allowed tick lengths. Each has its own class of worker numbers. */
   public static final Set<Integer> TIME_UNITS_MILLIS = Set.of(1, 10, 1_000);
 
-  /** The fewest bits of time that versions before feature level 4 allow. */
+  /** The minimum number of time bits below feature level 4. */
   private static final int FORMER_TIME_BITS_MIN = 32;
 
   /** The latest epoch: 2^48 - 1, in the year 10889. */
   public static final long EPOCH_MILLIS_MAX = (1L << 48) - 1;
 
-  /** The rule that prescribes a layout. */
+  /** Returns the rule for a layout. */
   public static SnowflakeRule of(SnowflakeLayout layout) {
     return new SnowflakeRule(
         layout.epochMillis(),
@@ -46,16 +46,16 @@ public record SnowflakeRule(
         layout.order());
   }
 
-  /** The same rule from another epoch on. */
+  /** Returns a copy with another epoch. */
   public SnowflakeRule since(long otherEpochMillis) {
     return new SnowflakeRule(
         otherEpochMillis, timeUnitMillis, timeBits, workerBits, sequenceBits, order);
   }
 
   /**
-   * What contradicts itself or is out of bounds; empty for a rule that can be stored.
+   * Validates the rule. Returns an empty list if it can be stored.
    *
-   * @param bitsMax the most bits of an ID
+   * @param bitsMax the maximum width of an ID
    */
   List<FieldFault> faults(int bitsMax) {
     List<FieldFault> faults = new ArrayList<>();
@@ -92,15 +92,15 @@ public record SnowflakeRule(
     return List.copyOf(faults);
   }
 
-  /** The lowest feature level of a cluster whose members all know such a layout. */
+  /** Returns the lowest feature level that supports this layout. */
   int featureLevel() {
     return timeBits < FORMER_TIME_BITS_MIN ? NamespaceRule.DUTIES_LEVEL : NamespaceRule.FORMS_LEVEL;
   }
 
   /**
-   * The layout.
+   * Returns the layout.
    *
-   * @throws IllegalArgumentException if the rule has faults
+   * @throws IllegalArgumentException if the rule is invalid
    */
   public SnowflakeLayout layout() {
     return new SnowflakeLayout(

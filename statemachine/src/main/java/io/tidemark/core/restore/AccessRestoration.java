@@ -21,22 +21,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a restore makes of access: all keys end, because one that was revoked after the backup would
- * count again. The mode stays, and so do tenants and their limits.
+ * Restores access settings. All keys are deleted, because a key that was revoked after the backup
+ * would otherwise be valid again. The access mode, tenants and their limits are kept.
  */
 final class AccessRestoration {
 
   private AccessRestoration() {}
 
-  /** Why the backup can't be restored with this root key, or without; null if it can. */
+  /** Returns why the backup can't be restored with the given root key (or without one), or null. */
   static @Nullable String refusal(View backup, @Nullable RootKey root) {
     return root == null && AccessRecord.of(backup).mode() != AccessMode.OFF
-        ? "the backup is of a cluster with access control, whose keys end with a restore; say by"
-            + " which root key the new cluster begins"
+        ? "the backup is of a cluster with access control, whose keys a restore deletes; give"
+            + " the new cluster a root key"
         : null;
   }
 
-  /** Ends all keys, and begins with the new one. */
+  /** Deletes all keys and stores the new root key. */
   static void applyTo(Tables tables, @Nullable RootKey root, long nowMillis) {
     AccessRecord access = tables.table(AccessRecord.TABLE).get(OneRow.KEY);
     if (access == null && root == null) {
@@ -87,7 +87,7 @@ final class AccessRestoration {
     tables.table(TenantRecord.TABLE).put(TenantId.DEFAULT, tenant.withKeys(1));
   }
 
-  /** A table can't be changed while it is scanned. */
+  /** Collects the keys first, because a table can't be changed during a scan. */
   private static <K extends Comparable<? super K>, V> void deleteAll(
       Tables tables, TableId<K, V> id) {
     List<K> keys = new ArrayList<>();

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a restore makes of steps that were being undone: nothing is called before a person has
- * decided, because somebody may have undone a step by hand since the backup, and dismissed it.
+ * Restores compensations that were in progress. They become dead until an operator decides, because
+ * a step may have been undone manually and dismissed after the backup.
  */
 final class CompensationRestoration {
 
@@ -29,19 +29,21 @@ final class CompensationRestoration {
     while (!some.isEmpty()) {
       for (CompensationTurn turn : some) {
         tables.table(CompensationTurn.TABLE).delete(turn);
-        leave(tables, turn.compensation());
+        markDead(tables, turn.compensation());
       }
       some = turns(tables);
     }
   }
 
-  /** The same for a transaction that had expired in the backup, before anybody noticed. */
+  /**
+   * Does the same for a transaction whose deadline had passed but which was still stored as open.
+   */
   static void expired(Tables tables, TenantId tenant, TransactionRecord transaction) {
     int last = CompensationRules.callsOf(tables, tenant, transaction.saga()).size();
-    leave(tables, new CompensationKey(tenant, transaction.saga(), last));
+    markDead(tables, new CompensationKey(tenant, transaction.saga(), last));
   }
 
-  /** Some whose turn it was; a table can't be changed while it is scanned. */
+  /** Returns the next batch of pending compensations. A table can't be changed during a scan. */
   private static List<CompensationTurn> turns(Tables tables) {
     List<CompensationTurn> turns = new ArrayList<>();
     tables
@@ -50,7 +52,7 @@ final class CompensationRestoration {
     return turns;
   }
 
-  private static void leave(Tables tables, CompensationKey key) {
+  private static void markDead(Tables tables, CompensationKey key) {
     CompensationRecord known = tables.table(CompensationRecord.TABLE).get(key);
     if (known == null) {
       throw new BrokenInvariantException("compensation %s is missing".formatted(key));

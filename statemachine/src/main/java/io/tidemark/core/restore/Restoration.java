@@ -36,35 +36,35 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the state of a new cluster of the state in a backup. The cluster of the backup may have
- * gone on; all that it can have given away within the bounds told here is passed over. A pure
- * function of state and bounds, so every node of the new cluster computes the same one.
+ * Turns the state in a backup into the state of a new cluster. The original cluster may have kept
+ * running after the backup, so everything that it could have issued within the given bounds is
+ * skipped. The result depends only on the state and the bounds, so every new node computes the same
+ * one.
  *
  * <ol>
- *   <li>Every mark of the backup rises by {@code valuesMax} values of its line, or to the line's
- *       end.
- *   <li>A line that the backup never saw begins as much later: the {@link EpochFloor}. Nobody's
- *       word that a name is new outlives a restore.
- *   <li>No sequence of the backup may change its rule any more, whether it was used by then or not:
- *       the cluster of the backup may have used it since.
- *   <li>Incarnation and namespace numbers go on behind what can have been taken.
- *   <li>No snowflake is stamped with a time that can have lain in a window of the old cluster.
- *   <li>All keys end, as {@link AccessRestoration} says, and nobody but a person ends an open
- *       transaction, as {@link TransactionRestoration} says.
- *   <li>Values that are passed over are on record as a gap, with their cause.
- *   <li>Secret and lineage stay, so that permutations do: under others, a new value could be
- *       printed as an old one.
+ *   <li>Every high-water mark advances by {@code valuesMax} values, or to the end of its line.
+ *   <li>A line that is missing from the backup skips as many values: see {@link EpochFloor}. All
+ *       {@code neverIssued} assertions are cleared.
+ *   <li>Every sequence in the backup is frozen, even an unused one, because the original cluster
+ *       may have used it since.
+ *   <li>Incarnation and namespace numbers continue after all that may have been assigned.
+ *   <li>No snowflake gets a timestamp that may have been in a window of the original cluster.
+ *   <li>All keys are deleted ({@link AccessRestoration}), and open transactions wait for a manual
+ *       decision ({@link TransactionRestoration}).
+ *   <li>Skipped values are recorded as gaps, with their cause.
+ *   <li>The secret and the lineage are kept, and with them the permutations. Different ones could
+ *       map a new value to an old ID.
  * </ol>
  *
- * @param clusterId of the new cluster
- * @param valuesMax by how many values the mark of any one line can have risen after the backup
- * @param incarnationsMax how many processes can have registered after the backup, and how many
- *     numbers earlier restores of it passed over: otherwise two clusters of one lineage count the
- *     same numbers
- * @param restoredMillis Unix time at which the cluster of the backup had stopped for good
- * @param clockErrorMillisMax by how much replicated time of the cluster of the backup can have been
- *     ahead of {@code restoredMillis}
- * @param rootKey the one key that the new cluster begins with; null for none
+ * @param clusterId the id of the new cluster
+ * @param valuesMax how many values any one line may have advanced after the backup
+ * @param incarnationsMax how many processes may have registered after the backup, plus the numbers
+ *     that earlier restores of it skipped; otherwise two clusters of one lineage would share
+ *     numbers
+ * @param restoredMillis the Unix time by which the original cluster had stopped permanently
+ * @param clockErrorMillisMax how far the original cluster's replicated time may have been ahead of
+ *     {@code restoredMillis}
+ * @param rootKey the new cluster's only key; null for none
  */
 public record Restoration(
     String clusterId,
@@ -74,10 +74,10 @@ public record Restoration(
     long clockErrorMillisMax,
     @Nullable RootKey rootKey) {
 
-  /** Where the log of the new cluster begins: behind an entry that never was. */
+  /** The initial log position of the new cluster. No real entry has it. */
   public static final LogPosition BEGIN = new LogPosition(0, 0);
 
-  /** More namespaces than a cluster can ever have had: a row is kept of each. */
+  /** More namespaces than a cluster can ever have had, since each keeps a row. */
   static final long NAMESPACE_NUMBERS_SKIPPED = 1L << 32;
 
   private static final int LINES_AT_ONCE_MAX = 10_000;
@@ -92,7 +92,7 @@ public record Restoration(
     }
   }
 
-  /** A restore of a cluster that had no access control. */
+  /** Creates the restore of a cluster without access control. */
   public Restoration(
       String clusterId,
       long valuesMax,
@@ -103,23 +103,23 @@ public record Restoration(
   }
 
   /**
-   * How long the cluster of the backup can have gone on, by its own time.
+   * Returns how long the original cluster may have run after the backup, in its replicated time.
    *
-   * @param backup its record
+   * @param backup the cluster record in the backup
    */
   public long ageMillis(ClusterRecord backup) {
     return Math.max(0, restoredMillis - backup.replicatedTimeMillis()) + clockErrorMillisMax;
   }
 
   /**
-   * Whether the cluster has what a restore needs: the secret, without which opaque sequences would
-   * be permuted in another way, and a time. It has both once its nodes serve.
+   * Returns whether the cluster has a replicated time and a secret, which a restore needs. Without
+   * the secret, opaque sequences would be permuted differently. A serving cluster has both.
    */
   public static boolean canBeRestored(ClusterRecord cluster) {
     return cluster.secret() != null && cluster.replicatedTimeMillis() > 0;
   }
 
-  /** Why the backup can't be restored within these bounds, with the way out; null if it can. */
+  /** Returns why the backup can't be restored within these bounds and what to do, or null. */
   public @Nullable String refusal(ClusterRecord backup) {
     if (backup.featureLevel() > FeatureLevel.LATEST) {
       return "the backup is at feature level %d, this version knows %d; restore it with a later version"
@@ -144,9 +144,9 @@ public record Restoration(
   }
 
   /**
-   * Changes the tables that hold the backup's state into the new cluster's.
+   * Converts the tables from the backup's state to the new cluster's.
    *
-   * @throws IllegalStateException if the backup is refused
+   * @throws IllegalStateException if the backup can't be restored
    */
   public void applyTo(Tables tables) {
     ClusterRecord backup = tables.cluster();
@@ -189,10 +189,10 @@ public record Restoration(
   }
 
   /**
-   * No window of the old cluster ended later, and no period that it opened began later: both lie at
-   * most so far ahead of replicated time.
+   * Returns a time after which no window of the original cluster ended, and no period that it
+   * opened started. Both are limited in how far they may run ahead of replicated time.
    *
-   * @return Unix time in milliseconds, from which on worker numbers may be used
+   * @return the Unix time in milliseconds from which worker numbers may be used
    */
   public long floorMillis(ClusterRecord backup) {
     return Math.max(restoredMillis, backup.replicatedTimeMillis())
@@ -219,7 +219,10 @@ public record Restoration(
     }
   }
 
-  /** The time of what the restore records: from level 6 on, the same as in its event. */
+  /**
+   * Returns the timestamp for the restore's records. From level 6 on, it matches the restore's
+   * event.
+   */
   private long recordedMillis(Tables tables) {
     ClusterRecord backup = tables.cluster();
     return backup.featureLevel() >= FeatureLevel.REGISTRY
@@ -249,10 +252,10 @@ public record Restoration(
   }
 
   /**
-   * Takes every sequence for one that was used, tombstones included. One without periods then has
-   * its line, which a used one can't be without.
+   * Marks every sequence as used, including tombstones. A used sequence without periods must have a
+   * line, so this creates it.
    *
-   * @return how many lines were begun
+   * @return how many lines were created
    */
   private long freezeSequences(Tables tables, EpochFloor floor) {
     long begun = 0;
@@ -274,7 +277,7 @@ public record Restoration(
     return begun;
   }
 
-  /** Also those that only an operator's word takes for unused by earlier clusters. */
+  /** Returns the sequences that are unused, or that have a {@code neverIssued} assertion. */
   private static List<NamespaceRecord> unusedSequences(Tables tables) {
     List<NamespaceRecord> unused = new ArrayList<>();
     tables
@@ -285,7 +288,7 @@ public record Restoration(
     return unused;
   }
 
-  /** The rule of each namespace that has a line, tombstones included, by its number. */
+  /** Returns the rules of all sequences, including tombstones, by namespace number. */
   private static Map<Long, SequenceRule> rules(Tables tables) {
     Map<Long, SequenceRule> rules = new HashMap<>();
     tables
@@ -301,7 +304,7 @@ public record Restoration(
     return rules;
   }
 
-  /** The next lines in order; a table can't be changed while it is scanned. */
+  /** Returns the next batch of lines. A table can't be changed during a scan. */
   private static Map<LineKey, LineRecord> linesAfter(Tables tables, @Nullable LineKey last) {
     SortedMap<LineKey, LineRecord> lines = new TreeMap<>();
     tables

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a restore makes of open transactions: the cluster of the backup may have ended them since,
- * so that they stay as they are until a person decides. Nothing is promised to them any more. Those
- * whose time was up in the backup have expired.
+ * Restores open transactions. The original cluster may have ended them after the backup, so they
+ * wait for a manual decision, and lose their promised capacity. Those whose deadline had passed in
+ * the backup expire.
  */
 final class TransactionRestoration {
 
@@ -30,7 +30,7 @@ final class TransactionRestoration {
   static void applyTo(Tables tables) {
     List<Map.Entry<TransactionKey, TransactionRecord>> some = open(tables);
     while (!some.isEmpty()) {
-      some.forEach(open -> leave(tables, open.getKey(), open.getValue()));
+      some.forEach(open -> restore(tables, open.getKey(), open.getValue()));
       some = open(tables);
     }
     List<NamespaceKey> promised = new ArrayList<>();
@@ -39,7 +39,7 @@ final class TransactionRestoration {
     CompensationRestoration.applyTo(tables);
   }
 
-  /** The next that are open; a table can't be changed while it is scanned. */
+  /** Returns the next batch of open transactions. A table can't be changed during a scan. */
   private static List<Map.Entry<TransactionKey, TransactionRecord>> open(Tables tables) {
     List<Map.Entry<TransactionKey, TransactionRecord>> open = new ArrayList<>();
     tables
@@ -48,7 +48,7 @@ final class TransactionRestoration {
             (deadline, row) -> {
               TransactionRecord stored =
                   tables.table(TransactionRecord.TABLE).get(deadline.transaction());
-              // Those that are left stand behind those that are open, and before those that ended.
+              // Those already converted sort after the open ones, and before the ended ones.
               return stored != null
                   && stored.state() == TransactionState.OPEN
                   && open.add(Map.entry(deadline.transaction(), stored))
@@ -57,7 +57,7 @@ final class TransactionRestoration {
     return open;
   }
 
-  private static void leave(Tables tables, TransactionKey key, TransactionRecord open) {
+  private static void restore(Tables tables, TransactionKey key, TransactionRecord open) {
     long served = AgeRecord.servedMillis(tables);
     boolean over = open.stateAt(served) == TransactionState.EXPIRED;
     TransactionRecord left =

@@ -3,9 +3,9 @@ package io.tidemark.core.state;
 import io.tidemark.core.value.FeatureLevel;
 
 /**
- * How much of replicated time passed while nobody could ask.
+ * The amount of replicated time during which the cluster was unavailable.
  *
- * @param lostMillis 0 in a cluster that never stood still
+ * @param lostMillis 0 if the cluster has never been down
  */
 public record AgeRecord(long lostMillis) {
 
@@ -14,8 +14,8 @@ public record AgeRecord(long lostMillis) {
       new TableId<>("age", 24, FeatureLevel.ACCESS, 1);
 
   /**
-   * The time by which things are forgotten, as {@link Transition#servedMillis} tells it within an
-   * entry.
+   * Returns served time, the clock for expiry. Within an entry, use {@link
+   * Transition#servedMillis}.
    */
   public static long servedMillis(View view) {
     return view.cluster().replicatedTimeMillis() - lostMillis(view);

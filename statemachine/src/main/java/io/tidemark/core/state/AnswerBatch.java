@@ -7,14 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of the requests that one entry of the log has answered, if they may be made again.
- * Its key is the time until which they are remembered, which is another one for each batch.
+ * The idempotency records that one log entry created. The key is their expiry time, which is unique
+ * to the batch.
  *
- * <p>The names of requests are random. With a row for each, every request would write pages of its
- * own, all over the table, and wait for them once the table is larger than the memory. So they
- * stand together in the order of time, and a {@link RequestIndex} finds them.
+ * <p>Idempotency keys are random. With one row per key, each request would write its own pages all
+ * over the table, and wait for the disk once the table outgrows memory. So the records are stored
+ * in time order, and a {@link RequestIndex} finds them.
  *
- * @param epoch of the cluster when it was done
+ * @param epoch the cluster's epoch when the requests were executed
  */
 public record AnswerBatch(long epoch, List<Item> items) {
 
@@ -23,11 +23,11 @@ public record AnswerBatch(long epoch, List<Item> items) {
       new TableId<>("answers", 20, FeatureLevel.ACCESS, 15_000_000);
 
   /**
-   * One of the answers.
+   * The result of one request.
    *
-   * @param key whose request it was, and the hash of its name
-   * @param asked the hash of what was asked for
-   * @param outcome of the command
+   * @param key the tenant and the hash of the idempotency key
+   * @param asked the hash of the request's parameters
+   * @param outcome the outcome of the command
    */
   public record Item(AnswerKey key, RequestHash asked, Outcome outcome) {}
 
@@ -36,7 +36,7 @@ public record AnswerBatch(long epoch, List<Item> items) {
   }
 
   /**
-   * What became of a request; null if it is not of this batch.
+   * Returns the record of a request, or null if it is not in this batch.
    *
    * @param endMillis the key of the batch
    */

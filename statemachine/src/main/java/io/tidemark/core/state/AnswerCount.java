@@ -2,14 +2,14 @@ package io.tidemark.core.state;
 
 import io.tidemark.core.value.FeatureLevel;
 
-/** How many requests are remembered, in all batches. */
+/** The total number of idempotency records in all batches. */
 public record AnswerCount(long requests) {
 
   /** Where this record is stored. */
   public static final TableId<OneRow, AnswerCount> TABLE =
       new TableId<>("answer_count", 21, FeatureLevel.ACCESS, 1);
 
-  /** The number that the view knows. */
+  /** Returns the stored count. */
   public static long of(View view) {
     AnswerCount stored = view.table(TABLE).get(OneRow.KEY);
     return stored == null ? 0 : stored.requests();

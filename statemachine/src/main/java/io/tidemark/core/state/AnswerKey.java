@@ -4,7 +4,7 @@ import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
 import java.util.Comparator;
 
-/** Key of what became of a request: tenant, then the hash of the request's name. */
+/** Key of an idempotency record: the tenant, then the hash of the idempotency key. */
 public record AnswerKey(TenantId tenant, RequestHash request) implements Comparable<AnswerKey> {
 
   private static final Comparator<AnswerKey> ORDER =

@@ -4,15 +4,15 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.value.RequestHash;
 
 /**
- * What became of a request that may be made again. Stored in an {@link AnswerBatch}.
+ * An idempotency record: the result of a request, kept for retries in an {@link AnswerBatch}.
  *
- * @param asked the hash of what was asked for
- * @param endMillis until when it is remembered, by {@linkplain Transition#servedMillis served time}
- * @param epoch of the cluster when it was done; printed by some templates
- * @param outcome of the command; never a refusal
+ * @param asked the hash of the request's parameters
+ * @param endMillis when the record expires, in {@linkplain Transition#servedMillis served time}
+ * @param epoch the cluster's epoch when the request was executed; some templates print it
+ * @param outcome the outcome of the command; never a rejection
  */
 public record AnswerRecord(RequestHash asked, long endMillis, long epoch, Outcome outcome) {
 
-  /** How long a request may be made again, at least. */
+  /** The minimum time for which a request can be retried. */
   public static final long KEPT_MILLIS = 24 * 3_600_000L;
 }

@@ -13,26 +13,25 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is stored once for the whole cluster.
+ * The cluster-wide part of the replicated state.
  *
- * @param clusterId random, chosen at formation, in canonical UUID text
- * @param epoch the cluster's life number, starting at 1; a restore raises it
- * @param featureLevel which commands are understood by every member
- * @param applied the last applied place in the log
- * @param replicatedTimeMillis never goes back; 0 while no majority has reported
- * @param nextIncarnation never reused
- * @param nextNamespaceNumber never reused
- * @param rows how many rows the other tables hold
- * @param rowsMax from 80 % of it on, commands that add rows for people are refused
- * @param members who belongs to the cluster
- * @param clockMillis last reported clock of each voter
+ * @param clusterId a random UUID in canonical form, chosen when the cluster is formed
+ * @param epoch starts at 1 and increases with each restore
+ * @param featureLevel determines which commands and rules are enabled
+ * @param applied the position of the last applied log entry
+ * @param replicatedTimeMillis never decreases; 0 until a majority has reported its clocks
+ * @param nextIncarnation the next incarnation number; numbers are never reused
+ * @param nextNamespaceNumber the next namespace number; numbers are never reused
+ * @param rows the number of rows in the tables that share the row limit
+ * @param rowsMax the shared row limit; from 80 % of it on, user commands that add rows are rejected
+ * @param members the voters and listeners
+ * @param clockMillis the last reported clock of each voter
  * @param current the current incarnation of each member
- * @param secret drawn with the first registration; null before, and in a cluster that an older
- *     version formed, until a process registers at feature level 2
- * @param lineage the id of the cluster that incarnation numbers are counted since; a restore makes
- *     a new cluster id, but goes on counting. Keys the permutation of incarnation numbers
- * @param floor below which another cluster may have issued; {@link EpochFloor#NONE} in a cluster
- *     that was formed
+ * @param secret set by the first registration at feature level 2 or higher; null until then
+ * @param lineage the id of the original cluster. A restore changes the cluster id but keeps the
+ *     lineage and continues its incarnation numbers. It keys the permutation of those numbers
+ * @param floor the bound below which an earlier cluster may have issued IDs; {@link
+ *     EpochFloor#NONE} unless the cluster was restored
  */
 public record ClusterRecord(
     String clusterId,
@@ -51,7 +50,7 @@ public record ClusterRecord(
     String lineage,
     EpochFloor floor) {
 
-  /** The most rows of a new cluster's state. */
+  /** The row limit of a new cluster. */
   public static final long ROWS_MAX_DEFAULT = 10_000_000;
 
   public ClusterRecord {
@@ -59,7 +58,7 @@ public record ClusterRecord(
     current = Collections.unmodifiableSortedMap(new TreeMap<>(current));
   }
 
-  /** The record of a cluster that was formed. */
+  /** Creates the record of a cluster that was never restored. */
   public ClusterRecord(
       String clusterId,
       long epoch,
@@ -93,7 +92,7 @@ public record ClusterRecord(
         EpochFloor.NONE);
   }
 
-  /** A cluster in which nothing has happened. */
+  /** Returns the initial record of a new cluster. */
   public static ClusterRecord genesis(String clusterId) {
     return new ClusterRecord(
         clusterId,
@@ -112,12 +111,12 @@ public record ClusterRecord(
         clusterId);
   }
 
-  /** The members whose clocks make replicated time. */
+  /** Returns the voters, whose clocks determine replicated time. */
   public SortedSet<NodeName> voters() {
     return members.voters();
   }
 
-  /** Whether rows for people may no longer be added: 80 % of the limit. */
+  /** Returns whether 80 % of the row limit is used, so that users can't add rows. */
   public boolean isNearlyFull() {
     return rows >= rowsMax / 5 * 4;
   }

@@ -9,12 +9,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests that are remembered, as one entry of the log sees and changes them. Used by one
- * thread, for one entry.
+ * The idempotency records as one log entry reads and changes them. Used by one thread, for one
+ * entry.
  */
 public final class EntryAnswers {
 
-  /** By how much time may go on within an entry that makes one batch. */
+  /** How far time may advance within an entry before it needs a second batch. */
   private static final long SLACK_MILLIS = 1_000;
 
   private final EntryTables tables;
@@ -22,11 +22,11 @@ public final class EntryAnswers {
   private final RequestIndex index;
   private final long sizeBefore;
 
-  /** Of this entry, in order. */
+  /** The records that this entry added, in order. */
   private final Map<AnswerKey, AnswerRecord> added = new LinkedHashMap<>();
 
   private long endMillis;
-  private long forgettingMin;
+  private long deletionsMin;
 
   EntryAnswers(EntryTables tables, RequestIndex index) {
     this.tables = tables;
@@ -35,27 +35,27 @@ public final class EntryAnswers {
     this.sizeBefore = AnswerCount.of(tables);
   }
 
-  /** How many requests are remembered. */
+  /** Returns the number of records. */
   public long size() {
     return sizeBefore + added.size();
   }
 
-  /** How many of a tenant were remembered before the entry. */
+  /** Returns the number of records that a tenant had before this entry. */
   public long sizeOf(TenantId tenant) {
     return index.sizeOf(tenant);
   }
 
   /**
-   * Has requests forgotten that have had their time, when the entry ends. That depends on nothing
-   * but the time, so it is right whatever becomes of the command.
+   * Schedules the deletion of expired records for the end of the entry. Expiry depends only on
+   * time, so it need not be rolled back if the command is rejected.
    *
-   * @param countMin how many at least, if there are so many
+   * @param countMin the minimum number to delete, if that many have expired
    */
   public void forget(int countMin) {
-    forgettingMin += countMin;
+    deletionsMin += countMin;
   }
 
-  /** What became of a request the last time; null if nobody knows. */
+  /** Returns the latest record of a request, or null. */
   public @Nullable AnswerRecord get(AnswerKey key) {
     AnswerRecord now = added.get(key);
     if (now != null) {
@@ -74,7 +74,7 @@ public final class EntryAnswers {
     return found.isEmpty() ? null : found.getFirst();
   }
 
-  /** Until when a request is remembered that is answered now: a day, and up to a second more. */
+  /** Returns the expiry time of a record created now: a day from now, plus up to a second. */
   long endMillis(long nowMillis) {
     long needed = nowMillis + AnswerRecord.KEPT_MILLIS;
     if (endMillis < needed) {
@@ -83,12 +83,12 @@ public final class EntryAnswers {
     return endMillis;
   }
 
-  /** Remembers a request; returns what was known of it since the entry began. */
+  /** Adds a record. Returns the one that this entry added earlier for the same key, or null. */
   @Nullable AnswerRecord put(AnswerKey key, AnswerRecord answer) {
     return added.put(key, answer);
   }
 
-  /** Takes {@link #put} back. */
+  /** Undoes {@link #put}. */
   void restore(AnswerKey key, @Nullable AnswerRecord last) {
     if (last == null) {
       added.remove(key);
@@ -97,7 +97,7 @@ public final class EntryAnswers {
     }
   }
 
-  /** Ends the entry: what it has added becomes rows, and what is over is forgotten. */
+  /** Finishes the entry: stores the added records and deletes expired ones. */
   void store(long epoch, long nowMillis) {
     Map<Long, List<AnswerBatch.Item>> batches = new TreeMap<>();
     added.forEach(
@@ -106,24 +106,24 @@ public final class EntryAnswers {
                 .computeIfAbsent(answer.endMillis(), end -> new ArrayList<>())
                 .add(new AnswerBatch.Item(key, answer.asked(), answer.outcome())));
     batches.forEach((end, items) -> stored.put(end, new AnswerBatch(epoch, items)));
-    long size = size() - forgetOver(nowMillis);
+    long size = size() - deleteExpired(nowMillis);
     if (size != sizeBefore) {
       tables.table(AnswerCount.TABLE).put(OneRow.KEY, new AnswerCount(size));
     }
   }
 
-  private long forgetOver(long nowMillis) {
-    long forgotten = 0;
-    while (forgotten < forgettingMin && index.lowest() <= nowMillis) {
+  private long deleteExpired(long nowMillis) {
+    long deleted = 0;
+    while (deleted < deletionsMin && index.lowest() <= nowMillis) {
       List<Map.Entry<Long, AnswerBatch>> first = new ArrayList<>(1);
       stored.scanAll((end, batch) -> !first.add(Map.entry(end, batch)));
       long lowest = first.isEmpty() ? Long.MAX_VALUE : first.getFirst().getKey();
       index.beginsAt(lowest);
       if (lowest <= nowMillis) {
         stored.delete(lowest);
-        forgotten += first.getFirst().getValue().items().size();
+        deleted += first.getFirst().getValue().items().size();
       }
     }
-    return forgotten;
+    return deleted;
   }
 }

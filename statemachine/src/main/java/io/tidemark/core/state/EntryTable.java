@@ -9,18 +9,18 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One table of {@link EntryTables}.
+ * A write-back cache of one table, part of {@link EntryTables}.
  *
  * <ol>
- *   <li>A row that was read or written is known from then on, and so is that there is none.
- *   <li>Changes are stored at the end, or before a scan that reads more than one row.
- *   <li>Where a scan found its first row, others that begin between find it, too: most only look
- *       whether the earliest of something is due.
+ *   <li>Every row that is read or written is cached, including the absence of a row.
+ *   <li>Changes are flushed when the entry ends, or before a scan that reads the underlying table.
+ *   <li>The first row of a scan is cached for all scans that start in the empty key range before
+ *       it. Most scans only check whether the earliest item is due.
  * </ol>
  */
 final class EntryTable<K extends Comparable<? super K>, V> implements Table<K, V> {
 
-  /** How many places are known that have no rows. */
+  /** How many empty key ranges are cached. */
   private static final int GAPS_MAX = 8;
 
   private final Table<K, V> stored;
@@ -30,10 +30,10 @@ final class EntryTable<K extends Comparable<? super K>, V> implements Table<K, V
   private long rows = -1;
 
   /**
-   * Keys without rows.
+   * A key range without rows.
    *
-   * @param from the lowest of them; null for the lowest of all
-   * @param next the row behind them; null if there is none
+   * @param from the lowest key; null for the start of the table
+   * @param next the key of the first row after the range; null if there is none
    */
   private record Gap<K extends Comparable<? super K>>(@Nullable K from, @Nullable K next) {
 
@@ -45,7 +45,7 @@ final class EntryTable<K extends Comparable<? super K>, V> implements Table<K, V
     }
   }
 
-  /** What a key has; null if it has no row. */
+  /** A cached row. Its value is null if the row does not exist. */
   private final class Row {
     final K key;
     @Nullable V value;
@@ -88,7 +88,7 @@ final class EntryTable<K extends Comparable<? super K>, V> implements Table<K, V
     exchange(key, value);
   }
 
-  /** Puts the value, and returns the one before; null if there was none. */
+  /** Stores the value and returns the previous one, or null. */
   @Nullable V exchange(K key, V value) {
     Row row = row(key);
     V last = row.value;
@@ -137,7 +137,7 @@ final class EntryTable<K extends Comparable<? super K>, V> implements Table<K, V
     stored.scan(first, (key, value) -> key.equals(first) || visitor.test(key, value));
   }
 
-  /** The first key from a place on that has a row; null if there is none. */
+  /** Returns the first key at or after {@code from} that has a row, or null. */
   private @Nullable K first(@Nullable K from) {
     for (Gap<K> gap : gaps) {
       if (gap.has(from)) {
@@ -173,7 +173,7 @@ final class EntryTable<K extends Comparable<? super K>, V> implements Table<K, V
     return value;
   }
 
-  /** Stores what has changed. */
+  /** Flushes the changes. */
   void store() {
     for (Row row : changed) {
       if (row.value == null) {

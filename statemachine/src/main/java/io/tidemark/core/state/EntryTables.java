@@ -3,29 +3,29 @@ package io.tidemark.core.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tables as one entry of the log sees and changes them. Its commands mostly read and write the
- * same few rows, so each is read once and written once. Used by one thread, for one entry.
+ * The tables as one log entry reads and changes them. The commands of an entry mostly touch the
+ * same few rows, so each row is read once and written once. Used by one thread, for one entry.
  */
 final class EntryTables implements View {
 
   private final Tables stored;
   private @Nullable EntryAnswers answers;
 
-  /** By their tags; null until one is asked for. */
+  /** Indexed by tag, and created on first use. */
   private final @Nullable EntryTable<?, ?>[] tables = new EntryTable<?, ?>[TableId.TAG_MAX + 1];
 
   EntryTables(Tables stored) {
     this.stored = stored;
   }
 
-  /** The cluster's record as it was before the entry. */
+  /** Returns the cluster record as it was before the entry. */
   @Override
   public ClusterRecord cluster() {
     return stored.cluster();
   }
 
   @Override
-  @SuppressWarnings("unchecked") // It was made for this very id.
+  @SuppressWarnings("unchecked") // The table was created for this id.
   public <K extends Comparable<? super K>, V> EntryTable<K, V> table(TableId<K, V> id) {
     EntryTable<?, ?> known = tables[id.tag()];
     if (known == null) {
@@ -35,7 +35,7 @@ final class EntryTables implements View {
     return (EntryTable<K, V>) known;
   }
 
-  /** What requests were answered. */
+  /** Returns the idempotency records. */
   EntryAnswers answers() {
     EntryAnswers known = answers;
     if (known == null) {
@@ -46,9 +46,9 @@ final class EntryTables implements View {
   }
 
   /**
-   * Ends the entry: what it has changed is stored.
+   * Finishes the entry and stores its changes.
    *
-   * @param servedMillis the time by which things are forgotten
+   * @param servedMillis the time against which expiry is checked
    */
   void store(ClusterRecord cluster, long servedMillis) {
     if (answers != null) {

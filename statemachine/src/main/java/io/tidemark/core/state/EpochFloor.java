@@ -1,20 +1,20 @@
 package io.tidemark.core.state;
 
 /**
- * What a restored cluster keeps clear of, because the cluster that it was restored from may have
- * given it away after the backup: the beginnings of lines that the backup never saw, and the past
- * of snowflake worker numbers.
+ * The bounds that a restored cluster stays above, because the original cluster may have issued IDs
+ * below them after the backup. They cover the first values of lines that are missing from the
+ * backup, and the past timestamps of snowflake worker numbers.
  *
- * @param values how many values such a line passes over before its first
- * @param timeMillis Unix time: before it any worker number may have been used, and any period begun
- *     that begins until then
- * @param exact whether a period is judged by where it lies in its own zone, and an operator's word
- *     counts that a name is new. Not so in a cluster that a version restored which knew neither:
- *     its replicas go on deciding as they did
+ * @param values how many values such a line skips
+ * @param timeMillis the Unix time before which any worker number may have been used, and up to
+ *     which any period may have started
+ * @param exact whether periods are compared in their own time zone, and an operator may assert that
+ *     a name is new. False if the cluster was restored by a version without these features, so that
+ *     its replicas keep deciding as before
  */
 public record EpochFloor(long values, long timeMillis, boolean exact) {
 
-  /** Of a cluster that was formed: nothing was issued before it. */
+  /** The floor of a cluster that was never restored. */
   public static final EpochFloor NONE = new EpochFloor(0, 0, false);
 
   public EpochFloor {
@@ -24,7 +24,7 @@ public record EpochFloor(long values, long timeMillis, boolean exact) {
     }
   }
 
-  /** The floor of a cluster that is restored from a backup of a cluster with this one. */
+  /** Returns the floor of a cluster restored from a backup that has this floor. */
   public EpochFloor raised(long moreValues, long laterMillis) {
     long sum = values + moreValues;
     return new EpochFloor(sum < 0 ? Long.MAX_VALUE : sum, Math.max(timeMillis, laterMillis), true);

@@ -5,30 +5,30 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ordered table as seen by one transaction. Order is the key's natural order, in every adapter.
+ * An ordered table as one transaction sees it. All stores use the key's natural order.
  *
  * @param <K> key
  * @param <V> immutable value
  */
 public interface ReadableTable<K extends Comparable<? super K>, V> {
 
-  /** The value of the key, or null. */
+  /** Returns the key's value, or null. */
   @Nullable V get(K key);
 
   /**
-   * Visits rows in key order, from the first key that is not below {@code from}, until the visitor
-   * answers false or the table ends. The visitor must not write to the table.
+   * Visits rows in key order, starting at or after {@code from}, until the visitor returns false or
+   * the table ends. The visitor must not write to the table.
    */
   void scan(K from, BiPredicate<? super K, ? super V> visitor);
 
-  /** Visits rows as {@link #scan} does, from the table's first one on. */
+  /** Visits rows like {@link #scan}, from the start of the table. */
   void scanAll(BiPredicate<? super K, ? super V> visitor);
 
   /**
-   * Visits rows as {@link #scan} does, but none behind a group of neighbours, such as the keys that
-   * begin with the same tenant.
+   * Visits rows like {@link #scan}, but only within a contiguous group of keys, such as one
+   * tenant's.
    *
-   * @param first not above any key of the group
+   * @param first a lower bound for the group's keys
    * @param group true for the keys of the group
    */
   default void scanGroup(
@@ -36,6 +36,6 @@ public interface ReadableTable<K extends Comparable<? super K>, V> {
     scan(first, (key, value) -> group.test(key) && visitor.test(key, value));
   }
 
-  /** How many rows the table has. Costs the same, however many there are. */
+  /** Returns the number of rows, in constant time. */
   long rows();
 }

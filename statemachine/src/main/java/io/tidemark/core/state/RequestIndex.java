@@ -10,17 +10,15 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the {@link AnswerBatch} of a request among millions, in memory: it takes about 12 bytes for
- * a request. Nothing is stored of it; it follows from the rows of the table. Used by one thread at
- * a time.
+ * An in-memory index from a request to its {@link AnswerBatch}, at about 12 bytes per request. It
+ * is never stored, but rebuilt from the table. Used by one thread at a time.
  *
- * <p>A slot holds 31 bits of the request's hash, by which it is found and mostly told from others,
- * and the lower half of the batch's key. So what is found has to be looked at: now and then it is
- * another request, or a batch that is no more.
+ * <p>A slot holds 31 bits of the request's hash and the lower half of the batch's key. So the
+ * caller must verify each hit: it may belong to another request, or to a deleted batch.
  */
 public final class RequestIndex {
 
-  /** Each grows by itself, so that nobody waits until millions are moved. */
+  /** Each partition grows separately, so that no resize moves millions of slots at once. */
   private static final int PARTS = 1 << 12;
 
   private static final int PART_BITS = 12;
@@ -36,7 +34,7 @@ public final class RequestIndex {
   private long last;
   private long lowest;
 
-  /** The index of all rows that the view has. */
+  /** Builds the index of all rows in the view. */
   public static RequestIndex of(View view) {
     RequestIndex index = new RequestIndex();
     view.table(AnswerBatch.TABLE)
@@ -48,7 +46,7 @@ public final class RequestIndex {
     return index;
   }
 
-  /** Takes note of a row that was stored or removed. */
+  /** Updates the index for a row that was stored or deleted. */
   public void changed(Long batch, @Nullable AnswerBatch before, @Nullable AnswerBatch after) {
     if (before != null) {
       before.items().forEach(item -> remove(item.key(), batch));
@@ -60,32 +58,32 @@ public final class RequestIndex {
     }
   }
 
-  /** How many requests are remembered. */
+  /** Returns the number of indexed requests. */
   public long size() {
     return size;
   }
 
-  /** How many requests of the tenant are remembered. */
+  /** Returns the number of indexed requests of a tenant. */
   long sizeOf(TenantId tenant) {
     return sizes.getOrDefault(tenant, 0L);
   }
 
-  /** The highest batch that ever was; 0 if there was none. */
+  /** Returns the highest batch key ever indexed, or 0. */
   long last() {
     return last;
   }
 
-  /** Not above any batch. */
+  /** Returns a lower bound for the batch keys. */
   long lowest() {
     return lowest;
   }
 
-  /** Takes note of where the table begins. */
+  /** Records the lowest key in the table. */
   void beginsAt(long batch) {
     lowest = batch;
   }
 
-  /** Visits the batches that may know of the request, in any order. */
+  /** Visits the batches that may contain the request, in any order. */
   public void find(AnswerKey key, LongConsumer batches) {
     long hash = hash(key);
     RequestSlots part = parts[part(hash)];
@@ -94,7 +92,7 @@ public final class RequestIndex {
     }
   }
 
-  /** The slots are filled in a loop of their own, so that the waits for their memory overlap. */
+  /** Fills the slots in a separate loop, so that their cache misses overlap. */
   private void add(List<AnswerBatch.Item> items, long batch) {
     long[] hashes = new long[items.size()];
     for (int i = 0; i < hashes.length; i++) {
@@ -127,7 +125,7 @@ public final class RequestIndex {
     sizes.merge(key.tenant(), -1L, Long::sum);
   }
 
-  /** The hash of the request is random already. */
+  /** Takes bits of the request hash, which is already uniformly distributed. */
   private static long hash(AnswerKey key) {
     return HexFormat.fromHexDigitsToLong(key.request().hex(), 0, 16) ^ key.tenant().hashCode();
   }

@@ -6,9 +6,9 @@ import java.lang.foreign.ValueLayout;
 import java.util.function.LongConsumer;
 
 /**
- * A part of the {@link RequestIndex}: a hash table of numbers in memory outside of the heap, whose
- * size an operator chooses for other things. Each number stands at its home, which its upper half
- * decides, or behind it, with no free slot between.
+ * One partition of the {@link RequestIndex}: a hash table of longs with linear probing. The upper
+ * half of a value determines its home slot. The table is off-heap, so that operators need not size
+ * the heap for it.
  */
 final class RequestSlots {
 
@@ -20,7 +20,7 @@ final class RequestSlots {
   private int length = LENGTH_MIN;
   private int used;
 
-  /** Adds a number, also one that is there already. It is not 0. */
+  /** Adds a nonzero value. Duplicates are allowed. */
   void add(long slot) {
     if (used >= length - length / 4) {
       grow();
@@ -29,7 +29,7 @@ final class RequestSlots {
     used++;
   }
 
-  /** Removes a number once; tells whether it was there. */
+  /** Removes one occurrence of a value. Returns whether there was one. */
   boolean remove(long slot) {
     int at = home(slot);
     while (get(at) != slot) {
@@ -43,7 +43,7 @@ final class RequestSlots {
     return true;
   }
 
-  /** Visits the numbers with the same upper half. */
+  /** Visits the values that have the same upper half. */
   void find(long slot, LongConsumer found) {
     int at = home(slot);
     for (long other = get(at); other != EMPTY; other = get(at)) {
@@ -54,7 +54,7 @@ final class RequestSlots {
     }
   }
 
-  /** Moves others up, so that no search ends before it has found them. */
+  /** Empties a slot and shifts later values back, so that probing still reaches them. */
   private void free(int place) {
     int hole = place;
     int at = next(place);
@@ -89,7 +89,7 @@ final class RequestSlots {
     set(at, slot);
   }
 
-  /** Freed with the last reference to it. */
+  /** Allocates memory that is freed when it becomes unreachable. */
   private static MemorySegment allocated(int length) {
     return Arena.ofAuto().allocate(ValueLayout.JAVA_LONG, length);
   }

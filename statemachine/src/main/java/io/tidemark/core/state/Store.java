@@ -4,25 +4,22 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Port: where the replicated state lives.
+ * The storage of the replicated state.
  *
  * <ol>
- *   <li>Atomic: a write transaction takes effect whole or, if its function throws, not at all.
- *   <li>Isolated: a view sees one committed moment, whatever is written meanwhile; writers run one
- *       at a time.
- *   <li>Not durable: the store is a cache of snapshot and log, and is rebuilt from them at every
- *       start.
+ *   <li>Atomic: a write transaction takes effect completely or, if its function throws, not at all.
+ *   <li>Isolated: a view is a snapshot of one commit, and writers run one at a time.
+ *   <li>Not durable: the store is a cache, rebuilt from the snapshot and the log at every start.
  * </ol>
  *
- * <p>Safe for use by many threads. A view, its tables and a write transaction must not leave the
- * function they were given to.
+ * <p>Thread-safe. Views and tables must not escape the function that receives them.
  */
 public interface Store extends AutoCloseable {
 
-  /** Runs a query on the last committed moment. Never blocks behind a writer. */
+  /** Runs a query on the last committed state. Never waits for a writer. */
   <R> R read(Function<? super View, R> query);
 
-  /** Runs a change as one transaction. An exception of the function aborts it and is passed on. */
+  /** Runs a change as one transaction. An exception aborts the transaction and propagates. */
   <R> R write(Function<? super Tables, R> change);
 
   /** Runs a change as one transaction. */

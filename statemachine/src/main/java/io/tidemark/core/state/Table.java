@@ -8,7 +8,7 @@ package io.tidemark.core.state;
  */
 public interface Table<K extends Comparable<? super K>, V> extends ReadableTable<K, V> {
 
-  /** Stores the value, in place of an older one. */
+  /** Stores the value, replacing any previous one. */
   void put(K key, V value);
 
   /** Removes the key; does nothing if it is absent. */

@@ -1,30 +1,30 @@
 package io.tidemark.core.state;
 
 /**
- * Names one table of the replicated state and types its rows. Every replica decides by it, so that
- * of a released table nothing may change.
+ * Identifies a table of the replicated state and the types of its rows. Replicas base decisions on
+ * these fields, so they must never change after a release.
  *
- * @param name in the live store and in messages
- * @param tag stands before each of the table's rows in a snapshot; never used again
- * @param featureLevel from which on the table may have rows. Below it an older version may have to
- *     read the state, and would refuse a table that it doesn't know
- * @param rowsMax the budget of rows that is the table's own; {@link #SHARED} if its rows count
- *     towards {@link ClusterRecord#rowsMax}
+ * @param name used in the live store and in messages
+ * @param tag precedes each of the table's rows in a snapshot; never reused
+ * @param featureLevel the lowest level at which the table may have rows. Below it, an older version
+ *     may have to read the state, and would reject an unknown table
+ * @param rowsMax the table's own row limit; {@link #SHARED} if its rows count toward {@link
+ *     ClusterRecord#rowsMax}
  * @param <K> key
  * @param <V> immutable record
  */
-@SuppressWarnings("UnusedTypeParameter") // They type what is read and written through the id.
+@SuppressWarnings("UnusedTypeParameter") // They type the reads and writes that use this id.
 public record TableId<K extends Comparable<? super K>, V>(
     String name, int tag, int featureLevel, long rowsMax) {
 
-  /** No budget of its own. */
+  /** The table shares the cluster's row limit. */
   public static final long SHARED = 0;
 
   /** Tags are single bytes, and 0 ends a snapshot. */
   public static final int TAG_MAX = Byte.MAX_VALUE;
 
   /**
-   * @throws IllegalArgumentException if no snapshot can hold the tag, or the budget is negative
+   * @throws IllegalArgumentException if the tag is out of range or the row limit is negative
    */
   public TableId {
     if (tag < 1 || tag > TAG_MAX || rowsMax < 0) {
@@ -38,12 +38,12 @@ public record TableId<K extends Comparable<? super K>, V>(
     this(name, tag, 1, SHARED);
   }
 
-  /** Whether the table's rows count towards a budget of its own. */
+  /** Returns whether the table has its own row limit. */
   public boolean hasBudget() {
     return rowsMax != SHARED;
   }
 
-  /** From how many rows on none are added for people any more, if the budget is its own. */
+  /** Returns the size at which users can no longer add rows: 80 % of the table's own limit. */
   public long rowsForPeopleMax() {
     return rowsMax / 5 * 4;
   }

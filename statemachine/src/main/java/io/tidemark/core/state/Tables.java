@@ -3,12 +3,12 @@ package io.tidemark.core.state;
 /** The replicated state inside one write transaction; reads see the transaction's own writes. */
 public interface Tables extends View {
 
-  /** Finds what became of requests. Up to date when an entry begins to be applied. */
+  /** Returns the index of idempotency records. It is up to date at the start of each entry. */
   default RequestIndex requests() {
     return RequestIndex.of(this);
   }
 
-  /** Replaces the one record of the cluster. */
+  /** Replaces the cluster record. */
   void putCluster(ClusterRecord cluster);
 
   @Override

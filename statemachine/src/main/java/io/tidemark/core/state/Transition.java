@@ -22,27 +22,28 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one entry of the log changes: the working copy of the cluster's record, and the one way to
- * write rows. Used by one thread, for one entry.
+ * The changes of one log entry: a working copy of the cluster record, and the only way for rules to
+ * write rows. Used by one thread, for one entry, and only within the core.
  *
  * <ol>
- *   <li>A command does all of it or nothing: {@link #takeBack} undoes whatever was written since
- *       {@link #keep}, rows, counters and current incarnations alike. So one command can be made of
- *       several rules, each of which may refuse.
- *   <li>Clocks that were reported stay: they are true whatever became of the command.
+ *   <li>A command is atomic. {@link #takeBack} rolls back all rows, counters and current
+ *       incarnations written since {@link #keep}. So a command can combine several rules, each of
+ *       which may reject it.
+ *   <li>Reported clocks are never rolled back, because they are valid even if the command is
+ *       rejected.
  * </ol>
  */
 public final class Transition {
 
   private static final long SOON_MILLIS_MAX = 60_000;
 
-  /** Members report their clocks four times as often. */
+  /** The largest step of served time. Members report their clocks four times in this interval. */
   private static final long SERVED_STEP_MILLIS_MAX = 60_000;
 
   private final EntryTables tables;
   private final ClusterRecord before;
 
-  /** How to take back what the command at hand has written, the latest first. */
+  /** The undo log of the current command, latest first. */
   private final Deque<Runnable> undo = new ArrayDeque<>();
 
   private Membership members;
@@ -55,9 +56,9 @@ public final class Transition {
   private @Nullable ClusterSecret secret;
   private int featureLevel;
   private @Nullable EventHead events;
-  private boolean told;
+  private boolean eventsChanged;
 
-  /** Whether replicated time has followed the clocks in this entry. */
+  /** Whether replicated time was already computed from the stored clocks in this entry. */
   private boolean timed;
 
   /** The clocks of other voters that the entry carries, until they have been used. */
@@ -80,17 +81,20 @@ public final class Transition {
     this.featureLevel = before.featureLevel();
   }
 
-  /** The state as the entry has changed it so far. Its cluster's record is the one from before. */
+  /**
+   * Returns the state with the entry's changes so far, except that its cluster record is the old
+   * one.
+   */
   public View view() {
     return tables;
   }
 
-  /** How many changes the command at hand has made so far. */
+  /** Returns how many changes the current command has made. */
   public int written() {
     return undo.size();
   }
 
-  /** Where the chain of events ends, this entry's included. */
+  /** Returns the head of the event chain, including this entry's events. */
   public EventHead events() {
     EventHead known = events;
     if (known == null) {
@@ -100,32 +104,34 @@ public final class Transition {
     return known;
   }
 
-  /** Stored once, with the entry: each of its commands may make an event. */
+  /** Updates the head. It is stored once per entry, although each command may add events. */
   public void putEvents(EventHead next) {
     EventHead last = events();
-    boolean toldBefore = told;
+    boolean changedBefore = eventsChanged;
     events = next;
-    told = true;
+    eventsChanged = true;
     undo.push(
         () -> {
           events = last;
-          told = toldBefore;
+          eventsChanged = changedBefore;
         });
   }
 
-  /** Ends a command that was carried out: nothing of it can be taken back any more. */
+  /** Commits the current command's changes. */
   public void keep() {
     undo.clear();
   }
 
-  /** Ends a command that was refused: it has written nothing. */
+  /** Rolls back the current command's changes. */
   public void takeBack() {
     while (!undo.isEmpty()) {
       undo.pop().run();
     }
   }
 
-  /** The cluster's record as it was before the entry; for what an entry never changes. */
+  /**
+   * Returns the cluster record from before the entry. Use it for fields that entries never change.
+   */
   public ClusterRecord cluster() {
     return before;
   }
@@ -135,10 +141,10 @@ public final class Transition {
   }
 
   /**
-   * From when on something counts that lasts for a while: the later of replicated time and the
-   * proposer's clock, which may be ahead of it by {@link #SOON_MILLIS_MAX}. So it never ends early
-   * because replicated time was behind. If the entry's clocks confirm replicated time, the
-   * proposer's clock adds a second at most.
+   * Returns the time from which a lifetime is counted: the later of replicated time and the
+   * proposer's clock, so that nothing expires early because replicated time was behind. The
+   * proposer's clock adds at most {@link #SOON_MILLIS_MAX}, or at most a second if the entry's
+   * clocks confirm replicated time.
    */
   public long soonMillis(Envelope envelope) {
     long ahead = timeConfirmed ? ClockReadings.TOLERANCE_MILLIS : SOON_MILLIS_MAX;
@@ -146,7 +152,7 @@ public final class Transition {
   }
 
   /**
-   * The time to record for a command in events and compensations. From {@link
+   * Returns the timestamp for a command's events and compensations. From {@link
    * FeatureLevel#REGISTRY} on it is replicated time, as in all other records.
    */
   public long recordedMillis(Envelope envelope) {
@@ -174,7 +180,7 @@ public final class Transition {
         });
   }
 
-  /** Takes the first secret that is offered, for ever. */
+  /** Stores the secret if the cluster has none yet. */
   public void offerSecret(@Nullable ClusterSecret offered) {
     if (secret == null && featureLevel >= 2) {
       secret = offered;
@@ -182,7 +188,6 @@ public final class Transition {
     }
   }
 
-  /** Which commands every member understands. */
   public int featureLevel() {
     return featureLevel;
   }
@@ -215,12 +220,12 @@ public final class Transition {
     return nextNamespaceNumber++;
   }
 
-  /** Whether a node may propose: before the first configuration any may. */
+  /** Returns whether a node may propose. Before the first configuration, any node may. */
   public boolean admits(NodeName node) {
     return members.voters().isEmpty() || members.contains(node);
   }
 
-  /** Takes note of a configuration; tells whether it is another one. */
+  /** Applies a configuration. Returns whether the voters or listeners changed. */
   public boolean changeMembers(Membership next, long index) {
     boolean changed =
         !members.voters().equals(next.voters()) || !members.listeners().equals(next.listeners());
@@ -230,14 +235,14 @@ public final class Transition {
     return changed;
   }
 
-  /** Takes the clocks of other voters that the entry carries. */
+  /** Sets the clocks of other voters that the entry carries. */
   public void carryClocks(Map<NodeName, Long> clocks) {
     carriedClocks = clocks;
   }
 
   /**
-   * Keeps a voter's clock and moves replicated time up to what a majority has reached, by the
-   * stored clocks or by those of the entry.
+   * Records a voter's clock, and advances replicated time to what a majority has reached according
+   * to the stored clocks or those of the entry.
    */
   public void reportClock(NodeName node, long millis) {
     long reached = 0;
@@ -263,7 +268,7 @@ public final class Transition {
     replicatedTimeMillis = Math.max(last, reachedMillis);
     long lost = replicatedTimeMillis - last - SERVED_STEP_MILLIS_MAX;
     if (last > 0 && lost > 0 && featureLevel >= AgeRecord.TABLE.featureLevel()) {
-      // True whatever becomes of the command, so it is not to be taken back.
+      // Bypasses the undo log, because time has passed even if the command is rejected.
       tables
           .table(AgeRecord.TABLE)
           .put(OneRow.KEY, new AgeRecord(AgeRecord.lostMillis(tables) + lost));
@@ -271,25 +276,25 @@ public final class Transition {
   }
 
   /**
-   * The time by which things are forgotten: replicated time, but it advances by a minute at most
-   * between two reports. After a day without a majority everything would be over otherwise, just
-   * before the requests come that want to know of it.
+   * Returns served time, the clock for expiry. It follows replicated time, but advances by at most
+   * a minute between two reports. Otherwise, after a day without a quorum, all records would expire
+   * just before the retries that need them arrive.
    */
   public long servedMillis() {
     return replicatedTimeMillis - AgeRecord.lostMillis(tables);
   }
 
-  /** Whether rows for people may no longer be added to the tables that share a limit. */
+  /** Returns whether the tables that share a row limit are too full for users to add rows. */
   public boolean isNearlyFull() {
     return rows >= before.rowsMax() / 5 * 4;
   }
 
-  /** Whether rows for people may no longer be added to a table with a budget of its own. */
+  /** Returns whether a table with its own row limit is too full for users to add rows. */
   public boolean isNearlyFull(TableId<?, ?> id) {
     return tables.table(id).rows() >= id.rowsForPeopleMax();
   }
 
-  /** Stores the record, in place of an older one. */
+  /** Stores the record, replacing any previous one. */
   public <K extends Comparable<? super K>, V> void put(TableId<K, V> id, K key, V value) {
     if (id.featureLevel() > featureLevel) {
       throw new BrokenInvariantException(
@@ -322,7 +327,7 @@ public final class Transition {
   /**
    * Removes a row that was just read, without reading it again.
    *
-   * @param last what the row holds
+   * @param last the row's current value
    */
   public <K extends Comparable<? super K>, V> void delete(TableId<K, V> id, K key, V last) {
     Table<K, V> table = tables.table(id);
@@ -335,12 +340,12 @@ public final class Transition {
         });
   }
 
-  /** The requests that are remembered. */
+  /** Returns the idempotency records. */
   public EntryAnswers answers() {
     return tables.answers();
   }
 
-  /** Remembers what became of a request that was answered now. */
+  /** Stores the idempotency record of a request that was just executed. */
   public AnswerRecord remember(AnswerKey request, RequestHash asked, Outcome outcome) {
     EntryAnswers answers = tables.answers();
     AnswerRecord answer =
@@ -355,7 +360,7 @@ public final class Transition {
   }
 
   public void finish(LogPosition applied) {
-    if (told) {
+    if (eventsChanged) {
       tables.table(EventHead.TABLE).put(OneRow.KEY, events());
     }
     tables.store(
@@ -379,7 +384,7 @@ public final class Transition {
   }
 
   /**
-   * The latest time that a majority of the voters' reported clocks has reached.
+   * Returns the latest time that a majority of the voters' reported clocks has reached.
    *
    * @return Unix time in milliseconds; 0 if fewer than a majority have reported
    */

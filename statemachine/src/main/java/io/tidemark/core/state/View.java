@@ -1,13 +1,13 @@
 package io.tidemark.core.state;
 
-/** The replicated state as one consistent moment sees it. */
+/** A consistent, read-only view of the replicated state. */
 public interface View {
 
-  /** The one record of the cluster. */
+  /** Returns the cluster record. */
   ClusterRecord cluster();
 
   /**
-   * One of the tables.
+   * Returns a table.
    *
    * @throws IllegalArgumentException if the store has no such table
    */

@@ -10,15 +10,17 @@ import java.util.List;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** What a tenant that is deleted leaves of compensations: nothing to a later one of its name. */
+/**
+ * Cleans up the compensations of a deleted tenant, so that a new tenant of that name inherits none.
+ */
 final class CompensationsOfTenant {
 
-  /** How many one command removes. Others are forgotten with their transactions. */
+  /** The most that one command deletes. Any others are deleted with their transactions. */
   static final int REMOVED_MAX = 10_000;
 
   private CompensationsOfTenant() {}
 
-  /** One that may still be called; null if there is none. */
+  /** Returns a compensation that may still be called, or null. */
   static @Nullable CompensationKey unfinished(View view, TenantId tenant) {
     @Nullable CompensationKey[] found = new @Nullable CompensationKey[1];
     scan(
@@ -37,7 +39,7 @@ final class CompensationsOfTenant {
     return empty[0];
   }
 
-  /** Removes all, which have to be finished, unless they are too many for one command. */
+  /** Deletes all compensations, unless there are too many for one command. All must be finished. */
   static void remove(Transition transition, TenantId tenant) {
     List<CompensationKey> own = new ArrayList<>();
     scan(

@@ -18,7 +18,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which tenants there are, and what they may use. */
+/** Decides the creation, deletion, limits and daily quota of tenants. */
 public final class TenantRules {
 
   private static final long DAY_MILLIS = 86_400_000;
@@ -108,7 +108,7 @@ public final class TenantRules {
       return Rejected.of(RejectionReason.BAD_COMMAND, "a share has at least one ID");
     }
     long today = transition.replicatedTimeMillis() / DAY_MILLIS;
-    // Without a limit it is counted as well: there may be one again before the day ends.
+    // Usage is counted even without a limit, because one may be set later in the day.
     long most = tenant.limits().idsPerDay() == 0 ? Long.MAX_VALUE : tenant.limits().idsPerDay();
     long taken = tenant.day() == today ? tenant.taken() : 0;
     if (most - taken < command.countMin()) {
@@ -137,7 +137,7 @@ public final class TenantRules {
     return found[0];
   }
 
-  /** Whether a deleted tenant left numbers that the next of that name would be told as its own. */
+  /** Returns whether a deleted tenant left numbers that a new tenant of that name would inherit. */
   private static boolean hasPast(Transition transition, TenantId tenant) {
     boolean[] found = new boolean[1];
     transition

@@ -22,7 +22,10 @@ final class EarlyVoids {
 
   private EarlyVoids() {}
 
-  /** Whether the opener itself voided it, or a caller that may issue in all of its namespaces. */
+  /**
+   * Returns whether it was voided by the opener, or by a caller that may issue in all its
+   * namespaces.
+   */
   static boolean forbids(
       TransactionRecord voided, Envelope envelope, TransactionCommand.Reserve opening) {
     return voided.by().equals(envelope.principal())
@@ -47,7 +50,7 @@ final class EarlyVoids {
     TransactionRecord voided;
     if (known == null) {
       if (command.attempt() != TransactionAttempts.NONE) {
-        // That attempt was opened and its row deleted since; a later one is not the caller's.
+        // That attempt's row has been deleted, and a later attempt would not be the caller's.
         return TransactionRules.unknown(key);
       }
       TransactionEnds.endOver(transition, TransactionEnds.COUNT_MAX);

@@ -8,12 +8,12 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.NamespaceKey;
 
-/** Puts on record why values of a line belong to no document. */
+/** Maintains the gap records for the numbers of transactions. */
 final class GapRules {
 
   private GapRules() {}
 
-  /** Explains the numbers of a transaction, in place of what was said before. */
+  /** Records a gap for a transaction's numbers, replacing any earlier record. */
   static void explain(
       Transition transition,
       TransactionKey transaction,
@@ -33,12 +33,12 @@ final class GapRules {
             transaction.id()));
   }
 
-  /** The numbers of a transaction are those of documents. */
+  /** Deletes the gap, because the transaction's numbers now belong to documents. */
   static void close(Transition transition, TransactionKey transaction, TransactionItem item) {
     transition.delete(GapRecord.TABLE, first(transaction, item));
   }
 
-  /** Why the numbers are no document's is of interest for longer in mode {@code gapless} only. */
+  /** Deletes the gap along with its transaction, unless the sequence is {@code gapless}. */
   static void forget(Transition transition, TransactionKey transaction, TransactionItem item) {
     NamespaceRecord namespace =
         transition

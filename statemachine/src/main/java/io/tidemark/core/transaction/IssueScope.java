@@ -16,14 +16,14 @@ public record IssueScope(List<NamePattern> patterns) {
   /** Every namespace of the tenant. */
   public static final IssueScope ALL = new IssueScope(List.of(NamePattern.ANY));
 
-  /** The most patterns that a caller's grants can contain. */
+  /** The maximum number of patterns in a caller's grants. */
   public static final int PATTERNS_MAX = Grants.COUNT_MAX * Grant.NAMESPACES_MAX;
 
   public IssueScope {
     patterns = List.copyOf(patterns);
   }
 
-  /** Where these grants allow issuing. */
+  /** Returns the namespaces in which these grants allow issuing. */
   public static IssueScope of(Grants grants) {
     List<NamePattern> patterns =
         grants.list().stream()

@@ -20,12 +20,12 @@ public final class TransactionAttempts {
 
   private TransactionAttempts() {}
 
-  /** Why a command for this attempt must not act on the transaction; null if it may. */
+  /** Returns a rejection if the attempt is not the transaction's current one, or null. */
   public static @Nullable Rejected refusal(TransactionRecord current, long attempt) {
     return attempt == NONE || attempt == current.attempt() ? null : stale(current.id(), attempt);
   }
 
-  /** The refusal of an attempt that is not the current one. */
+  /** Returns the rejection for an attempt that is not the current one. */
   public static Rejected stale(String id, long attempt) {
     return Rejected.of(
         RejectionReason.TRANSACTION_ENDED,
@@ -33,7 +33,9 @@ public final class TransactionAttempts {
             .formatted(attempt, id));
   }
 
-  /** The opening time of a new attempt, which is always later than that of the previous one. */
+  /**
+   * Returns the opening time of a new attempt, which is always later than that of the previous one.
+   */
   static long openedMillis(Transition transition, @Nullable TransactionRecord former) {
     long now = transition.replicatedTimeMillis();
     // Below level 6 that follows from replicated time: the previous attempt had to expire first.
@@ -42,7 +44,7 @@ public final class TransactionAttempts {
         : Math.max(now, former.attempt() + 1);
   }
 
-  /** The feature level of a command that names this attempt. */
+  /** Returns the feature level of a command that names this attempt. */
   static int featureLevel(long attempt) {
     return attempt == NONE ? FeatureLevel.ACCESS : FeatureLevel.REGISTRY;
   }

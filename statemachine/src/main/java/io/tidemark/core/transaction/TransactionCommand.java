@@ -10,24 +10,24 @@ import io.tidemark.core.value.TimeWindow;
 import java.util.List;
 import java.util.Set;
 
-/** What becomes of numbers that belong together; decided by {@link TransactionRules}. */
+/** Commands on transactions, decided by {@link TransactionRules}. */
 public sealed interface TransactionCommand extends Command {
 
-  /** The most namespaces of one transaction. */
+  /** The maximum number of namespaces in a transaction. */
   int ITEMS_MAX = 16;
 
-  /** The most numbers of one namespace in a transaction. */
+  /** The maximum count of numbers per namespace in a transaction. */
   int COUNT_MAX = 1_000;
 
-  /** The transaction's id, which its callers choose. */
+  /** Returns the transaction's id, which the caller chooses. */
   String id();
 
-  /** Why it shall end so; may be empty. */
+  /** Returns the reason for voiding or cancelling; may be empty. */
   default String reason() {
     return "";
   }
 
-  /** The only attempt that the command may act on, or {@link TransactionAttempts#NONE}. */
+  /** Returns the only attempt that the command may act on, or {@link TransactionAttempts#NONE}. */
   default long attempt() {
     return TransactionAttempts.NONE;
   }
@@ -38,25 +38,25 @@ public sealed interface TransactionCommand extends Command {
   }
 
   /**
-   * A period, as the proposer's time zone tables have it.
+   * A period according to the proposer's time zone data.
    *
    * @param window {@link TimeWindow#EMPTY} without reset
    */
   record Place(PeriodLabel label, TimeWindow window) {}
 
   /**
-   * Numbers that are wanted.
+   * The numbers requested from one namespace.
    *
-   * @param early whether they are wanted at once, and not with the commit
-   * @param place the present period
+   * @param early whether they are assigned when the transaction opens, instead of at commit
+   * @param place the current period
    */
   record Wanted(NamespaceName namespace, int count, boolean early, Place place) {}
 
   /**
-   * Opens a transaction; the same again is the same.
+   * Opens a transaction. Idempotent.
    *
    * @param ttlMillis how long it may stay open
-   * @param compensations to be called if it is voided or expires, the last one first; no two alike
+   * @param compensations distinct calls, made in reverse order if it is voided or expires
    */
   record Reserve(
       String id, List<Wanted> wanted, String ref, long ttlMillis, List<Compensation> compensations)
@@ -82,7 +82,7 @@ public sealed interface TransactionCommand extends Command {
           && Set.copyOf(compensations).size() == compensations.size();
     }
 
-    /** Whether it would have opened the transaction; how long it may stay open doesn't count. */
+    /** Returns whether this command matches an existing transaction, ignoring the TTL. */
     boolean asksFor(TransactionRecord known) {
       boolean same = known.ref().equals(ref) && known.items().size() == wanted.size();
       for (int i = 0; same && i < wanted.size(); i++) {
@@ -97,9 +97,9 @@ public sealed interface TransactionCommand extends Command {
   }
 
   /**
-   * Makes the numbers those of documents, and gives those that were only promised.
+   * Commits a transaction, and assigns the numbers that were only promised so far.
    *
-   * @param places the present periods of the transaction's items, in their order
+   * @param places the current period of each of the transaction's items, in order
    */
   record Commit(String id, List<Place> places, long attempt) implements TransactionCommand {
 
@@ -107,14 +107,14 @@ public sealed interface TransactionCommand extends Command {
       places = List.copyOf(places);
     }
 
-    /** For whichever attempt is current. */
+    /** Applies to the current attempt. */
     public Commit(String id, List<Place> places) {
       this(id, places, TransactionAttempts.NONE);
     }
   }
 
   /**
-   * Ends a transaction that is open, or will never begin.
+   * Voids an open transaction, or prevents one from being opened.
    *
    * @param scope where the caller may issue. It can void only transactions within this scope, and
    *     that includes one that is opened later
@@ -122,7 +122,10 @@ public sealed interface TransactionCommand extends Command {
   record Annul(String id, String reason, long attempt, IssueScope scope)
       implements TransactionCommand {
 
-    /** For whichever attempt is current; if there is none yet, it binds only the caller. */
+    /**
+     * Applies to the current attempt. If there is none yet, it blocks only the same caller's
+     * opening.
+     */
     public Annul(String id, String reason) {
       this(id, reason, TransactionAttempts.NONE, IssueScope.UNSTATED);
     }
@@ -133,6 +136,6 @@ public sealed interface TransactionCommand extends Command {
     }
   }
 
-  /** Says that the documents of a committed transaction are void. */
+  /** Marks the documents of a committed transaction as void. */
   record Cancel(String id, String reason) implements TransactionCommand {}
 }

@@ -60,7 +60,7 @@ public final class TransactionCompensations {
         added, CompensationRules.stored(transition, added), again);
   }
 
-  /** Adds a call that was not refused. The transaction has to be stored by the caller. */
+  /** Adds a validated call. The caller must store the returned transaction. */
   static TransactionRecord add(
       Transition transition,
       TransactionKey key,
@@ -77,8 +77,8 @@ public final class TransactionCompensations {
   }
 
   /**
-   * Names the compensations of a transaction. A transaction that begins anew gets another name, and
-   * so does one of the same id in another cluster that was restored from the same backup.
+   * Derives the saga id of a transaction. A reopened transaction gets a different one, and so does
+   * the same transaction id in another cluster restored from the same backup.
    */
   private static String sagaOf(
       ClusterRecord cluster, TenantId tenant, TransactionRecord transaction) {
@@ -92,7 +92,7 @@ public final class TransactionCompensations {
         .substring(0, CompensationKey.SAGA_LENGTH);
   }
 
-  /** Begins to undo the steps of a transaction, or forgets how. */
+  /** Deletes the compensations of a committed transaction, or starts those of an aborted one. */
   static void transactionEnded(
       Transition transition, TenantId tenant, TransactionRecord known, TransactionState as) {
     if (known.saga().isEmpty() || !known.isUndecided()) {

@@ -6,8 +6,8 @@ import io.tidemark.core.value.FeatureLevel;
 import java.util.Comparator;
 
 /**
- * When a transaction expires or may be forgotten: the key of an index, in which those that are open
- * stand first, in the order of time.
+ * Key of the index of transaction deadlines. Undecided transactions come first, ordered by expiry
+ * time. Ended ones follow, ordered by the time from which they may be deleted.
  *
  * @param over whether the transaction has ended
  */

@@ -15,26 +15,26 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends transactions, and forgets them.
+ * Ends, expires and deletes transactions.
  *
  * <ol>
- *   <li>Whether a transaction has expired is decided by its time, not by who notices. Later
- *       commands notice a few at a time.
- *   <li>It is known how a transaction ended for {@link TransactionRecord#keptMillis} at least, and
- *       for longer as long as there is room.
+ *   <li>Expiry depends only on the deadline, not on when it is noticed. Later commands record a few
+ *       expiries at a time.
+ *   <li>An ended transaction is kept for at least {@link TransactionRecord#keptMillis}, and longer
+ *       while there is room.
  * </ol>
  */
 public final class TransactionEnds {
 
-  /** How many transactions a report of a clock ends or forgets. */
+  /** How many transactions a clock report may expire or delete. */
   public static final int COUNT_BY_CLOCK_MAX = 100;
 
-  /** How many one transaction ends or forgets, so that more leave than come. */
+  /** How many a new transaction may expire or delete, so that deletion outpaces growth. */
   static final int COUNT_MAX = 3;
 
   private TransactionEnds() {}
 
-  /** The transaction as stored; one whose time has come is ended first. */
+  /** Returns the stored transaction or null, expiring it first if its deadline has passed. */
   static @Nullable TransactionRecord current(Transition transition, TransactionKey key) {
     TransactionRecord stored = transition.view().table(TransactionRecord.TABLE).get(key);
     return stored != null
@@ -44,21 +44,21 @@ public final class TransactionEnds {
         : stored;
   }
 
-  /** Ends transactions whose time has come, and forgets ended ones if there is need to. */
+  /** Expires overdue transactions, and deletes ended ones that are past their retention. */
   public static void endOver(Transition transition, int countMax) {
     long served = transition.servedMillis();
     for (TransactionDeadline end : over(transition, false, served, countMax)) {
       expire(transition, end.transaction(), stored(transition, end.transaction()));
     }
-    // Half of the budget is for the past, which is good to know but not needed.
+    // Optional history may use up to half of the row limit.
     long rows = transition.view().table(TransactionRecord.TABLE).rows();
     long kept = rows > TransactionRecord.ROWS_MAX / 2 ? 0 : TransactionRecord.KEPT_MILLIS_MAX;
     for (TransactionDeadline end : over(transition, true, served - kept, countMax)) {
-      forgetUnlessNeeded(transition, end.transaction(), stored(transition, end.transaction()));
+      deleteUnlessNeeded(transition, end.transaction(), stored(transition, end.transaction()));
     }
   }
 
-  /** The first deadlines that have passed, of transactions that have ended or have not. */
+  /** Returns the earliest deadlines that have passed, of either ended or undecided transactions. */
   private static List<TransactionDeadline> over(
       Transition transition, boolean ended, long millis, int countMax) {
     List<TransactionDeadline> over = new ArrayList<>();
@@ -91,8 +91,8 @@ public final class TransactionEnds {
     return replace(transition, key, known, TransactionState.EXPIRED, known.items(), "", known.by());
   }
 
-  /** Keeps a transaction whose steps are not undone yet for another while. */
-  private static void forgetUnlessNeeded(
+  /** Deletes a transaction, or extends its retention if it has unfinished compensations. */
+  private static void deleteUnlessNeeded(
       Transition transition, TransactionKey key, TransactionRecord known) {
     if (CompensationRules.isUnfinished(transition, key.tenant(), known.saga())) {
       transition.delete(TransactionDeadline.TABLE, known.deadline(key.tenant()), OneRow.KEY);
@@ -105,7 +105,7 @@ public final class TransactionEnds {
     }
   }
 
-  /** Knows nothing more of a transaction that is over, but why its numbers are gaps. */
+  /** Deletes an ended transaction. Only the gap records of gapless sequences remain. */
   static void forget(Transition transition, TransactionKey key, TransactionRecord known) {
     for (TransactionItem item : known.items()) {
       if (item.isNumbered()) {
@@ -118,7 +118,7 @@ public final class TransactionEnds {
     transition.delete(TransactionRecord.TABLE, key, known);
   }
 
-  /** Takes back what was promised, and says why nobody has what was reserved. */
+  /** Releases promised capacity, and records gaps for the numbers that were already assigned. */
   static void release(
       Transition transition,
       TransactionKey key,
@@ -167,7 +167,7 @@ public final class TransactionEnds {
     transition.put(TransactionDeadline.TABLE, record.deadline(key.tenant()), OneRow.KEY);
   }
 
-  /** Tells that nobody ended a transaction in time. */
+  /** Records the event for an expired transaction. */
   private static void recordExpiry(Transition transition, TransactionKey key) {
     EventChain.add(
         transition,

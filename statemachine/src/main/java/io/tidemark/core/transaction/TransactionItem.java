@@ -13,11 +13,11 @@ import io.tidemark.core.value.TimeWindow;
 /**
  * The numbers of one namespace in a transaction.
  *
- * @param early whether they were reserved with the transaction, and not by its commit
- * @param label of the period that they are of
- * @param period where that lies in time; {@link TimeWindow#EMPTY} without reset
- * @param range {@link #NONE} as long as there are none
- * @param epoch of the cluster when they were reserved; printed by some templates
+ * @param early whether they are assigned when the transaction opens, instead of at commit
+ * @param label the period of the numbers
+ * @param period the start and end of that period; {@link TimeWindow#EMPTY} without reset
+ * @param range {@link #NONE} until the numbers are assigned
+ * @param epoch the cluster's epoch when they were assigned; some templates print it
  */
 public record TransactionItem(
     NamespaceName namespace,
@@ -32,7 +32,7 @@ public record TransactionItem(
   /** No numbers. */
   public static final IdRange NONE = new IdRange(0, 0, 1);
 
-  /** Without numbers yet. */
+  /** Creates an item without numbers. */
   static TransactionItem of(NamespaceRecord namespace, TransactionCommand.Wanted wanted) {
     return new TransactionItem(
         namespace.name(),
@@ -45,7 +45,7 @@ public record TransactionItem(
         0);
   }
 
-  /** Whether it has its numbers. */
+  /** Returns whether the numbers are assigned. */
   public boolean isNumbered() {
     return !range.equals(NONE);
   }
@@ -54,7 +54,7 @@ public record TransactionItem(
     return new LineKey(tenant, namespaceNumber, label);
   }
 
-  /** The key of the last number. */
+  /** Returns the key of the last number. */
   RangeKey last(TenantId tenant) {
     return new RangeKey(line(tenant), range.valueAt(count - 1L));
   }

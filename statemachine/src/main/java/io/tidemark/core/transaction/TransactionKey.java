@@ -7,10 +7,10 @@ import java.util.Comparator;
 /** Key of a transaction: tenant, then its id. */
 public record TransactionKey(TenantId tenant, String id) implements Comparable<TransactionKey> {
 
-  /** The most characters of an id. */
+  /** The maximum length of an id. */
   public static final int ID_LENGTH_MAX = 64;
 
-  /** Not behind any other id. */
+  /** The smallest possible id. */
   public static final String ID_LOWEST = "-";
 
   static final TransactionKey LOWEST = new TransactionKey(new TenantId("0"), ID_LOWEST);
@@ -19,15 +19,17 @@ public record TransactionKey(TenantId tenant, String id) implements Comparable<T
       Comparator.comparing(TransactionKey::tenant).thenComparing(TransactionKey::id);
 
   /**
-   * @throws IllegalArgumentException if the id is not {@linkplain #isId one}
+   * @throws IllegalArgumentException if the id is not {@linkplain #isId valid}
    */
   public TransactionKey {
     if (!isId(id)) {
-      throw new IllegalArgumentException("'%s' is no id of a transaction".formatted(id));
+      throw new IllegalArgumentException("'%s' is not a valid transaction id".formatted(id));
     }
   }
 
-  /** Whether the text has 1 to {@link #ID_LENGTH_MAX} characters of {@code A-Za-z0-9._-}. */
+  /**
+   * Returns whether the text has 1 to {@link #ID_LENGTH_MAX} characters of {@code A-Za-z0-9._-}.
+   */
   public static boolean isId(String text) {
     return !text.isEmpty()
         && text.length() <= ID_LENGTH_MAX

@@ -10,9 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose numbers values are. Its key is that of a range which begins with the last of them.
+ * The reverse index from a range of numbers to its transaction. The key is the range's last value.
  *
- * @param first of the values
+ * @param first the range's first value
  */
 public record TransactionOfValues(long first, String transaction) {
 
@@ -20,7 +20,7 @@ public record TransactionOfValues(long first, String transaction) {
   public static final TableId<RangeKey, TransactionOfValues> TABLE =
       new TableId<>("transactions_by_value", 29, FeatureLevel.ACCESS, 20_000_000);
 
-  /** The transaction that a value is a number of; null if none is known. */
+  /** Returns the transaction that has this number, or null if none is stored. */
   public static @Nullable TransactionRecord of(View view, LineKey line, long value) {
     List<TransactionKey> found = new ArrayList<>(1);
     view.table(TABLE)

@@ -2,15 +2,13 @@ package io.tidemark.core.transaction;
 
 import io.tidemark.core.command.Outcome;
 
-/**
- * What the replicated state decided about a {@link TransactionCommand}, if it did not refuse it.
- */
+/** The result of a successful {@link TransactionCommand}. */
 public sealed interface TransactionOutcome extends Outcome {
 
   /**
-   * The transaction stands as asked.
+   * The current state of the transaction.
    *
-   * @param again whether it did so before
+   * @param again whether the command changed nothing
    */
   record Stands(TransactionRecord transaction, boolean again) implements TransactionOutcome {}
 }

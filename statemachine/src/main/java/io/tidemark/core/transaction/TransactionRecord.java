@@ -9,18 +9,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Numbers that are a document's all together, or none's.
+ * A transaction: numbers that are assigned to a document all together or not at all.
  *
- * @param items empty for one that was voided before it began
- * @param ref what the caller calls the document; may be empty
- * @param openedMillis by replicated time
- * @param endMillis when it expires or, once it has ended, may be forgotten: by {@linkplain
+ * @param items empty if it was voided before it was opened
+ * @param ref the caller's name for the document; may be empty
+ * @param openedMillis replicated time
+ * @param endMillis when it expires or, once it has ended, may be deleted, in {@linkplain
  *     AgeRecord#servedMillis served time}
- * @param endedMillis by replicated time; 0 while it is open
+ * @param endedMillis replicated time; 0 while it is open
  * @param reason why it was voided or cancelled; may be empty
- * @param by who ended it, or opened it as long as nobody did
- * @param saga what its compensations have in common, as in {@link CompensationKey}; empty if it has
- *     none
+ * @param by the principal that ended it, or else the one that opened it
+ * @param saga identifies its compensations, as in {@link CompensationKey}; empty if it has none
  * @param voidScopes the scopes of the callers that voided it before it was opened; otherwise empty
  */
 public record TransactionRecord(
@@ -45,19 +44,19 @@ public record TransactionRecord(
   /** The longest that a transaction can stay open. */
   public static final long OPEN_MILLIS_MAX = 30 * 86_400_000L;
 
-  /** How long it is known at least how a transaction ended. */
+  /** The minimum retention of a voided or expired transaction. */
   public static final long KEPT_MILLIS = 86_400_000L;
 
-  /** How long it is known at least which numbers documents have. */
+  /** The minimum retention of a committed or cancelled transaction. */
   public static final long NUMBERS_KEPT_MILLIS = 7 * 86_400_000L;
 
-  /** How much longer all that is known if there is room. */
+  /** The additional retention while there is room. */
   public static final long KEPT_MILLIS_MAX = 400 * 86_400_000L;
 
-  /** The end of a transaction that only a person can end. */
+  /** The deadline of a transaction that must be ended manually. */
   public static final long NEVER_MILLIS = Long.MAX_VALUE;
 
-  /** The most characters of a reason. */
+  /** The maximum length of a reason. */
   public static final int REASON_LENGTH_MAX = 255;
 
   public TransactionRecord {
@@ -94,19 +93,19 @@ public record TransactionRecord(
     this(id, state, items, ref, openedMillis, endMillis, endedMillis, reason, by, "");
   }
 
-  /** The same with compensations. */
+  /** Returns a copy with this saga id. */
   TransactionRecord with(String name) {
     return new TransactionRecord(
         id, state, items, ref, openedMillis, endMillis, endedMillis, reason, by, name, voidScopes);
   }
 
-  /** The same, known for longer. */
+  /** Returns a copy that is retained until this time. */
   TransactionRecord keptUntil(long millis) {
     return new TransactionRecord(
         id, state, items, ref, openedMillis, millis, endedMillis, reason, by, saga, voidScopes);
   }
 
-  /** The same, also voided by a caller with this scope. */
+  /** Returns a copy that was also voided by a caller with this scope. */
   TransactionRecord voidedIn(IssueScope scope) {
     List<IssueScope> scopes =
         Stream.concat(voidScopes.stream().filter(old -> !scope.covers(old)), Stream.of(scope))
@@ -115,7 +114,7 @@ public record TransactionRecord(
         id, state, items, ref, openedMillis, endMillis, endedMillis, reason, by, saga, scopes);
   }
 
-  /** False if it was voided before anybody opened it. */
+  /** Returns false if it was voided before it was opened. */
   public boolean wasOpened() {
     return !items.isEmpty();
   }
@@ -125,19 +124,22 @@ public record TransactionRecord(
     return wasOpened() ? openedMillis : TransactionAttempts.NONE;
   }
 
-  /** Whether somebody can still commit or void it. */
+  /** Returns whether it is still waiting for a commit or a void. */
   public boolean isUndecided() {
     return state == TransactionState.OPEN || state == TransactionState.UNKNOWN;
   }
 
-  /** How it stands at a moment of served time: one whose time has come is over at once. */
+  /**
+   * Returns the state at a served time. An open transaction is expired as soon as its deadline
+   * passes.
+   */
   public TransactionState stateAt(long servedMillis) {
     return state == TransactionState.OPEN && endMillis <= servedMillis
         ? TransactionState.EXPIRED
         : state;
   }
 
-  /** How long the end is known at least. */
+  /** Returns the minimum retention for a final state. */
   static long keptMillis(TransactionState end) {
     return end == TransactionState.COMMITTED || end == TransactionState.CANCELLED
         ? NUMBERS_KEPT_MILLIS

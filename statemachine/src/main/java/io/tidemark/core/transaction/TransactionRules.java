@@ -23,15 +23,15 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what becomes of numbers that belong together.
+ * Decides the life cycle of transactions.
  *
  * <ol>
- *   <li>A transaction ends once. To ask for the end that it has is answered again; the opposite is
- *       refused. One that expired has numbered nothing, so that it can begin anew.
- *   <li>Usually numbers are given by the commit: nothing is locked in between, and what ends
- *       otherwise leaves no gap. If they are needed earlier they are reserved with the transaction,
- *       and a {@link GapRecord} says why if no document has them in the end.
- *   <li>What was promised is there: a commit never fails for want of a number.
+ *   <li>A transaction ends once. Repeating the same commit or void succeeds, and the opposite one
+ *       is rejected. An expired transaction has numbered no document, so it can be reopened.
+ *   <li>By default, numbers are assigned at commit. Nothing is locked until then, and an aborted
+ *       transaction leaves no gap. Early numbers are assigned when it opens, and a {@link
+ *       GapRecord} explains them if it never commits.
+ *   <li>An open transaction reserves capacity, so a commit never finds its sequence exhausted.
  * </ol>
  */
 public final class TransactionRules {
@@ -56,7 +56,7 @@ public final class TransactionRules {
     }
     return switch (command) {
       case TransactionCommand.Reserve c ->
-          known == null || mayBeginAnew(known, envelope, c)
+          known == null || mayReopen(known, envelope, c)
               ? reserve(transition, envelope, key, known, c)
               : reservedBefore(transition, key, known, c);
       case TransactionCommand.Commit c ->
@@ -70,8 +70,11 @@ public final class TransactionRules {
     };
   }
 
-  /** Whether nobody has numbers by it, and no void forbids this opening. */
-  private static boolean mayBeginAnew(
+  /**
+   * Returns whether the transaction has expired, or has only an early void that allows this
+   * opening.
+   */
+  private static boolean mayReopen(
       TransactionRecord known, Envelope envelope, TransactionCommand.Reserve command) {
     return known.state() == TransactionState.EXPIRED
         || (!known.wasOpened() && !EarlyVoids.forbids(known, envelope, command));
@@ -86,14 +89,14 @@ public final class TransactionRules {
     if (former != null && CompensationRules.isUnfinished(transition, key.tenant(), former.saga())) {
       return Rejected.of(
           RejectionReason.TRANSACTION_ENDED,
-          "the steps of transaction %s are still being undone; ask again once its compensations are done or dismissed, or take another id"
+          "the steps of transaction %s are still being undone; retry once its compensations are done or dismissed, or take another id"
               .formatted(key.id()));
     }
     Rejected refusal = refusal(transition, key, command);
     if (refusal != null) {
       return refusal;
     }
-    // Those that are over may have been forgotten just now.
+    // The cleanup above may just have deleted it.
     if (former != null && transition.view().table(TransactionRecord.TABLE).get(key) != null) {
       TransactionEnds.forget(transition, key, former);
     }
@@ -150,14 +153,14 @@ public final class TransactionRules {
     if (transition.isNearlyFull(TransactionRecord.TABLE)) {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED,
-          "the cluster knows as many transactions as it can; voided ones may be forgotten after a"
+          "the cluster has reached its limit of transactions; voided ones may be deleted after a"
               + " day, committed ones after a week");
     }
     return transition.isNearlyFull(GapRecord.TABLE)
             && command.wanted().stream().anyMatch(Wanted::early)
         ? Rejected.of(
             RejectionReason.LIMIT_REACHED,
-            "the cluster has as many gaps on record as it can; take the numbers with the commit,"
+            "the cluster has reached its limit of gap records; take the numbers with the commit,"
                 + " which leaves none")
         : CompensationRules.refusal(transition, key.tenant(), command.compensations(), 0);
   }
@@ -215,7 +218,7 @@ public final class TransactionRules {
         items.add(item);
         continue;
       }
-      Outcome outcome = keep(transition, envelope, known, item, places.get(i));
+      Outcome outcome = reservePromised(transition, envelope, known, item, places.get(i));
       if (!(outcome instanceof LineOutcome.RangeReserved reserved)) {
         return outcome;
       }
@@ -224,8 +227,8 @@ public final class TransactionRules {
     return end(transition, envelope, key, known, TransactionState.COMMITTED, items, "");
   }
 
-  /** Reserves what was promised. */
-  private static Outcome keep(
+  /** Reserves the promised numbers. */
+  private static Outcome reservePromised(
       Transition transition,
       Envelope envelope,
       TransactionRecord known,
@@ -328,7 +331,8 @@ public final class TransactionRules {
           RejectionReason.KEY_REUSED,
           "transaction %s exists already, with other numbers or another ref".formatted(known.id()));
     }
-    // Others may have been added since. How to undo what is committed is forgotten.
+    // More compensations may have been added since, and those of a committed transaction are
+    // deleted.
     List<Compensation> calls =
         CompensationRules.callsOf(transition.view(), key.tenant(), known.saga());
     return !known.isUndecided() || new HashSet<>(calls).containsAll(command.compensations())
@@ -342,7 +346,7 @@ public final class TransactionRules {
   static Rejected noId(String text) {
     return Rejected.of(
         RejectionReason.BAD_COMMAND,
-        "'%s' is no id of a transaction: it has 1 to %d letters, digits, dots, dashes or underscores"
+        "'%s' is not a valid transaction id: it must have 1 to %d letters, digits, dots, dashes or underscores"
             .formatted(text, TransactionKey.ID_LENGTH_MAX));
   }
 
@@ -354,7 +358,7 @@ public final class TransactionRules {
             .formatted(
                 known.id(),
                 known.state().name().toLowerCase(Locale.ROOT),
-                known.state() == TransactionState.EXPIRED ? "; to go on, open it again" : more));
+                known.state() == TransactionState.EXPIRED ? "; to continue, open it again" : more));
   }
 
   static Rejected unknown(TransactionKey key) {

@@ -1,20 +1,20 @@
 package io.tidemark.core.transaction;
 
-/** How a {@link TransactionRecord transaction} stands. It ends once. */
+/** The state of a {@link TransactionRecord transaction}. */
 public enum TransactionState {
   /** Its numbers are promised, or reserved already. */
   OPEN,
-  /** Its numbers are those of documents. */
+  /** Its numbers belong to documents. */
   COMMITTED,
-  /** Somebody ended it; it has no numbers, or they are explained. */
+  /** A caller aborted it. Any numbers that it had are recorded as gaps. */
   VOIDED,
-  /** Its time ended it. */
+  /** Its deadline passed. */
   EXPIRED,
-  /** Its numbers were those of documents that are void now. */
+  /** It was committed, and its documents were later declared void. */
   CANCELLED,
   /**
-   * It was open in a backup. The cluster of that backup may have ended it since, so that a person
-   * has to say.
+   * It was open in a backup. The original cluster may have ended it since, so it needs a manual
+   * decision.
    */
   UNKNOWN
 }

@@ -34,12 +34,16 @@ public final class ClockReadings {
     return millis >= 0 && millis <= MILLIS_MAX;
   }
 
-  /** The latest time that a majority of the voters has reached; 0 if too few were read. */
+  /**
+   * Returns the latest time that a majority of the voters has reached, or 0 if too few were read.
+   */
   public long majorityMillis() {
     return ascending.size() < majority ? 0 : ascending.get(ascending.size() - majority);
   }
 
-  /** Whether a majority of the voters read this time, within the tolerance. */
+  /**
+   * Returns whether a majority of the voters' clocks agrees with this time, within the tolerance.
+   */
   public boolean confirm(long millis) {
     return ascending.stream().filter(read -> Math.abs(read - millis) <= TOLERANCE_MILLIS).count()
         >= majority;

@@ -3,19 +3,19 @@ package io.tidemark.core.value;
 import java.util.HexFormat;
 
 /**
- * What the keys of opaque sequences are derived from. Drawn once in the life of a cluster, by the
- * proposer of its first registration, and kept by every snapshot and backup: under another secret
- * an opaque sequence could print an old string again. Never shown: {@link #toString} hides it.
+ * The secret from which the keys of opaque sequences are derived. The first node to register
+ * generates it, and every snapshot and backup keeps it: with a different secret, an opaque sequence
+ * could repeat an ID. {@link #toString} hides it.
  *
  * @param hex {@value #BYTES} random bytes
  */
 public record ClusterSecret(String hex) {
 
-  /** How many bytes there are. */
+  /** The length of the secret. */
   public static final int BYTES = 32;
 
   /**
-   * @throws IllegalArgumentException if the text is not {@value #BYTES} bytes in lower case
+   * @throws IllegalArgumentException unless the text is {@value #BYTES} bytes in lower-case hex
    */
   public ClusterSecret {
     if (hex.length() != 2 * BYTES
@@ -24,12 +24,11 @@ public record ClusterSecret(String hex) {
     }
   }
 
-  /** The secret of random bytes. */
+  /** Creates a secret from random bytes. */
   public static ClusterSecret of(byte[] bytes) {
     return new ClusterSecret(HexFormat.of().formatHex(bytes));
   }
 
-  /** The bytes. */
   public byte[] bytes() {
     return HexFormat.of().parseHex(hex);
   }

@@ -7,24 +7,24 @@ package io.tidemark.core.value;
 public final class FeatureLevel {
 
   /**
-   * The feature level at which every cluster begins, whatever version forms it: what the first
-   * release knew. It never changes, or two versions would replay one log to different states.
+   * The level at which every cluster starts, whichever version forms it. It must never change, or
+   * two versions would replay the same log to different states.
    */
   public static final int GENESIS = 2;
 
   /**
-   * The feature level of a restored cluster: a version that doesn't know {@code EpochFloor} must
-   * not apply its log.
+   * The minimum level of a restored cluster. A version that doesn't know the epoch floor must not
+   * apply its log.
    */
   public static final int FLOOR = 3;
 
-  /** From which on a cluster knows keys and tenants. */
+  /** Enables keys, tenants, idempotent requests, transactions, leases and events. */
   public static final int ACCESS = 5;
 
   /** Enables the rules of the registry. Entries logged below it replay as they were decided. */
   public static final int REGISTRY = 6;
 
-  /** The highest feature level that this version knows. */
+  /** The highest level that this version supports. */
   public static final int LATEST = REGISTRY;
 
   private FeatureLevel() {}

@@ -17,13 +17,13 @@ public record IdRange(long first, long end, long step) {
     }
   }
 
-  /** How many values the range holds. */
+  /** Returns the number of values in the range. */
   public long count() {
     return (end - first) / step;
   }
 
   /**
-   * The value at a place in the range.
+   * Returns the value at an offset.
    *
    * @param offset 0 to {@link #count()}, exclusive; unchecked, because this is the hot path
    */

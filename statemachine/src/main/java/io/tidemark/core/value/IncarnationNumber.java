@@ -12,7 +12,7 @@ public record IncarnationNumber(long value) implements Comparable<IncarnationNum
   /** The largest number that fits the 28-bit field of an ID. */
   public static final long MAX = (1L << 28) - 1;
 
-  /** What a process has before it is registered. */
+  /** The value for a process that has not registered yet. */
   public static final IncarnationNumber NONE = new IncarnationNumber(0);
 
   public IncarnationNumber {

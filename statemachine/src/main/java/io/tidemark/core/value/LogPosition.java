@@ -1,10 +1,10 @@
 package io.tidemark.core.value;
 
 /**
- * A place in the replicated log.
+ * A position in the replicated log.
  *
- * @param term Raft term of the entry
- * @param index Raft index of the entry; {@link #NOTHING} has -1
+ * @param term the Raft term of the entry
+ * @param index the Raft index of the entry; -1 for {@link #NOTHING}
  */
 public record LogPosition(long term, long index) {
 

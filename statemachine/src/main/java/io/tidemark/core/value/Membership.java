@@ -9,19 +9,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Who belongs to the cluster.
+ * The members of the cluster.
  *
  * <ol>
- *   <li>Nobody is voter and listener at once.
- *   <li>The last address of a name stays on record after the member was removed.
+ *   <li>No node is both a voter and a listener.
+ *   <li>A removed member's last address is kept.
  * </ol>
  *
- * @param index the log index of the configuration that changed it last; -1 before the first. Every
- *     new leader repeats the configuration, which changes nothing
- * @param voters make the quorum; their clocks make replicated time
+ * @param index the log index of the last configuration that changed the membership; -1 before the
+ *     first. Each new leader repeats the configuration, which is not a change
+ * @param voters form the quorum; their clocks determine replicated time
  * @param listeners follow the log and don't vote
- * @param addresses by which members reach each other, of every name that was ever a member; empty
- *     where a cluster was formed by a version that didn't record them
+ * @param addresses the peer addresses of all current and former members; empty if the cluster was
+ *     formed by a version that didn't record them
  */
 public record Membership(
     long index,
@@ -38,28 +38,28 @@ public record Membership(
     addresses = Collections.unmodifiableSortedMap(new TreeMap<>(addresses));
     if (!Collections.disjoint(voters, listeners)) {
       throw new IllegalArgumentException(
-          "%s vote and %s listen; a member does one of both".formatted(voters, listeners));
+          "%s vote and %s listen; a member can't do both".formatted(voters, listeners));
     }
   }
 
-  /** A configuration, of which the log will tell the index. */
+  /** Creates a configuration whose log index is not known yet. */
   public static Membership of(
       Set<NodeName> voters, Set<NodeName> listeners, Map<NodeName, String> addresses) {
     return new Membership(
         -1, new TreeSet<>(voters), new TreeSet<>(listeners), new TreeMap<>(addresses));
   }
 
-  /** A configuration without listeners and addresses. */
+  /** Creates a configuration without listeners and addresses. */
   public static Membership ofVoters(Set<NodeName> voters) {
     return of(voters, Set.of(), Map.of());
   }
 
-  /** Whether a node votes or listens. */
+  /** Returns whether a node is a voter or a listener. */
   public boolean contains(NodeName node) {
     return voters.contains(node) || listeners.contains(node);
   }
 
-  /** The next configuration, in force from a log index on; keeps the addresses of names gone by. */
+  /** Returns the membership from a log index on, keeping the addresses of former members. */
   public Membership followedBy(Membership next, long nextIndex) {
     SortedMap<NodeName, String> known = new TreeMap<>(addresses);
     known.putAll(next.addresses);

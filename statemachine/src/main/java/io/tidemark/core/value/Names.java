@@ -3,8 +3,8 @@ package io.tidemark.core.value;
 import java.util.function.IntPredicate;
 
 /**
- * The one grammar of names: {@code [a-z0-9][a-z0-9._-]{0,62}}, so that a name is a safe path
- * segment and key part.
+ * The grammar of all names: {@code [a-z0-9][a-z0-9._-]{0,62}}. A name is safe as a path segment and
+ * as part of a key.
  */
 public final class Names {
 
@@ -27,7 +27,7 @@ public final class Names {
     }
   }
 
-  /** Whether all characters are of a sort. Each stored key is checked so, whenever it is read. */
+  /** Returns whether all characters match. This runs on every read of a stored key. */
   public static boolean hasOnly(String text, IntPredicate sort) {
     for (int i = 0; i < text.length(); i++) {
       if (!sort.test(text.charAt(i))) {

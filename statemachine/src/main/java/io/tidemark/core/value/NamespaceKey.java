@@ -9,7 +9,7 @@ public record NamespaceKey(TenantId tenant, NamespaceName name)
   private static final Comparator<NamespaceKey> ORDER =
       Comparator.comparing(NamespaceKey::tenant).thenComparing(NamespaceKey::name);
 
-  /** Not above any key of the tenant. */
+  /** Returns a lower bound for the tenant's keys. */
   public static NamespaceKey first(TenantId tenant) {
     return new NamespaceKey(tenant, new NamespaceName("0"));
   }

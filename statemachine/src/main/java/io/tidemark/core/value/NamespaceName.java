@@ -1,6 +1,6 @@
 package io.tidemark.core.value;
 
-/** The name of an ID rule, unique within its tenant. */
+/** The name of a namespace, unique within its tenant. */
 public record NamespaceName(String value) implements Comparable<NamespaceName> {
 
   /** The namespace that exists from the start, of kind {@code uuid7}; it can't be deleted. */
@@ -14,7 +14,7 @@ public record NamespaceName(String value) implements Comparable<NamespaceName> {
     Names.require("namespace", value);
   }
 
-  /** Whether the text is a well-formed namespace name. */
+  /** Returns whether the text is a well-formed namespace name. */
   public static boolean isValid(String text) {
     return Names.isName(text);
   }

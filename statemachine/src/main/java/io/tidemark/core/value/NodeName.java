@@ -11,7 +11,7 @@ public record NodeName(String value) implements Comparable<NodeName> {
     Names.require("node", value);
   }
 
-  /** Whether a text can be a node's name. */
+  /** Returns whether a text can be a node's name. */
   public static boolean isValid(String text) {
     return Names.isName(text);
   }

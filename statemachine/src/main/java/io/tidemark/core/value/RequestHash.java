@@ -7,23 +7,23 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Stands for texts that need not be known again, by 160 bits of their SHA-256.
+ * The first 160 bits of the SHA-256 of texts that only need to be compared.
  *
- * @param hex {@value #BYTES} bytes in lower case
+ * @param hex {@value #BYTES} bytes in lower-case hex
  */
 public record RequestHash(String hex) implements Comparable<RequestHash> {
 
-  /** Which characters of ASCII are digits. */
+  /** Which ASCII characters are lower-case hex digits. */
   private static final boolean[] DIGITS = digits();
 
-  /** How many bytes there are. */
+  /** The length of a hash. */
   public static final int BYTES = 20;
 
-  /** Not above any other. */
+  /** The smallest possible hash. */
   public static final RequestHash LOWEST = new RequestHash("00".repeat(BYTES));
 
   /**
-   * @throws IllegalArgumentException if the text is not {@value #BYTES} bytes in lower case
+   * @throws IllegalArgumentException unless the text is {@value #BYTES} bytes in lower-case hex
    */
   public RequestHash {
     if (hex.length() != 2 * BYTES || !isHex(hex)) {
@@ -38,7 +38,8 @@ public record RequestHash(String hex) implements Comparable<RequestHash> {
   }
 
   /**
-   * By a table, because a start checks millions of hashes, and comparisons would be guessed wrong.
+   * Uses a lookup table: startup checks millions of hashes, and comparisons would mispredict
+   * branches.
    */
   private static boolean isHex(String text) {
     for (int i = 0; i < text.length(); i++) {
@@ -50,7 +51,10 @@ public record RequestHash(String hex) implements Comparable<RequestHash> {
     return true;
   }
 
-  /** The hash of texts; lists that differ in any way have different ones. */
+  /**
+   * Hashes a list of texts. Each is prefixed with its length, so different lists never share an
+   * input.
+   */
   public static RequestHash of(List<String> texts) {
 
     MessageDigest digest = Sha256.begin();

@@ -4,24 +4,21 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/**
- * SHA-256 (FIPS 180-4). A copy of an unused digest costs far less than a search among the
- * providers.
- */
+/** SHA-256 (FIPS 180-4). Clones an unused digest, which is much cheaper than a provider lookup. */
 public final class Sha256 {
-  /** How long a hash is. */
+  /** The length of a hash. */
   public static final int BYTES = 32;
 
   private static final MessageDigest UNUSED = find();
 
   private Sha256() {}
 
-  /** The hash of a text in UTF-8. */
+  /** Hashes the UTF-8 bytes of a text. */
   public static byte[] of(String text) {
     return begin().digest(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** A digest that has seen nothing. */
+  /** Returns a fresh digest. */
   public static MessageDigest begin() {
     try {
       return (MessageDigest) UNUSED.clone();

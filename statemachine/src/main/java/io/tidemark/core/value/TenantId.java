@@ -1,6 +1,6 @@
 package io.tidemark.core.value;
 
-/** Who owns namespaces. Every stored key starts with one. */
+/** The name of a tenant, which owns namespaces. It is the first part of the keys of its data. */
 public record TenantId(String value) implements Comparable<TenantId> {
 
   /** The tenant that exists from the start. */

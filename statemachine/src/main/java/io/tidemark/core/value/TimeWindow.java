@@ -1,8 +1,8 @@
 package io.tidemark.core.value;
 
 /**
- * A half-open block {@code [startMillis, endMillis)} of a time line. Its holder may stamp IDs with
- * times inside it only.
+ * A half-open interval {@code [startMillis, endMillis)} of a time line. Its holder may only put
+ * timestamps from this interval into IDs.
  *
  * @param startMillis Unix time, inclusive
  * @param endMillis Unix time, exclusive; not before the start
@@ -14,7 +14,7 @@ public record TimeWindow(long startMillis, long endMillis) {
    */
   public static final int UNIT_MILLIS_MAX = 1_000;
 
-  /** No time at all. */
+  /** The empty window. */
   public static final TimeWindow EMPTY = new TimeWindow(0, 0);
 
   public TimeWindow {

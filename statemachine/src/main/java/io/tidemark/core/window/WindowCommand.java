@@ -9,28 +9,27 @@ public sealed interface WindowCommand extends Command {
   long WINDOW_AHEAD_MILLIS_MAX = 60_000;
 
   /**
-   * Moves the end of a window forward, compare-and-set. The same nonce again is accepted, so a lost
-   * reply is no conflict.
+   * Extends a window by compare-and-set. A retry with the same nonce succeeds, so a lost reply
+   * causes no conflict.
    *
-   * @param expectedEndMillis the window's end as the owner knows it; 0 if there was none
-   * @param newEndMillis exclusive; at most {@link WindowCommand#WINDOW_AHEAD_MILLIS_MAX} after
-   *     replicated time
+   * @param expectedEndMillis the current end as the owner knows it; 0 if there is no window yet
+   * @param newEndMillis exclusive; at most {@link #WINDOW_AHEAD_MILLIS_MAX} after replicated time
    */
   record ExtendWindow(WindowOwner owner, long expectedEndMillis, long newEndMillis)
       implements WindowCommand {}
 
   /**
-   * Takes a worker number of a class for the proposing incarnation, with a window. The same nonce
-   * again is answered with the same window.
+   * Claims a worker number and a window for the proposing incarnation. A retry returns the same
+   * window.
    *
    * @param windowEndMillis exclusive, bounded as in {@link ExtendWindow}
    */
   record ClaimWorker(WorkerClass workerClass, long windowEndMillis) implements WindowCommand {}
 
   /**
-   * Gives a worker number back. The proposer has stopped stamping before it proposes this.
+   * Releases a worker number. The proposer must stop using it first.
    *
-   * @param usedUntilMillis exclusive: the owner never stamped at or after it
+   * @param usedUntilMillis exclusive: the owner used no timestamp at or after this time
    */
   record ReleaseWorker(WorkerKey worker, long usedUntilMillis) implements WindowCommand {}
 }

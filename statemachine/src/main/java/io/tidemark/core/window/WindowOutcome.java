@@ -6,12 +6,14 @@ import io.tidemark.core.value.TimeWindow;
 /** The result of a successful {@link WindowCommand}. */
 public sealed interface WindowOutcome extends Outcome {
 
-  /** The owner may stamp within the window. It starts where the old one ended, or later. */
+  /**
+   * The owner may use the timestamps in the window. It starts at or after the previous one's end.
+   */
   record WindowExtended(TimeWindow window) implements WindowOutcome {}
 
-  /** The worker number is the proposer's, within the window. */
+  /** The proposer holds the worker number for the window. */
   record WorkerClaimed(WorkerKey worker, TimeWindow window) implements WindowOutcome {}
 
-  /** The worker number may be claimed by another. */
+  /** The worker number is free to be claimed. */
   record WorkerReleased() implements WindowOutcome {}
 }

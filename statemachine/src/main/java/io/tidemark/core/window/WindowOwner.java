@@ -2,12 +2,12 @@ package io.tidemark.core.window;
 
 import io.tidemark.core.value.IncarnationNumber;
 
-/** Whose time line a window lies on. */
+/** The owner of the time line that a window belongs to. */
 public sealed interface WindowOwner {
 
-  /** The time line of an incarnation: stamps UUIDv7 and ULID. */
+  /** The time line of an incarnation, used for UUIDv7 and ULID. */
   record TimeLine(IncarnationNumber incarnation) implements WindowOwner {}
 
-  /** The time line of a snowflake worker number: outlives its holders. */
+  /** The time line of a snowflake worker number, which continues from holder to holder. */
   record Worker(WorkerKey key) implements WindowOwner {}
 }

@@ -12,7 +12,7 @@ import io.tidemark.core.value.TimeWindow;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Decides who may stamp which times: windows of incarnations and of snowflake worker numbers. */
+/** Grants time windows to incarnations and to snowflake worker numbers. */
 public final class WindowRules {
 
   private WindowRules() {}
@@ -90,7 +90,7 @@ public final class WindowRules {
   }
 
   /**
-   * A number passes on only with a window that starts on the coarsest unit at or after the old end.
+   * Claims a number. A new holder's window starts on a full second at or after the previous end.
    */
   public static Outcome claim(
       Transition transition, Envelope envelope, WindowCommand.ClaimWorker command) {
@@ -119,8 +119,7 @@ public final class WindowRules {
     }
     WorkerRecord old = workers.get(key);
     TimeWindow last = old == null ? TimeWindow.EMPTY : old.window();
-    // In another cluster, before a restore, the number's window may have ended as late as the
-    // floor.
+    // In the cluster before a restore, the number's window may have lasted until the floor.
     long floor = transition.cluster().floor().timeMillis();
     TimeWindow window =
         windowOrNull(
@@ -167,10 +166,10 @@ public final class WindowRules {
   }
 
   /**
-   * The next window of a time line, or null if its end is not after its start or too far ahead of
+   * Returns the next window of a time line, or null if it would be empty or too far ahead of
    * replicated time.
    *
-   * @param lastEndMillis nothing before it may be stamped any more
+   * @param lastEndMillis the earliest allowed start
    */
   private static @Nullable TimeWindow windowOrNull(
       Transition transition, long lastEndMillis, long endMillis, int unitMillis) {
@@ -188,8 +187,8 @@ public final class WindowRules {
   }
 
   /**
-   * Whether the proposer has claimed the number again since it proposed this. Applied late, it
-   * would change a window that it was not meant for.
+   * Returns whether the proposer claimed the number again after proposing this command. Such a
+   * delayed command would change the wrong window.
    */
   private static boolean isOlder(Envelope envelope, WorkerRecord worker) {
     return envelope.nonce() < worker.windowNonce();

@@ -4,8 +4,8 @@ import io.tidemark.core.command.Envelope;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Picks a worker number while the numbers of a class are scanned in order: the claimant's own, else
- * one that its node had before, else the lowest never used, else the one whose window ended first.
+ * Picks a worker number during an ordered scan of a class. In order of preference: the claimant's
+ * own, one that its node had before, the lowest unused one, the one whose window ended first.
  */
 final class WorkerChoice {
 
@@ -41,12 +41,12 @@ final class WorkerChoice {
     return true;
   }
 
-  /** The number that the claimant already owns. */
+  /** Returns the number that the claimant already owns, or null. */
   @Nullable WorkerKey owned() {
     return owned;
   }
 
-  /** The number to claim, or null if none is free. */
+  /** Returns the number to claim, or null if none is free. */
   @Nullable WorkerKey best(WorkerClass workerClass) {
     if (sameNode != null) {
       return sameNode;

@@ -16,7 +16,7 @@ public record WorkerClass(int timeUnitMillis, int workerBits) implements Compara
   /** The class of the default layout: milliseconds, 10 bits. */
   public static final WorkerClass DEFAULT = new WorkerClass(1, 10);
 
-  /** The class of the worker numbers in a layout. */
+  /** Returns the class of a layout's worker numbers. */
   public static WorkerClass of(SnowflakeLayout layout) {
     return new WorkerClass(layout.timeUnitMillis(), layout.workerBits());
   }
@@ -36,19 +36,19 @@ public record WorkerClass(int timeUnitMillis, int workerBits) implements Compara
     }
   }
 
-  /** How many numbers the class has. */
+  /** Returns how many numbers the class has. */
   public int size() {
     return 1 << workerBits;
   }
 
-  /** The tick since 1970 that contains this moment. */
+  /** Returns the tick since 1970 that contains this time. */
   public long tickAt(long unixMillis) {
     return Math.floorDiv(unixMillis, timeUnitMillis);
   }
 
   /**
-   * The first tick since 1970 that begins at or after this moment. The ticks that lie wholly in a
-   * window {@code [start, end)} are {@code [firstTickFrom(start), tickAt(end))}: a tick that two
+   * Returns the first tick since 1970 that starts at or after this time. The ticks entirely within
+   * a window {@code [start, end)} are {@code [firstTickFrom(start), tickAt(end))}: a tick that two
    * windows share belongs to neither.
    */
   public long firstTickFrom(long unixMillis) {

@@ -6,13 +6,13 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TimeWindow;
 
 /**
- * What is stored of a worker number that was ever claimed.
+ * The stored state of a worker number that has been claimed.
  *
  * @param owner the last claimant; {@link IncarnationNumber#NONE} after a release
  * @param node the last claimant's node
- * @param window the last granted window; its end only rises, but for a release by the owner itself
- * @param windowNonce nonce of the command that granted it, or of a later claim that found it
- *     granted: what its owner proposed with a lower nonce was not meant for it
+ * @param window the last granted window; its end decreases only when the owner releases it
+ * @param windowNonce the nonce of the command that granted the window, or of a later repeated
+ *     claim. The owner's commands with a lower nonce are stale
  */
 public record WorkerRecord(
     IncarnationNumber owner, NodeName node, TimeWindow window, long windowNonce) {

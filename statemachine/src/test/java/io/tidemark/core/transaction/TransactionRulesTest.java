@@ -152,7 +152,7 @@ final class TransactionRulesTest {
     expire("a");
     Outcome late = n1.propose(commit("a", 1));
     assertEquals(
-        "transaction a is expired; to go on, open it again",
+        "transaction a is expired; to continue, open it again",
         assertInstanceOf(Outcome.Rejected.class, late).detail());
   }
 
