@@ -47,7 +47,7 @@ final class EntryEncodingTest {
     byte[] appended =
         CborWriter.encode(
             out ->
-                out.array(3)
+                out.array(4)
                     .number(1)
                     .array(1)
                     .array(11)
@@ -70,6 +70,8 @@ final class EntryEncodingTest {
                     .end()
                     .end()
                     .end()
+                    .end()
+                    .array(0) // No clock readings.
                     .end()
                     .text("a field of the entry")
                     .end());
