@@ -30,7 +30,7 @@ import java.nio.charset.StandardCharsets;
  */
 public final class BareServer {
 
-  private static final byte[] BODY = ConstantAnswer.JSON.getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] BODY = ConstantResponse.JSON.getBytes(StandardCharsets.US_ASCII);
 
   private static final HttpHeaders HEADERS =
       new ReadOnlyHttpHeaders(

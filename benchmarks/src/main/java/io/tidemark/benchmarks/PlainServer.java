@@ -49,7 +49,7 @@ public final class PlainServer {
     /** One ID, always the same. */
     @Post(consumes = MediaType.ALL, produces = MediaType.APPLICATION_JSON)
     String one() {
-      return ConstantAnswer.JSON;
+      return ConstantResponse.JSON;
     }
   }
 }

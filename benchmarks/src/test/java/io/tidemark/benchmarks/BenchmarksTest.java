@@ -50,7 +50,7 @@ final class BenchmarksTest {
     Channel server = BareServer.start(0, false);
     try {
       assertEquals(
-          ConstantAnswer.JSON, answer(((InetSocketAddress) server.localAddress()).getPort()));
+          ConstantResponse.JSON, answer(((InetSocketAddress) server.localAddress()).getPort()));
     } finally {
       server.close().sync();
       server.eventLoop().parent().shutdownGracefully();
@@ -60,7 +60,7 @@ final class BenchmarksTest {
   @Test
   void theControllerAnswersEachRequestWithTheSameId() throws Exception {
     try (EmbeddedServer server = PlainServer.start(0)) {
-      assertEquals(ConstantAnswer.JSON, answer(server.getPort()));
+      assertEquals(ConstantResponse.JSON, answer(server.getPort()));
     }
   }
 

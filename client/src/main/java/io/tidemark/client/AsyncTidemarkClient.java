@@ -29,8 +29,8 @@ public final class AsyncTidemarkClient {
     return millisMax;
   }
 
-  private <T> CompletableFuture<T> send(Call call, RepeatedCall.Reader<T> reader) {
-    return RepeatedCall.send(transport, nodes, call, millisMax, reader);
+  private <T> CompletableFuture<T> send(ClientRequest call, RetryingCall.Reader<T> reader) {
+    return RetryingCall.send(transport, nodes, call, millisMax, reader);
   }
 
   /** Generates one ID from a namespace. */
@@ -55,8 +55,11 @@ public final class AsyncTidemarkClient {
 
   /** Looks up the number bound to a document's ref; empty if there is none. */
   public CompletableFuture<Optional<String>> find(String namespace, String ref) {
-    String path = "/v1/namespaces/%s/refs/%s".formatted(Call.segment(namespace), Call.segment(ref));
-    return orNone(send(Call.get(path), response -> response.requiredText("id")), "ref_not_found");
+    String path =
+        "/v1/namespaces/%s/refs/%s"
+            .formatted(ClientRequest.segment(namespace), ClientRequest.segment(ref));
+    return orNone(
+        send(ClientRequest.get(path), response -> response.requiredText("id")), "ref_not_found");
   }
 
   private static <T> CompletableFuture<Optional<T>> orNone(
@@ -83,7 +86,7 @@ public final class AsyncTidemarkClient {
   }
 
   private CompletableFuture<DecodedId> decode(Map<String, Object> fields) {
-    return send(Call.post("/v1/ids/decode", fields), DecodedId::read);
+    return send(ClientRequest.post("/v1/ids/decode", fields), DecodedId::read);
   }
 
   /** Opens a transaction, or returns the one that the same request already opened. */
@@ -141,17 +144,20 @@ public final class AsyncTidemarkClient {
     if (!reason.isEmpty()) {
       body.put("reason", reason);
     }
-    return send(Call.post(Transaction.path(id, action), body), Transaction::read);
+    return send(ClientRequest.post(Transaction.path(id, action), body), Transaction::read);
   }
 
   /** Returns the status of a transaction; empty if it is not found. */
   public CompletableFuture<Optional<Transaction>> transaction(String id) {
     return orNone(
-        send(Call.get(Transaction.path(id, "")), Transaction::read), "transaction_not_found");
+        send(ClientRequest.get(Transaction.path(id, "")), Transaction::read),
+        "transaction_not_found");
   }
 
   /** Returns the rule of a namespace. */
   CompletableFuture<JsonObject> rule(String namespace) {
-    return send(Call.get("/v1/namespaces/" + Call.segment(namespace)), response -> response);
+    return send(
+        ClientRequest.get("/v1/namespaces/" + ClientRequest.segment(namespace)),
+        response -> response);
   }
 }

@@ -57,7 +57,7 @@ public record DecodedId(String id, List<Reading> readings) {
     }
   }
 
-  static DecodedId read(JsonObject json) throws MalformedAnswerException {
+  static DecodedId read(JsonObject json) throws MalformedResponseException {
     List<Reading> readings = new ArrayList<>();
     if (json.flag("ambiguous")) {
       for (JsonObject candidate : json.objects("candidates")) {

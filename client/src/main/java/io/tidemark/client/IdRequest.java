@@ -70,8 +70,8 @@ public final class IdRequest {
     return new IdRequest(fields, idempotencyKey);
   }
 
-  Call call() {
-    return Call.post("/v1/generate", fields).knownBy(idempotencyKey);
+  ClientRequest call() {
+    return ClientRequest.post("/v1/generate", fields).withIdempotencyKey(idempotencyKey);
   }
 
   @Override

@@ -32,7 +32,7 @@ final class Json {
     this.text = text;
   }
 
-  static Object read(String text) throws MalformedAnswerException {
+  static Object read(String text) throws MalformedResponseException {
     Json json = new Json(text);
     Object value = json.value(0);
     json.skipSpace();
@@ -42,11 +42,11 @@ final class Json {
     return value;
   }
 
-  private MalformedAnswerException fault() {
-    return new MalformedAnswerException("invalid JSON at character " + at);
+  private MalformedResponseException fault() {
+    return new MalformedResponseException("invalid JSON at character " + at);
   }
 
-  private Object value(int depth) throws MalformedAnswerException {
+  private Object value(int depth) throws MalformedResponseException {
     if (depth > DEPTH_MAX) {
       throw fault();
     }
@@ -62,7 +62,7 @@ final class Json {
     };
   }
 
-  private Map<String, Object> object(int depth) throws MalformedAnswerException {
+  private Map<String, Object> object(int depth) throws MalformedResponseException {
     Map<String, Object> members = new LinkedHashMap<>();
     at++;
     skipSpace();
@@ -89,7 +89,7 @@ final class Json {
     return members;
   }
 
-  private List<Object> array(int depth) throws MalformedAnswerException {
+  private List<Object> array(int depth) throws MalformedResponseException {
     List<Object> items = new ArrayList<>();
     at++;
     skipSpace();
@@ -104,7 +104,7 @@ final class Json {
     return items;
   }
 
-  private String string() throws MalformedAnswerException {
+  private String string() throws MalformedResponseException {
     int start = ++at;
     StringBuilder unescaped = null;
     while (true) {
@@ -125,7 +125,7 @@ final class Json {
     }
   }
 
-  private char escaped() throws MalformedAnswerException {
+  private char escaped() throws MalformedResponseException {
     char letter = peek();
     at++;
     return switch (letter) {
@@ -151,7 +151,7 @@ final class Json {
     };
   }
 
-  private Object number() throws MalformedAnswerException {
+  private Object number() throws MalformedResponseException {
     int start = at;
     skip('-');
     int firstDigit = at;
@@ -174,7 +174,7 @@ final class Json {
     return whole ? (Object) Long.valueOf(number) : (Object) Double.valueOf(number);
   }
 
-  private void digits() throws MalformedAnswerException {
+  private void digits() throws MalformedResponseException {
     int start = at;
     while (at < text.length() && text.charAt(at) >= '0' && text.charAt(at) <= '9') {
       at++;
@@ -184,7 +184,7 @@ final class Json {
     }
   }
 
-  private Object word(String word, Object value) throws MalformedAnswerException {
+  private Object word(String word, Object value) throws MalformedResponseException {
     if (!text.startsWith(word, at)) {
       throw fault();
     }
@@ -198,7 +198,7 @@ final class Json {
     }
   }
 
-  private char peek() throws MalformedAnswerException {
+  private char peek() throws MalformedResponseException {
     if (at >= text.length()) {
       throw fault();
     }
@@ -211,7 +211,7 @@ final class Json {
     return there;
   }
 
-  private void require(char expected) throws MalformedAnswerException {
+  private void require(char expected) throws MalformedResponseException {
     if (!skip(expected)) {
       throw fault();
     }

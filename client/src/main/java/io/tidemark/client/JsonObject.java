@@ -13,59 +13,61 @@ import java.util.Optional;
 record JsonObject(Map<String, Object> fields) {
 
   /** Parses a response body. */
-  static JsonObject of(byte[] body) throws MalformedAnswerException {
+  static JsonObject of(byte[] body) throws MalformedResponseException {
     return of(Json.read(new String(body, StandardCharsets.UTF_8)));
   }
 
-  private static JsonObject of(Object value) throws MalformedAnswerException {
+  private static JsonObject of(Object value) throws MalformedResponseException {
     if (!(value instanceof Map<?, ?> members)) {
-      throw new MalformedAnswerException("not a JSON object");
+      throw new MalformedResponseException("not a JSON object");
     }
     Map<String, Object> fields = new LinkedHashMap<>();
     members.forEach((name, member) -> fields.put((String) name, member));
     return new JsonObject(fields);
   }
 
-  private <T> Optional<T> optional(String name, Class<T> type) throws MalformedAnswerException {
+  private <T> Optional<T> optional(String name, Class<T> type) throws MalformedResponseException {
     Object value = fields.get(name);
     if (value != null && !type.isInstance(value)) {
-      throw new MalformedAnswerException("the field %s is not a %s".formatted(name, type));
+      throw new MalformedResponseException("the field %s is not a %s".formatted(name, type));
     }
     return Optional.ofNullable(type.cast(value));
   }
 
   /** Returns a string field; empty if it is missing. */
-  String text(String name) throws MalformedAnswerException {
+  String text(String name) throws MalformedResponseException {
     return optional(name, String.class).orElse("");
   }
 
-  String requiredText(String name) throws MalformedAnswerException {
+  String requiredText(String name) throws MalformedResponseException {
     return optional(name, String.class)
-        .orElseThrow(() -> new MalformedAnswerException("the field %s is missing".formatted(name)));
+        .orElseThrow(
+            () -> new MalformedResponseException("the field %s is missing".formatted(name)));
   }
 
-  long number(String name) throws MalformedAnswerException {
+  long number(String name) throws MalformedResponseException {
     return optional(name, Long.class).orElse(0L);
   }
 
-  boolean flag(String name) throws MalformedAnswerException {
+  boolean flag(String name) throws MalformedResponseException {
     return optional(name, Boolean.class).orElse(false);
   }
 
-  Optional<Instant> time(String name) throws MalformedAnswerException {
+  Optional<Instant> time(String name) throws MalformedResponseException {
     try {
       return optional(name, String.class).map(Instant::parse);
     } catch (DateTimeException e) {
-      throw new MalformedAnswerException("the field %s is not a timestamp: %s".formatted(name, e));
+      throw new MalformedResponseException(
+          "the field %s is not a timestamp: %s".formatted(name, e));
     }
   }
 
   /** Returns an array of strings; empty if it is missing. */
-  List<String> texts(String name) throws MalformedAnswerException {
+  List<String> texts(String name) throws MalformedResponseException {
     List<String> texts = new ArrayList<>();
     for (Object item : optional(name, List.class).orElse(List.of())) {
       if (!(item instanceof String text)) {
-        throw new MalformedAnswerException(
+        throw new MalformedResponseException(
             "the field %s must contain only strings".formatted(name));
       }
       texts.add(text);
@@ -74,7 +76,7 @@ record JsonObject(Map<String, Object> fields) {
   }
 
   /** Returns an array of objects; empty if it is missing. */
-  List<JsonObject> objects(String name) throws MalformedAnswerException {
+  List<JsonObject> objects(String name) throws MalformedResponseException {
     List<JsonObject> objects = new ArrayList<>();
     for (Object item : optional(name, List.class).orElse(List.of())) {
       objects.add(of(item));

@@ -39,20 +39,20 @@ final class Node {
     }
   }
 
-  URI at(Call call) {
+  URI at(ClientRequest call) {
     return URI.create(url + call.path());
   }
 
-  boolean isAway() {
+  boolean isDown() {
     return away.get();
   }
 
   /** Marks the node as down; returns false if it already was. */
-  boolean leave() {
+  boolean markDown() {
     return away.compareAndSet(false, true);
   }
 
-  void comeBack() {
+  void markUp() {
     away.set(false);
   }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * the first healthy one. A node that failed is avoided until its readiness probe succeeds.
  */
 final class Nodes {
-  private static final Call READINESS = Call.get("/health/readiness");
+  private static final ClientRequest READINESS = ClientRequest.get("/health/readiness");
   private static final long PROBE_MILLIS_MAX = 2_000;
   private static final long PAUSE_MILLIS_MIN = 100;
   private static final long PAUSE_MILLIS_MAX = 5_000;
@@ -32,7 +32,7 @@ final class Nodes {
     Node last = null;
     for (Node node : inOrder) {
       if (!tried.contains(node)) {
-        if (!node.isAway()) {
+        if (!node.isDown()) {
           return node;
         }
         last = last == null ? node : last;
@@ -42,8 +42,8 @@ final class Nodes {
   }
 
   /** Marks a node as down until it is ready again. */
-  void leave(Node node) {
-    if (node.leave()) {
+  void markDown(Node node) {
+    if (node.markDown()) {
       probeAfter(PAUSE_MILLIS_MIN, node);
     }
   }
@@ -66,7 +66,7 @@ final class Nodes {
                 (response, failure) -> {
                   // A 4xx counts as up: it may come from a proxy that doesn't know the path.
                   if (response != null && response.statusCode() < 500) {
-                    node.comeBack();
+                    node.markUp();
                   } else {
                     probeAfter(nextPauseMillis, node);
                   }

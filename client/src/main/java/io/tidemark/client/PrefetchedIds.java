@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PrefetchedIds {
   private final PrefetchSettings settings;
-  private final IdStock stock;
-  private final IdSupply supply;
+  private final IdBuffer stock;
+  private final IdPrefetcher supply;
 
-  private PrefetchedIds(PrefetchSettings settings, IdStock stock, IdSupply supply) {
+  private PrefetchedIds(PrefetchSettings settings, IdBuffer stock, IdPrefetcher supply) {
     this.settings = settings;
     this.stock = stock;
     this.supply = supply;
@@ -44,11 +44,11 @@ public final class PrefetchedIds {
   static PrefetchedIds start(
       String namespace,
       PrefetchSettings settings,
-      IdSupply.Source source,
+      IdPrefetcher.Source source,
       long waitMillisMax,
       Transport transport) {
-    IdSupply supply =
-        new IdSupply(namespace, settings, source, waitMillisMax, transport, Clocks.SYSTEM);
+    IdPrefetcher supply =
+        new IdPrefetcher(namespace, settings, source, waitMillisMax, transport, Clocks.SYSTEM);
     supply.refill();
     return new PrefetchedIds(settings, supply.stock(), supply);
   }

@@ -90,7 +90,7 @@ public final class TidemarkException extends RuntimeException {
   }
 
   /** Returns whether the error is permanent, so that a retry would fail too. */
-  boolean isLasting() {
+  boolean isPermanent() {
     return (status >= 400 && status < 500 && status != 429) || status == 507;
   }
 

@@ -45,7 +45,7 @@ public final class Transaction {
     }
   }
 
-  private Transaction(JsonObject json) throws MalformedAnswerException {
+  private Transaction(JsonObject json) throws MalformedResponseException {
     this.id = json.requiredText("id");
     this.attempt = json.text("attempt");
     this.state = state(json.requiredText("state"));
@@ -61,7 +61,7 @@ public final class Transaction {
     this.numbers = List.copyOf(reserved);
   }
 
-  static Transaction read(JsonObject json) throws MalformedAnswerException {
+  static Transaction read(JsonObject json) throws MalformedResponseException {
     return new Transaction(json);
   }
 
@@ -74,7 +74,7 @@ public final class Transaction {
 
   /** Returns the path of a transaction, or of an action on it. */
   static String path(String id, String action) {
-    return PATH + "/" + Call.segment(id) + action;
+    return PATH + "/" + ClientRequest.segment(id) + action;
   }
 
   public String id() {

@@ -75,11 +75,11 @@ public final class TransactionRequest {
     return new TransactionRequest(id, idempotencyKey, items, more);
   }
 
-  Call call() {
+  ClientRequest call() {
     Map<String, Object> body = new LinkedHashMap<>(others);
     body.put("reserve", items);
     return id.isEmpty()
-        ? Call.post(Transaction.PATH, body).knownBy(idempotencyKey)
-        : new Call("PUT", Transaction.path(id, ""), Json.write(body), "");
+        ? ClientRequest.post(Transaction.PATH, body).withIdempotencyKey(idempotencyKey)
+        : new ClientRequest("PUT", Transaction.path(id, ""), Json.write(body), "");
   }
 }

@@ -61,7 +61,7 @@ final class Transport {
   }
 
   /** Sends a request to a node. The timeout covers the whole response, including its body. */
-  CompletableFuture<HttpResponse<byte[]>> send(Node node, Call call, long millisMax) {
+  CompletableFuture<HttpResponse<byte[]>> send(Node node, ClientRequest call, long millisMax) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(node.at(call))
             .header("Accept", "application/json")

@@ -117,7 +117,7 @@ final class FakeNode implements AutoCloseable {
       while (behaviour == Behaviour.STOPS) {
         Thread.sleep(10);
       }
-    } catch (MalformedAnswerException | InterruptedException e) {
+    } catch (MalformedResponseException | InterruptedException e) {
       throw new IOException(e);
     }
   }

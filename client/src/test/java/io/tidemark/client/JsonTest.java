@@ -74,7 +74,7 @@ final class JsonTest {
   private static String readByUs(String text) {
     try {
       return JACKSON.writeValueAsString(plain(Json.read(text)));
-    } catch (MalformedAnswerException e) {
+    } catch (MalformedResponseException e) {
       return "no JSON";
     } catch (JsonProcessingException e) {
       throw new AssertionError(e);

@@ -93,7 +93,7 @@ final class TrainCommand implements Callable<Integer> {
 
   private static void probe(Endpoint endpoint) {
     try {
-      HealthProbe.answer(
+      HealthProbe.fetch(
           new Socket(),
           new InetSocketAddress(endpoint.base().getHost(), endpoint.base().getPort()),
           "/health/liveness");
@@ -138,7 +138,7 @@ final class TrainCommand implements Callable<Integer> {
   private static boolean awaitReady(ApiClient client) {
     for (int i = 0; i < READY_TRIES_MAX; i++) {
       if (call(client, "GET", "/health/readiness", null)
-              instanceof ApiResult.Answered(var _, int status, var _, var _, var _)
+              instanceof ApiResult.Response(var _, int status, var _, var _, var _)
           && status == 200) {
         return true;
       }

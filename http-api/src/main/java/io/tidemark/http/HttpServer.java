@@ -9,14 +9,14 @@ import io.micronaut.http.server.exceptions.ServerStartupException;
 import io.micronaut.http.server.netty.NettyEmbeddedServer;
 import io.micronaut.http.ssl.CertificateProvider;
 import io.micronaut.inject.qualifiers.Qualifiers;
-import io.tidemark.http.edge.CrossOrigin;
+import io.tidemark.http.edge.BlockingExecutor;
+import io.tidemark.http.edge.BlockingLimit;
+import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.Http2Connections;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
-import io.tidemark.http.edge.ServerBounds;
+import io.tidemark.http.edge.ServerLimits;
 import io.tidemark.http.edge.Ticker;
-import io.tidemark.http.edge.WaitingBound;
-import io.tidemark.http.edge.WaitingCalls;
 import io.tidemark.http.generate.GenerateRoute;
 import io.tidemark.http.resource.Diagnostics;
 import io.tidemark.http.resource.Release;
@@ -73,7 +73,7 @@ public final class HttpServer {
    * @param ticker the clock for durations in the access log
    * @param waiting how many requests may wait for the node at once
    */
-  public record Content(
+  public record Dependencies(
       NodeServices node,
       PrometheusMeterRegistry registry,
       Release release,
@@ -81,7 +81,7 @@ public final class HttpServer {
       RandomGenerator random,
       InstantSource wall,
       Ticker ticker,
-      WaitingBound waiting) {}
+      BlockingLimit waiting) {}
 
   /**
    * Starts the server, which accepts requests once this returns.
@@ -90,14 +90,14 @@ public final class HttpServer {
    * @throws IOException if the port is taken, the host is not an address of this machine, or the
    *     TLS files are unusable
    */
-  public static HttpServer start(Content content, HostPort address, @Nullable TlsFiles tls)
+  public static HttpServer start(Dependencies content, HostPort address, @Nullable TlsFiles tls)
       throws IOException {
-    return start(content, address, tls, CrossOrigin.NONE);
+    return start(content, address, tls, CorsPolicy.NONE);
   }
 
   /** Starts the server with a CORS policy. */
   public static HttpServer start(
-      Content content, HostPort address, @Nullable TlsFiles tls, CrossOrigin crossOrigin)
+      Dependencies content, HostPort address, @Nullable TlsFiles tls, CorsPolicy crossOrigin)
       throws IOException {
     return start(content, address.host(), address.port(), tls, crossOrigin);
   }
@@ -108,7 +108,7 @@ public final class HttpServer {
    * @param port 0 for any free port
    */
   static HttpServer start(
-      Content content, String host, int port, @Nullable TlsFiles tls, CrossOrigin crossOrigin)
+      Dependencies content, String host, int port, @Nullable TlsFiles tls, CorsPolicy crossOrigin)
       throws IOException {
     NodeCertificate certificate = tls == null ? null : certificate(tls);
     ApplicationContext context =
@@ -130,8 +130,8 @@ public final class HttpServer {
     context.registerSingleton(Diagnostics.class, content.diagnostics());
     context.registerSingleton(RandomGenerator.class, content.random());
     context.registerSingleton(Ticker.class, content.ticker());
-    context.registerSingleton(WaitingBound.class, content.waiting());
-    context.registerSingleton(CrossOrigin.class, crossOrigin);
+    context.registerSingleton(BlockingLimit.class, content.waiting());
+    context.registerSingleton(CorsPolicy.class, crossOrigin);
     if (certificate != null) {
       context.registerSingleton(
           CertificateProvider.class, certificate, Qualifiers.byName(NodeCertificate.NAME));
@@ -145,7 +145,7 @@ public final class HttpServer {
               content.node(),
               context.getBean(RequestContexts.class),
               context.getBean(RequestIds.class),
-              context.getBean(WaitingCalls.class),
+              context.getBean(BlockingExecutor.class),
               crossOrigin,
               content.wall(),
               content.ticker()));
@@ -179,7 +179,7 @@ public final class HttpServer {
     try {
       if (!awaitDrained(drained, drainMillisMax)) {
         LOG.warn("interrupting requests that did not finish within {} ms", drainMillisMax);
-        context.getBean(WaitingCalls.class).interrupt();
+        context.getBean(BlockingExecutor.class).interrupt();
         awaitDrained(drained, CUT_OFF_MILLIS_MAX);
       }
     } catch (InterruptedException e) {
@@ -222,8 +222,8 @@ public final class HttpServer {
         entry(tls + "port", boundPort),
         entry(tls + "key-name", NodeCertificate.NAME),
         entry(tls + "protocols", List.of("TLSv1.3", "TLSv1.2")),
-        entry("micronaut.server.max-request-size", ServerBounds.BODY_BYTES_MAX),
-        entry("micronaut.server.idle-timeout", ServerBounds.IDLE_MILLIS_MAX + "ms"),
+        entry("micronaut.server.max-request-size", ServerLimits.BODY_BYTES_MAX),
+        entry("micronaut.server.idle-timeout", ServerLimits.IDLE_MILLIS_MAX + "ms"),
         entry(loops + "default.transport", TRANSPORTS),
         // The default is twice as many, and one committed entry would wake them all.
         entry(loops + "default.num-threads", Runtime.getRuntime().availableProcessors()),
@@ -231,14 +231,14 @@ public final class HttpServer {
         entry(loops + "parent.num-threads", 1),
         // HTTP/1.1 keeps working on the same port.
         entry("micronaut.server.http-version", "2.0"),
-        entry(netty + "http2.max-concurrent-streams", ServerBounds.STREAMS_MAX),
-        entry(netty + "http2.max-header-list-size", ServerBounds.HEADERS_BYTES_MAX),
+        entry(netty + "http2.max-concurrent-streams", ServerLimits.STREAMS_MAX),
+        entry(netty + "http2.max-header-list-size", ServerLimits.HEADERS_BYTES_MAX),
         // An h2c upgrade request has the same body limit as any other.
-        entry(netty + "max-h2c-upgrade-request-size", ServerBounds.BODY_BYTES_MAX),
+        entry(netty + "max-h2c-upgrade-request-size", ServerLimits.BODY_BYTES_MAX),
         // Gives each HTTP/2 stream its own pipeline, which GenerateRoute needs.
         entry(netty + "legacy-multiplex-handlers", true),
-        entry(netty + "max-initial-line-length", ServerBounds.REQUEST_LINE_BYTES_MAX),
-        entry(netty + "max-header-size", ServerBounds.HEADERS_BYTES_MAX),
+        entry(netty + "max-initial-line-length", ServerLimits.REQUEST_LINE_BYTES_MAX),
+        entry(netty + "max-header-size", ServerLimits.HEADERS_BYTES_MAX),
         // A 5xx response is routine here, and the connection stays usable.
         entry(netty + "keep-alive-on-server-error", true),
         // Netty treats a truncated compressed body as complete, or even as empty, and an empty body

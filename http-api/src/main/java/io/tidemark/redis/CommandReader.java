@@ -37,7 +37,7 @@ final class CommandReader {
   private int at;
 
   /** Returns the next command, or null if it is incomplete. */
-  @Nullable Received read(ByteBuf in) throws MalformedCommandException {
+  @Nullable RedisCommand read(ByteBuf in) throws MalformedCommandException {
     while (in.readableBytes() >= bytesNeeded) {
       at = in.readerIndex();
       bytesNeeded = in.readableBytes() + 1;
@@ -49,7 +49,7 @@ final class CommandReader {
       in.readerIndex(at);
       bytesNeeded = 1;
       if (!words.isEmpty()) { // An empty command is skipped without a response.
-        return new Received(words, inline);
+        return new RedisCommand(words, inline);
       }
     }
     return null;

@@ -1,13 +1,13 @@
 package io.tidemark.redis;
 
 import io.tidemark.access.Permission;
-import io.tidemark.http.edge.ServerBounds;
-import io.tidemark.http.edge.WaitingCalls;
-import io.tidemark.node.service.Answer;
+import io.tidemark.http.edge.BlockingExecutor;
+import io.tidemark.http.edge.ServerLimits;
 import io.tidemark.node.service.Caller;
 import io.tidemark.node.service.Credential;
 import io.tidemark.node.service.NodeServices;
 import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
 import io.tidemark.node.service.ServingNode;
 import java.util.Locale;
 import java.util.Objects;
@@ -26,10 +26,10 @@ final class ConnectionCommands {
   private static final String SYNTAX_ERROR = "ERR syntax error";
 
   private final NodeServices node;
-  private final WaitingCalls executor;
-  private final Journal commandLog;
+  private final BlockingExecutor executor;
+  private final CommandLog commandLog;
 
-  ConnectionCommands(NodeServices node, WaitingCalls executor, Journal commandLog) {
+  ConnectionCommands(NodeServices node, BlockingExecutor executor, CommandLog commandLog) {
     this.node = node;
     this.executor = executor;
     this.commandLog = commandLog;
@@ -41,12 +41,12 @@ final class ConnectionCommands {
    * @return null if the response is written; otherwise a stage whose result writes it and must run
    *     on the connection's event loop
    */
-  @Nullable CompletionStage<Consumer<AnswerWriter>> answer(
-      Session session, Verb verb, Received command, AnswerWriter out) {
+  @Nullable CompletionStage<Consumer<RespWriter>> handle(
+      Session session, Verb verb, RedisCommand command, RespWriter out) {
     switch (verb) {
       case AUTH -> {
         return authenticate(
-            session, command.text(command.size() - 1), writer -> writer.word("OK"), out);
+            session, command.text(command.size() - 1), writer -> writer.simpleString("OK"), out);
       }
       case HELLO -> {
         return hello(session, command, out);
@@ -55,13 +55,13 @@ final class ConnectionCommands {
         if (command.size() == 2) {
           out.text(command.bytes(1));
         } else {
-          out.word("PONG");
+          out.simpleString("PONG");
         }
       }
       case ECHO -> out.text(command.bytes(1));
       case SELECT -> {
-        if (command.says(1, "0")) {
-          out.word("OK");
+        if (command.wordEquals(1, "0")) {
+          out.simpleString("OK");
         } else {
           out.error(
               "ERR DB index is out of range: there is only 0; use a tenant's API key for a"
@@ -72,8 +72,8 @@ final class ConnectionCommands {
       case INFO -> out.text(info());
       case COMMAND -> commandInfo(command, out);
       case CONFIG -> {
-        if (command.says(1, "GET")) {
-          out.pairs(0);
+        if (command.wordEquals(1, "GET")) {
+          out.map(0);
         } else {
           out.error(
               "ERR a node is configured by its flags, environment variables and"
@@ -82,11 +82,11 @@ final class ConnectionCommands {
       }
       case RESET -> {
         session.reset();
-        out.word("RESET");
+        out.simpleString("RESET");
       }
       case QUIT -> {
-        session.leave();
-        out.word("OK");
+        session.closeAfterResponse();
+        out.simpleString("OK");
       }
       default -> throw new IllegalArgumentException(verb + " is about a key");
     }
@@ -94,13 +94,13 @@ final class ConnectionCommands {
   }
 
   boolean isStarting() {
-    return node.serving() instanceof Answer.Denied<ServingNode>(Problem problem)
+    return node.serving() instanceof Result.Failure<ServingNode>(Problem problem)
         && problem.code() == Problem.Code.NOT_READY;
   }
 
   /** Returns the error for a command that requires authentication first. */
-  String shut(Session session, Verb verb) {
-    if (node.serving() instanceof Answer.Denied<ServingNode>(Problem problem)
+  String authenticationError(Session session, Verb verb) {
+    if (node.serving() instanceof Result.Failure<ServingNode>(Problem problem)
         && problem.code() == Problem.Code.NOT_READY) {
       return ErrorText.of(problem); // The node has not loaded the access rules yet.
     }
@@ -116,10 +116,10 @@ final class ConnectionCommands {
     return commandLog.refused(commandLog.begin(session, verb.name()), session, 1, refusal);
   }
 
-  private @Nullable CompletionStage<Consumer<AnswerWriter>> hello(
-      Session session, Received command, AnswerWriter out) {
-    boolean resp3 = command.says(1, "3");
-    if (command.size() > 1 && !resp3 && !command.says(1, "2")) {
+  private @Nullable CompletionStage<Consumer<RespWriter>> hello(
+      Session session, RedisCommand command, RespWriter out) {
+    boolean resp3 = command.wordEquals(1, "3");
+    if (command.size() > 1 && !resp3 && !command.wordEquals(1, "2")) {
       out.error("NOPROTO unsupported protocol version");
       return null;
     }
@@ -127,10 +127,10 @@ final class ConnectionCommands {
     String name = null;
     int next = 2;
     while (next < command.size()) {
-      if (command.says(next, "AUTH") && next + 2 < command.size()) {
+      if (command.wordEquals(next, "AUTH") && next + 2 < command.size()) {
         secret = command.text(next + 2);
         next += 3;
-      } else if (command.says(next, "SETNAME") && next + 1 < command.size()) {
+      } else if (command.wordEquals(next, "SETNAME") && next + 1 < command.size()) {
         name = command.text(next + 1);
         next += 2;
       } else {
@@ -139,19 +139,19 @@ final class ConnectionCommands {
       }
     }
     String clientName = name;
-    Consumer<AnswerWriter> greeting =
+    Consumer<RespWriter> greeting =
         writer -> {
-          if (session.isShut()) {
-            writer.error(shut(session, Verb.HELLO));
+          if (session.needsAuthentication()) {
+            writer.error(authenticationError(session, Verb.HELLO));
             return;
           }
           if (command.size() > 1) {
-            session.speak(resp3);
+            session.setResp3(resp3);
           }
           if (clientName != null) {
-            session.call(clientName);
+            session.setName(clientName);
           }
-          greet(session, writer.speaking(session.isLatest()));
+          greet(session, writer.withProtocol(session.isResp3()));
         };
     if (secret != null) {
       return authenticate(session, secret, greeting, out);
@@ -160,14 +160,14 @@ final class ConnectionCommands {
     return null;
   }
 
-  private static void greet(Session session, AnswerWriter out) {
-    out.pairs(7);
+  private static void greet(Session session, RespWriter out) {
+    out.map(7);
     out.text("server");
     out.text("redis");
     out.text("version");
     out.text(REDIS_VERSION);
     out.text("proto");
-    out.number(session.isLatest() ? 3 : 2);
+    out.number(session.isResp3() ? 3 : 2);
     out.text("id");
     out.number(session.id());
     out.text("mode");
@@ -175,26 +175,26 @@ final class ConnectionCommands {
     out.text("role");
     out.text("master");
     out.text("modules");
-    out.list(0);
+    out.array(0);
   }
 
   /** Verifies a credential and, if it is valid, authenticates the connection with it. */
-  private @Nullable CompletionStage<Consumer<AnswerWriter>> authenticate(
-      Session session, String secret, Consumer<AnswerWriter> onSuccess, AnswerWriter out) {
+  private @Nullable CompletionStage<Consumer<RespWriter>> authenticate(
+      Session session, String secret, Consumer<RespWriter> onSuccess, RespWriter out) {
     Credential credential = session.credential(secret);
-    if (secret.length() > ServerBounds.HEADERS_BYTES_MAX) {
+    if (secret.length() > ServerLimits.HEADERS_BYTES_MAX) {
       String fault = "the credential is too long to be valid";
       Caller unauthenticated = Caller.unknown(false, fault, credential.from().getHostAddress());
       out.error(refused(session, Verb.AUTH, unauthenticated));
       return null;
     }
-    Caller known = node.admission().known(credential);
+    Caller known = node.admission().authenticateCached(credential);
     if (known != null) {
-      completeAuthentication(session, credential, Answer.of(known), onSuccess, out);
+      completeAuthentication(session, credential, Result.of(known), onSuccess, out);
       return null;
     }
     return executor
-        .run(() -> node.admission().identify(credential), Answer::<Caller>denied)
+        .run(() -> node.admission().authenticate(credential), Result::<Caller>failure)
         .thenApply(
             result -> late -> completeAuthentication(session, credential, result, onSuccess, late));
   }
@@ -202,17 +202,17 @@ final class ConnectionCommands {
   private void completeAuthentication(
       Session session,
       Credential credential,
-      Answer<Caller> result,
-      Consumer<AnswerWriter> onSuccess,
-      AnswerWriter out) {
+      Result<Caller> result,
+      Consumer<RespWriter> onSuccess,
+      RespWriter out) {
     switch (result) {
-      case Answer.Denied<Caller>(Problem problem) ->
+      case Result.Failure<Caller>(Problem problem) ->
           out.error(
               commandLog.refused(commandLog.begin(session, Verb.AUTH.name()), session, 1, problem));
-      case Answer.Granted<Caller>(Caller caller) -> {
+      case Result.Success<Caller>(Caller caller) -> {
         // As with HTTP, an invalid credential is tolerated while access is open.
         if (caller.fault().isEmpty() || caller.open()) {
-          session.show(credential);
+          session.authenticate(credential);
           onSuccess.accept(out);
         } else {
           out.error(refused(session, Verb.AUTH, caller));
@@ -221,20 +221,20 @@ final class ConnectionCommands {
     }
   }
 
-  private static void client(Session session, Received command, AnswerWriter out) {
+  private static void client(Session session, RedisCommand command, RespWriter out) {
     switch (command.text(1).toUpperCase(Locale.ROOT)) {
       case "SETNAME" -> {
-        session.call(command.size() > 2 ? command.text(2) : "");
-        out.word("OK");
+        session.setName(command.size() > 2 ? command.text(2) : "");
+        out.simpleString("OK");
       }
       case "GETNAME" -> {
         if (session.name().isEmpty()) {
-          out.nothing();
+          out.nil();
         } else {
           out.text(session.name());
         }
       }
-      case "SETINFO" -> out.word("OK");
+      case "SETINFO" -> out.simpleString("OK");
       case "ID" -> out.number(session.id());
       default ->
           out.error("ERR unknown subcommand; there are CLIENT SETNAME, GETNAME, SETINFO and ID");
@@ -244,19 +244,19 @@ final class ConnectionCommands {
   /**
    * Handles {@code COMMAND} with an empty list. Clients use it only for extras such as completion.
    */
-  private static void commandInfo(Received command, AnswerWriter out) {
-    if (command.says(1, "COUNT")) {
+  private static void commandInfo(RedisCommand command, RespWriter out) {
+    if (command.wordEquals(1, "COUNT")) {
       out.number(Verb.values().length);
-    } else if (command.says(1, "DOCS")) {
-      out.pairs(0);
+    } else if (command.wordEquals(1, "DOCS")) {
+      out.map(0);
     } else {
-      out.list(0);
+      out.array(0);
     }
   }
 
   /** Builds the {@code INFO} text. Some clients wait until it reports that loading has finished. */
   private String info() {
-    boolean serves = node.serving() instanceof Answer.Granted<ServingNode>;
+    boolean serves = node.serving() instanceof Result.Success<ServingNode>;
     return """
     # Server
     redis_version:%s

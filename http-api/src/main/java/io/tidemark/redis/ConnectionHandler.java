@@ -39,7 +39,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   private static final int INITIAL_BUFFER_BYTES = 512;
 
   private final Session session;
-  private final IncreaseCommands increaseCommands;
+  private final IncrementCommands increaseCommands;
   private final KeyCommands keyCommands;
   private final ConnectionCommands connectionCommands;
   private final TransactionCommands transactions;
@@ -49,14 +49,14 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   private @Nullable ByteBuf received;
 
   private @Nullable ByteBuf responses;
-  private @Nullable Increase increase;
+  private @Nullable IncrementBatch increase;
   private boolean proceeding;
   private boolean waiting;
   private boolean ended;
 
   ConnectionHandler(
       Session session,
-      IncreaseCommands increaseCommands,
+      IncrementCommands increaseCommands,
       KeyCommands keyCommands,
       ConnectionCommands connectionCommands) {
     this.session = session;
@@ -100,7 +100,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
    */
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    boolean stuck = received != null || !context.channel().isWritable() || session.isShut();
+    boolean stuck =
+        received != null || !context.channel().isWritable() || session.needsAuthentication();
     if (event instanceof IdleStateEvent && !waiting && stuck) {
       var _ = context.close();
     }
@@ -161,14 +162,14 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     context
         .channel()
         .config()
-        .setAutoRead(!waiting && !session.isLeaving() && context.channel().isWritable());
+        .setAutoRead(!waiting && !session.isClosing() && context.channel().isWritable());
   }
 
   private void processCommands(ChannelHandlerContext context) {
-    while (!waiting && !ended && !session.isLeaving() && context.channel().isWritable()) {
-      Increase batch = increase;
+    while (!waiting && !ended && !session.isClosing() && context.channel().isWritable()) {
+      IncrementBatch batch = increase;
       if (batch != null && batch.commands() > 0) {
-        await(context, increaseCommands.answer(session, batch, out(context)));
+        await(context, increaseCommands.handle(session, batch, out(context)));
       } else if (!takeCommand(context)) {
         break;
       }
@@ -185,7 +186,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
       return;
     }
     responses = null;
-    if (session.isLeaving()) {
+    if (session.isClosing()) {
       ended = true;
       var _ = context.writeAndFlush(written).addListener(ChannelFutureListener.CLOSE);
     } else {
@@ -193,13 +194,13 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private AnswerWriter out(ChannelHandlerContext context) {
+  private RespWriter out(ChannelHandlerContext context) {
     ByteBuf written = responses;
     if (written == null) {
       written = context.alloc().ioBuffer(INITIAL_BUFFER_BYTES);
       responses = written;
     }
-    return new AnswerWriter(written, session.isLatest());
+    return new RespWriter(written, session.isResp3());
   }
 
   /** Starts the next command, and returns whether there was one. */
@@ -209,12 +210,12 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
       return false;
     }
     int begin = in.readerIndex();
-    Received command;
+    RedisCommand command;
     try {
       command = reader.read(in);
     } catch (MalformedCommandException e) {
       out(context).error("ERR Protocol error: " + e.getMessage());
-      session.leave();
+      session.closeAfterResponse();
       return true;
     }
     if (command == null) {
@@ -224,12 +225,17 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     if (verb == null) {
       transactions.refuse(null, Verb.unknown(command.name()), out(context));
       if (command.isInline()) {
-        session.leave(); // This may be HTTP, whose remaining lines must not run as commands.
+        session
+            .closeAfterResponse(); // This may be HTTP, whose remaining lines must not run as
+                                   // commands.
       }
     } else if (!verb.takes(command.size())) {
-      transactions.refuse(verb, verb.miscounted(), out(context));
-    } else if (!verb.isForAnyone() && session.isShut() && !transactions.needsNoKey(verb)) {
-      transactions.refuse(verb, connectionCommands.shut(session, verb), out(context));
+      transactions.refuse(verb, verb.arityError(), out(context));
+    } else if (!verb.isAllowedBeforeAuth()
+        && session.needsAuthentication()
+        && !transactions.needsNoKey(verb)) {
+      transactions.refuse(
+          verb, connectionCommands.authenticationError(session, verb), out(context));
     } else {
       try {
         dispatch(context, verb, command, in, begin);
@@ -241,29 +247,29 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   }
 
   private void dispatch(
-      ChannelHandlerContext context, Verb verb, Received command, ByteBuf in, int begin)
+      ChannelHandlerContext context, Verb verb, RedisCommand command, ByteBuf in, int begin)
       throws RefusedCommandException {
     if (transactions.handles(verb)) {
-      await(context, transactions.answer(verb, command, in.readerIndex() - begin, out(context)));
-    } else if (verb.isAboutKeys()) {
+      await(context, transactions.handle(verb, command, in.readerIndex() - begin, out(context)));
+    } else if (verb.isKeyCommand()) {
       KeyRequest request = KeyRequest.parse(verb, command);
       if (request.count() > 0) {
         int commands = verb == Verb.INCR ? 1 + skipSame(in, begin) : 1;
-        increase = new Increase(request.name(), request.count(), commands);
+        increase = new IncrementBatch(request.name(), request.count(), commands);
       } else {
-        await(context, keyCommands.answer(session, request));
+        await(context, keyCommands.handle(session, request));
       }
     } else {
       if (verb == Verb.RESET) {
         transactions.discard();
       }
-      await(context, connectionCommands.answer(session, verb, command, out(context)));
+      await(context, connectionCommands.handle(session, verb, command, out(context)));
     }
   }
 
   /** Skips identical copies of the last command, and returns how many there were. */
   private static int skipSame(ByteBuf in, int begin) {
-    if (AccessLog.isOn()) {
+    if (AccessLog.isEnabled()) {
       return 0; // Each command needs its own log line.
     }
     int length = in.readerIndex() - begin;
@@ -279,7 +285,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
   /** Suspends the processing of commands until this one has its response. */
   private void await(
-      ChannelHandlerContext context, @Nullable CompletionStage<Consumer<AnswerWriter>> later) {
+      ChannelHandlerContext context, @Nullable CompletionStage<Consumer<RespWriter>> later) {
     if (later == null) {
       return;
     }
@@ -299,7 +305,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
                         }));
   }
 
-  private void resume(ChannelHandlerContext context, Consumer<AnswerWriter> writing) {
+  private void resume(ChannelHandlerContext context, Consumer<RespWriter> writing) {
     waiting = false;
     if (ended) {
       return;

@@ -2,7 +2,6 @@ package io.tidemark.redis;
 
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Caller;
 import io.tidemark.node.service.Credential;
 import io.tidemark.node.service.IdText;
@@ -10,6 +9,7 @@ import io.tidemark.node.service.Namespaces.Consistency;
 import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import io.tidemark.redis.KeyRequest.Create;
 import io.tidemark.redis.KeyRequest.Expire;
 import io.tidemark.redis.KeyRequest.Increment;
@@ -46,16 +46,16 @@ final class KeyCommands {
   private static final int NO_KEY = -2;
 
   private final Sequences sequences;
-  private final Journal commandLog;
+  private final CommandLog commandLog;
 
-  KeyCommands(Sequences sequences, Journal commandLog) {
+  KeyCommands(Sequences sequences, CommandLog commandLog) {
     this.sequences = sequences;
     this.commandLog = commandLog;
   }
 
   /** Writes the response to each command. Call it for each in order, on the event loop. */
   interface Responses {
-    void write(KeyRequest request, AnswerWriter out);
+    void write(KeyRequest request, RespWriter out);
   }
 
   /**
@@ -63,7 +63,7 @@ final class KeyCommands {
    *
    * @return writes the response, on the connection's event loop
    */
-  CompletionStage<Consumer<AnswerWriter>> answer(Session session, KeyRequest request) {
+  CompletionStage<Consumer<RespWriter>> handle(Session session, KeyRequest request) {
     return run(session, request.verb(), List.of(request))
         .thenApply(responses -> out -> responses.get().write(request, out));
   }
@@ -89,7 +89,7 @@ final class KeyCommands {
     private final List<KeyRequest> requests;
     private final KeyRequest.Action first;
     private final NamespaceName name;
-    private final Journal.Entry entry;
+    private final CommandLog.Entry entry;
     private final Credential credential;
     private final RequestContext context;
 
@@ -160,15 +160,15 @@ final class KeyCommands {
             ids.accept(text);
             Numbers numbers = new Numbers(text);
             if (!numbers.arePlain()) {
-              problem = Increase.notPlain(name);
-            } else if (numbers.areInARow()) {
+              problem = IncrementBatch.notPlain(name);
+            } else if (numbers.areConsecutive()) {
               counter = numbers.last() - count;
               exists |= counter > 0; // Another client has created it since the first step.
               value = exists && counter >= 0 ? OptionalLong.of(counter) : OptionalLong.empty();
-            } else if (attempt < Increase.ATTEMPTS_MAX) {
+            } else if (attempt < IncrementBatch.ATTEMPTS_MAX) {
               return increment(attempt + 1);
             } else {
-              problem = Increase.notInARow();
+              problem = IncrementBatch.notConsecutive();
             }
             return done();
           });
@@ -190,19 +190,19 @@ final class KeyCommands {
       exists = true;
       if (requests.stream().anyMatch(request -> request.action() == Read.VALUE)) {
         switch (PlainRule.last(listed)) {
-          case Answer.Granted<OptionalLong>(OptionalLong last) -> value = last;
-          case Answer.Denied<OptionalLong>(Problem unknown) -> problem = unknown;
+          case Result.Success<OptionalLong>(OptionalLong last) -> value = last;
+          case Result.Failure<OptionalLong>(Problem unknown) -> problem = unknown;
         }
       }
     }
 
     private <T> CompletionStage<Void> step(
-        CompletionStage<Answer<T>> call, Function<T, CompletionStage<Void>> granted) {
+        CompletionStage<Result<T>> call, Function<T, CompletionStage<Void>> granted) {
       return call.thenCompose(
           outcome ->
               switch (outcome) {
-                case Answer.Granted<T>(T result) -> granted.apply(result);
-                case Answer.Denied<T>(Problem refusal) -> {
+                case Result.Success<T>(T result) -> granted.apply(result);
+                case Result.Failure<T>(Problem refusal) -> {
                   problem = refusal;
                   yield done();
                 }
@@ -216,7 +216,7 @@ final class KeyCommands {
       } else if (problem != null) {
         error = commandLog.refused(entry, session, requests.size(), problem);
       } else {
-        commandLog.granted(entry, session, requests.size());
+        commandLog.succeeded(entry, session, requests.size());
         return this::write;
       }
       return (request, out) -> {
@@ -228,7 +228,7 @@ final class KeyCommands {
       };
     }
 
-    private void write(KeyRequest request, AnswerWriter out) {
+    private void write(KeyRequest request, RespWriter out) {
       switch (request.action()) {
         case Increment(int count) -> {
           counter += count;
@@ -238,20 +238,20 @@ final class KeyCommands {
         }
         case Create create -> writeCreated(request.verb(), create, out);
         case Expire(boolean applies) -> out.number(exists && applies ? 1 : 0);
-        case Read.VALUE -> value.ifPresentOrElse(n -> out.text(Long.toString(n)), out::nothing);
+        case Read.VALUE -> value.ifPresentOrElse(n -> out.text(Long.toString(n)), out::nil);
         case Read.EXISTENCE -> out.number(exists ? 1 : 0);
-        case Read.TYPE -> out.word(exists ? "string" : "none");
+        case Read.TYPE -> out.simpleString(exists ? "string" : "none");
         case Read.TIME_TO_LIVE -> out.number(exists ? NO_EXPIRY : NO_KEY);
       }
     }
 
-    private void writeCreated(Verb verb, Create create, AnswerWriter out) {
+    private void writeCreated(Verb verb, Create create, RespWriter out) {
       if (verb == Verb.SETNX) {
         out.number(created ? 1 : 0);
       } else if (created) {
-        out.word("OK");
+        out.simpleString("OK");
       } else if (create.ifAbsent()) {
-        out.nothing();
+        out.nil();
       } else {
         out.error(SetAdvice.existing(Objects.requireNonNull(stored), create.last()));
       }

@@ -52,10 +52,10 @@ record KeyRequest(Verb verb, NamespaceName name, Action action) {
   }
 
   /** Parses a command that is about a key and has a valid number of words. */
-  static KeyRequest parse(Verb verb, Received command) throws RefusedCommandException {
+  static KeyRequest parse(Verb verb, RedisCommand command) throws RefusedCommandException {
     NamespaceName name = Keys.namespace(command.bytes(1));
     if (name == null) {
-      throw new RefusedCommandException(Keys.refusal(command.text(1)));
+      throw new RefusedCommandException(Keys.invalidKeyError(command.text(1)));
     }
     Action action =
         switch (verb) {
@@ -92,7 +92,7 @@ record KeyRequest(Verb verb, NamespaceName name, Action action) {
     return new Increment((int) count);
   }
 
-  private static Create set(Received command) throws RefusedCommandException {
+  private static Create set(RedisCommand command) throws RefusedCommandException {
     boolean ifAbsent = false;
     boolean keepsExpiry = false;
     boolean expiring = false;
@@ -127,7 +127,7 @@ record KeyRequest(Verb verb, NamespaceName name, Action action) {
     return last.getAsLong();
   }
 
-  private static Expire expire(Received command) throws RefusedCommandException {
+  private static Expire expire(RedisCommand command) throws RefusedCommandException {
     Set<String> conditions = new HashSet<>();
     for (int i = 3; i < command.size(); i++) {
       conditions.add(command.text(i).toUpperCase(Locale.ROOT));

@@ -16,7 +16,7 @@ final class Keys {
   private Keys() {}
 
   /** Returns the error for a key that is not a valid name. */
-  static String refusal(String key) {
+  static String invalidKeyError(String key) {
     return "ERR '%s' can't name a sequence: a key has 1 to 63 characters of A-Z a-z 0-9 . _ - :, the first a letter or a digit"
         .formatted(key.substring(0, Math.min(key.length(), SHOWN_LENGTH_MAX)));
   }

@@ -26,7 +26,7 @@ final class Numbers {
   }
 
   /** Returns whether the numbers are consecutive. */
-  boolean areInARow() {
+  boolean areConsecutive() {
     return consecutive;
   }
 
@@ -35,7 +35,7 @@ final class Numbers {
   }
 
   /** Writes each number as a separate response. */
-  void writeEach(AnswerWriter out) {
+  void writeEach(RespWriter out) {
     int begin = 0;
     for (int i = 0; i < end; i++) {
       if (lines[i] == '\n') {

@@ -5,9 +5,9 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
 import java.util.Locale;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -65,14 +65,14 @@ final class PlainRule {
    * number, returns the value that {@code SET} created the key with, because clients read it back.
    * Empty if the sequence starts at 0 and has issued nothing.
    */
-  static Answer<OptionalLong> last(Listed listed) {
+  static Result<OptionalLong> last(Listed listed) {
     Problem unfit = unfit(listed.namespace());
     if (unfit != null) {
-      return Answer.denied(unfit);
+      return Result.failure(unfit);
     }
     SequenceRule rule = listed.namespace().rule().sequence();
     if (!isMonotonic(rule)) {
-      return Answer.denied(
+      return Result.failure(
           Problem.refused(
               Problem.Code.WRONG_KIND,
               ("the last number of %s is unknown: in mode range each node issues from its"
@@ -81,11 +81,11 @@ final class PlainRule {
                   .formatted(listed.namespace().name(), listed.namespace().name())));
     }
     long next = listed.highWaterMark().orElse(0);
-    return Answer.of(next == 0 ? OptionalLong.empty() : OptionalLong.of(next - 1));
+    return Result.of(next == 0 ? OptionalLong.empty() : OptionalLong.of(next - 1));
   }
 
   /** Returns whether the next number to be issued is exactly {@code last + 1}. */
-  static boolean stoodAt(Listed listed, long last) {
+  static boolean isAt(Listed listed, long last) {
     return unfit(listed.namespace()) == null
         && listed.highWaterMark().orElse(-1) == last + 1
         && issuesFromMark(listed);

@@ -20,10 +20,10 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.tidemark.http.edge.BlockingExecutor;
+import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.Ticker;
-import io.tidemark.http.edge.WaitingBound;
-import io.tidemark.http.edge.WaitingCalls;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.TlsFiles;
 import io.tidemark.node.service.NodeServices;
@@ -48,11 +48,11 @@ public final class RedisServer {
 
   private static final long STOP_MILLIS_MAX = 500;
 
-  private final Content content;
+  private final Dependencies content;
   private final @Nullable ServerCertificate certificate;
   private final RequestIds requestIds;
-  private final WaitingCalls executor;
-  private final IncreaseCommands increaseCommands;
+  private final BlockingExecutor executor;
+  private final IncrementCommands increaseCommands;
   private final KeyCommands keyCommands;
   private final ConnectionCommands connectionCommands;
   private final AtomicLong lastConnection = new AtomicLong();
@@ -68,21 +68,21 @@ public final class RedisServer {
    * @param ticker measures the duration of commands
    * @param waiting how many commands may wait for the node at once
    */
-  public record Content(
+  public record Dependencies(
       NodeServices node,
       MeterRegistry registry,
       RandomGenerator random,
       Ticker ticker,
-      WaitingBound waiting) {}
+      BlockingLimit waiting) {}
 
-  private RedisServer(Content content, @Nullable ServerCertificate certificate) {
+  private RedisServer(Dependencies content, @Nullable ServerCertificate certificate) {
     this.content = content;
     this.certificate = certificate;
     this.requestIds = new RequestIds(content.random());
-    this.executor = new WaitingCalls(content.waiting());
-    Journal commandLog = new Journal(content.registry(), content.ticker(), connections::size);
+    this.executor = new BlockingExecutor(content.waiting());
+    CommandLog commandLog = new CommandLog(content.registry(), content.ticker(), connections::size);
     Sequences sequences = new Sequences(content.node(), executor);
-    this.increaseCommands = new IncreaseCommands(sequences, commandLog);
+    this.increaseCommands = new IncrementCommands(sequences, commandLog);
     this.keyCommands = new KeyCommands(sequences, commandLog);
     this.connectionCommands = new ConnectionCommands(content.node(), executor, commandLog);
     this.eventLoops =
@@ -98,7 +98,7 @@ public final class RedisServer {
    * @param tls the server's certificate and key; null to serve without TLS
    * @throws IOException if the address can't be bound or the TLS files are unusable
    */
-  public static RedisServer start(Content content, HostPort address, @Nullable TlsFiles tls)
+  public static RedisServer start(Dependencies content, HostPort address, @Nullable TlsFiles tls)
       throws IOException {
     RedisServer server =
         new RedisServer(content, tls == null ? null : new ServerCertificate(tls, content.ticker()));

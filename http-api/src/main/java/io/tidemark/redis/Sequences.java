@@ -5,9 +5,8 @@ import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.http.edge.WaitingCalls;
+import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.node.service.Admission;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Caller;
 import io.tidemark.node.service.Credential;
 import io.tidemark.node.service.IdIssuing;
@@ -19,6 +18,7 @@ import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.NodeServices;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import io.tidemark.node.service.ServingNode;
 import java.util.List;
 import java.util.Optional;
@@ -48,12 +48,12 @@ final class Sequences {
   private static final int KNOWN_MAX = 100_000;
 
   private final NodeServices node;
-  private final WaitingCalls executor;
+  private final BlockingExecutor executor;
 
   /** The namespaces known to be plain sequences with a frozen rule. */
   private final Set<NamespaceKey> known = ConcurrentHashMap.newKeySet();
 
-  Sequences(NodeServices node, WaitingCalls executor) {
+  Sequences(NodeServices node, BlockingExecutor executor) {
     this.node = node;
     this.executor = executor;
   }
@@ -64,12 +64,12 @@ final class Sequences {
    * @param text receives the numbers; already begun
    * @return null if the caller must use {@link #issue} instead
    */
-  @Nullable Answer<IdText> tryIssue(
+  @Nullable Result<IdText> tryIssue(
       RequestContext context, NamespaceName name, int count, IdText text) {
     if (!known.contains(new NamespaceKey(context.tenant(), name))) {
       return null;
     }
-    Answer<IdText> result = node.tryIssue(request(context, name, count), text);
+    Result<IdText> result = node.tryIssue(request(context, name, count), text);
     return result != null && isMissing(result) ? null : result;
   }
 
@@ -78,11 +78,11 @@ final class Sequences {
    *
    * @param context the credential's caller and the request id
    */
-  CompletionStage<Answer<Consumer<IdText>>> issue(
+  CompletionStage<Result<Consumer<IdText>>> issue(
       RequestContext context, Credential credential, NamespaceName name, int count) {
     if (known.contains(new NamespaceKey(context.tenant(), name))) {
-      CompletableFuture<Answer<Consumer<IdText>>> later =
-          node.issueLater(request(context, name, count));
+      CompletableFuture<Result<Consumer<IdText>>> later =
+          node.issueAsync(request(context, name, count));
       if (later != null) {
         return later.thenCompose(
             result ->
@@ -94,7 +94,7 @@ final class Sequences {
     return issueOnThread(context, credential, name, count);
   }
 
-  private CompletionStage<Answer<Consumer<IdText>>> issueOnThread(
+  private CompletionStage<Result<Consumer<IdText>>> issueOnThread(
       RequestContext context, Credential credential, NamespaceName name, int count) {
     return executor.run(
         () ->
@@ -105,14 +105,14 @@ final class Sequences {
                     Set.of(Permission.ISSUE),
                     name,
                     authorized -> issueBlocking(authorized, name, count))),
-        Answer::denied);
+        Result::failure);
   }
 
   /**
    * Returns whether the namespace was deleted after it was cached, which makes the key a new one.
    */
-  private static boolean isMissing(Answer<?> result) {
-    return result instanceof Answer.Denied<?>(Problem problem)
+  private static boolean isMissing(Result<?> result) {
+    return result instanceof Result.Failure<?>(Problem problem)
         && problem.code() == Problem.Code.NAMESPACE_NOT_FOUND;
   }
 
@@ -121,7 +121,7 @@ final class Sequences {
    *
    * @param permissions the caller needs all of them
    */
-  CompletionStage<Answer<Optional<Listed>>> find(
+  CompletionStage<Result<Optional<Listed>>> find(
       Credential credential,
       String requestId,
       Set<Permission> permissions,
@@ -135,19 +135,19 @@ final class Sequences {
                 permissions,
                 name,
                 context -> find(context, name, consistency)),
-        Answer::denied);
+        Result::failure);
   }
 
-  private Answer<Optional<Listed>> find(
+  private Result<Optional<Listed>> find(
       RequestContext context, NamespaceName name, Consistency consistency) {
     return withNamespace(
         context,
         name,
         consistency,
-        listed -> Answer.of(Optional.of(listed)),
+        listed -> Result.of(Optional.of(listed)),
         () ->
             consistency == Consistency.LINEARIZABLE
-                ? Answer.of(Optional.empty())
+                ? Result.of(Optional.empty())
                 : find(context, name, Consistency.LINEARIZABLE));
   }
 
@@ -159,7 +159,7 @@ final class Sequences {
   record SetResult(boolean succeeded, Listed stored) {}
 
   /** Creates a namespace whose first number follows the given one, unless it exists. */
-  CompletionStage<Answer<SetResult>> begin(
+  CompletionStage<Result<SetResult>> begin(
       Credential credential, String requestId, NamespaceName name, KeyRequest.Create create) {
     return executor.run(
         () ->
@@ -169,17 +169,16 @@ final class Sequences {
                 Set.of(Permission.ISSUE),
                 name,
                 context -> begin(context, name, create)),
-        Answer::denied);
+        Result::failure);
   }
 
-  private Answer<SetResult> begin(
+  private Result<SetResult> begin(
       RequestContext context, NamespaceName name, KeyRequest.Create create) {
-    Function<Listed, Answer<SetResult>> ifPresent =
+    Function<Listed, Result<SetResult>> ifPresent =
         listed ->
-            Answer.of(
-                new SetResult(
-                    !create.ifAbsent() && PlainRule.stoodAt(listed, create.last()), listed));
-    Function<Function<Listed, Answer<SetResult>>, Answer<SetResult>> readBack =
+            Result.of(
+                new SetResult(!create.ifAbsent() && PlainRule.isAt(listed, create.last()), listed));
+    Function<Function<Listed, Result<SetResult>>, Result<SetResult>> readBack =
         then ->
             withNamespace(context, name, Consistency.LINEARIZABLE, then, () -> deletedNow(name));
     return withNamespace(
@@ -189,10 +188,10 @@ final class Sequences {
         ifPresent,
         () ->
             switch (createNamespace(context, name, create.last() + 1)) {
-              case Answer.Granted<Change>(Change change) ->
+              case Result.Success<Change>(Change change) ->
                   readBack.apply(listed -> setResult(change, listed, create));
-              case Answer.Denied<Change>(Problem problem) ->
-                  isConcurrentCreate(problem) ? readBack.apply(ifPresent) : Answer.denied(problem);
+              case Result.Failure<Change>(Problem problem) ->
+                  isConcurrentCreate(problem) ? readBack.apply(ifPresent) : Result.failure(problem);
             });
   }
 
@@ -204,19 +203,19 @@ final class Sequences {
    * <p>A client may take the value of a successful {@code SET key 1} as its own number. So a dated
    * key that continues higher is reported as created only for the value 0.
    */
-  private static Answer<SetResult> setResult(
+  private static Result<SetResult> setResult(
       Change change, Listed created, KeyRequest.Create create) {
     long mark = created.highWaterMark().orElse(0);
     boolean usedSince = !change.namespace().reserved() && created.namespace().reserved();
     boolean higher = mark > create.last();
-    if (PlainRule.stoodAt(created, create.last())
+    if (PlainRule.isAt(created, create.last())
         || (higher && (usedSince || (create.expiring() && create.last() == 0)))) {
-      return Answer.of(new SetResult(true, created));
+      return Result.of(new SetResult(true, created));
     }
     if (higher && create.expiring() && create.ifAbsent()) {
-      return Answer.of(new SetResult(false, created));
+      return Result.of(new SetResult(false, created));
     }
-    return Answer.denied(
+    return Result.failure(
         Problem.refused(
             Problem.Code.PRECONDITION_FAILED,
             ("namespace %s exists now, but continues at %d: lower numbers may already have"
@@ -224,15 +223,15 @@ final class Sequences {
                 .formatted(created.namespace().name(), mark)));
   }
 
-  private Answer<List<String>> issueBlocking(
+  private Result<List<String>> issueBlocking(
       RequestContext context, NamespaceName name, int count) {
     Problem unfit = prepare(context, name);
-    Answer<List<String>> result =
-        unfit == null ? node.issue(request(context, name, count)) : Answer.denied(unfit);
+    Result<List<String>> result =
+        unfit == null ? node.issue(request(context, name, count)) : Result.failure(unfit);
     if (unfit == null && isMissing(result)) {
       known.remove(new NamespaceKey(context.tenant(), name));
       unfit = prepare(context, name);
-      return unfit == null ? node.issue(request(context, name, count)) : Answer.denied(unfit);
+      return unfit == null ? node.issue(request(context, name, count)) : Result.failure(unfit);
     }
     return result;
   }
@@ -242,7 +241,7 @@ final class Sequences {
     if (known.contains(new NamespaceKey(context.tenant(), name))) {
       return null;
     }
-    Answer<Boolean> checked =
+    Result<Boolean> checked =
         withNamespace(
             context,
             name,
@@ -250,9 +249,9 @@ final class Sequences {
             this::checkAndCache,
             () -> {
               if (createNamespace(context, name, SequenceRule.DEFAULT.start())
-                      instanceof Answer.Denied<Change>(Problem problem)
+                      instanceof Result.Failure<Change>(Problem problem)
                   && !isConcurrentCreate(problem)) {
-                return Answer.denied(problem);
+                return Result.failure(problem);
               }
               return withNamespace(
                   context,
@@ -261,19 +260,19 @@ final class Sequences {
                   this::checkAndCache,
                   () -> deletedNow(name));
             });
-    return checked instanceof Answer.Denied<Boolean>(Problem problem) ? problem : null;
+    return checked instanceof Result.Failure<Boolean>(Problem problem) ? problem : null;
   }
 
-  private static <T> Answer<T> deletedNow(NamespaceName name) {
-    return Answer.denied(
+  private static <T> Result<T> deletedNow(NamespaceName name) {
+    return Result.failure(
         Problem.unavailable(
             Problem.Code.NO_QUORUM, "namespace %s was deleted concurrently".formatted(name)));
   }
 
-  private Answer<Boolean> checkAndCache(Listed listed) {
+  private Result<Boolean> checkAndCache(Listed listed) {
     Problem unfit = PlainRule.unfit(listed.namespace());
     if (unfit != null) {
-      return Answer.denied(unfit);
+      return Result.failure(unfit);
     }
     if (listed.namespace().isFrozen()) {
       if (known.size() >= KNOWN_MAX) {
@@ -281,28 +280,28 @@ final class Sequences {
       }
       known.add(listed.namespace().key());
     }
-    return Answer.of(true);
+    return Result.of(true);
   }
 
-  private Answer<Change> createNamespace(RequestContext context, NamespaceName name, long start) {
+  private Result<Change> createNamespace(RequestContext context, NamespaceName name, long start) {
     NamespaceKey key = new NamespaceKey(context.tenant(), name);
     Problem refusal = node.admission().refusal(context.caller(), Permission.MANAGE, name);
     if (refusal != null) {
-      return Answer.denied(
+      return Result.failure(
           Problem.refused(
               refusal.code(),
               "namespace %s does not exist, and %s; an administrator can create it with: %s"
                   .formatted(name, refusal.detail(), SetAdvice.create(key, start))));
     }
-    Answer<Change> created =
+    Result<Change> created =
         whenServing(
             serving ->
                 serving
                     .namespaces()
                     .put(context, name, PlainRule.startingAt(start), new Precondition.Absent()));
-    if (created instanceof Answer.Denied<Change>(Problem problem)
+    if (created instanceof Result.Failure<Change>(Problem problem)
         && problem.code() == Problem.Code.RULE_FROZEN) {
-      return Answer.denied(
+      return Result.failure(
           Problem.refused(
               problem.code(),
               "namespace %s was deleted, and can only be recreated with its previous rule; %s"
@@ -317,26 +316,26 @@ final class Sequences {
   }
 
   /** Authenticates and authorizes the caller, then runs {@code call}. Blocks. */
-  private <T> Answer<T> authorized(
+  private <T> Result<T> authorized(
       Credential credential,
       String requestId,
       Set<Permission> permissions,
       NamespaceName name,
-      Function<RequestContext, Answer<T>> call) {
+      Function<RequestContext, Result<T>> call) {
     Admission admission = node.admission();
     for (Permission permission : permissions) {
       Problem stale = admission.confirm(permission);
       if (stale != null) {
-        return Answer.denied(stale);
+        return Result.failure(stale);
       }
     }
-    return switch (admission.identify(credential)) {
-      case Answer.Denied<Caller>(Problem problem) -> Answer.denied(problem);
-      case Answer.Granted<Caller>(Caller caller) -> {
+    return switch (admission.authenticate(credential)) {
+      case Result.Failure<Caller>(Problem problem) -> Result.failure(problem);
+      case Result.Success<Caller>(Caller caller) -> {
         for (Permission permission : permissions) {
           Problem refusal = admission.refusal(caller, permission, name);
           if (refusal != null) {
-            yield Answer.denied(refusal);
+            yield Result.failure(refusal);
           }
         }
         yield call.apply(new RequestContext(caller, requestId));
@@ -345,25 +344,25 @@ final class Sequences {
   }
 
   /** Reads a namespace and continues with {@code ifPresent} or {@code ifMissing}. Blocks. */
-  private <T> Answer<T> withNamespace(
+  private <T> Result<T> withNamespace(
       RequestContext context,
       NamespaceName name,
       Consistency consistency,
-      Function<Listed, Answer<T>> ifPresent,
-      Supplier<Answer<T>> ifMissing) {
+      Function<Listed, Result<T>> ifPresent,
+      Supplier<Result<T>> ifMissing) {
     return switch (whenServing(serving -> serving.namespaces().get(context, name, consistency))) {
-      case Answer.Granted<Listed>(Listed listed) -> ifPresent.apply(listed);
-      case Answer.Denied<Listed>(Problem problem) ->
+      case Result.Success<Listed>(Listed listed) -> ifPresent.apply(listed);
+      case Result.Failure<Listed>(Problem problem) ->
           problem.code() == Problem.Code.NAMESPACE_NOT_FOUND
               ? ifMissing.get()
-              : Answer.denied(problem);
+              : Result.failure(problem);
     };
   }
 
-  private <T> Answer<T> whenServing(Function<ServingNode, Answer<T>> call) {
+  private <T> Result<T> whenServing(Function<ServingNode, Result<T>> call) {
     return switch (node.serving()) {
-      case Answer.Granted<ServingNode>(ServingNode serving) -> call.apply(serving);
-      case Answer.Denied<ServingNode>(Problem problem) -> Answer.denied(problem);
+      case Result.Success<ServingNode>(ServingNode serving) -> call.apply(serving);
+      case Result.Failure<ServingNode>(Problem problem) -> Result.failure(problem);
     };
   }
 

@@ -54,16 +54,16 @@ final class Session {
     return name;
   }
 
-  void call(String chosen) {
+  void setName(String chosen) {
     name = chosen;
   }
 
   /** Returns whether the connection uses RESP3 rather than RESP2. */
-  boolean isLatest() {
+  boolean isResp3() {
     return resp3;
   }
 
-  void speak(boolean version3) {
+  void setResp3(boolean version3) {
     resp3 = version3;
   }
 
@@ -77,14 +77,14 @@ final class Session {
   }
 
   /** Uses this credential for all further commands. */
-  void show(Credential presented) {
+  void authenticate(Credential presented) {
     credential = presented;
     generation = NEVER;
   }
 
   /** Restores the state of a new connection. */
   void reset() {
-    show(credential(null));
+    authenticate(credential(null));
     name = "";
     resp3 = false;
   }
@@ -93,7 +93,7 @@ final class Session {
   RequestContext context() {
     long now = admission.generation();
     if (generation != now) {
-      Caller caller = admission.known(credential);
+      Caller caller = admission.authenticateCached(credential);
       context = new RequestContext(caller == null ? Caller.pending(credential) : caller, "");
       generation = caller == null ? NEVER : now;
     }
@@ -101,16 +101,16 @@ final class Session {
   }
 
   /** Returns whether the connection closes after the pending responses. */
-  boolean isLeaving() {
+  boolean isClosing() {
     return closing;
   }
 
-  void leave() {
+  void closeAfterResponse() {
     closing = true;
   }
 
   /** Returns whether the connection must authenticate before it can run commands. */
-  boolean isShut() {
+  boolean needsAuthentication() {
     Caller caller = context().caller();
     return caller.pending() == null && !caller.open() && caller.isAnonymous();
   }

@@ -26,7 +26,7 @@ final class Transaction {
   record OnKey(KeyRequest request) implements Queued {}
 
   /** A command that changes nothing in the cluster, such as {@code PING}. */
-  record OnConnection(Verb verb, Received command) implements Queued {}
+  record OnConnection(Verb verb, RedisCommand command) implements Queued {}
 
   private final boolean watching;
   private final List<Queued> queued = new ArrayList<>();
@@ -47,11 +47,11 @@ final class Transaction {
    *
    * @param length its size in bytes
    */
-  void add(Verb verb, Received command, int length) throws RefusedCommandException {
+  void add(Verb verb, RedisCommand command, int length) throws RefusedCommandException {
     if (verb == Verb.AUTH || verb == Verb.HELLO) {
       throw new RefusedCommandException("ERR Command not allowed inside a transaction");
     }
-    KeyRequest request = verb.isAboutKeys() ? KeyRequest.parse(verb, command) : null;
+    KeyRequest request = verb.isKeyCommand() ? KeyRequest.parse(verb, command) : null;
     if (firstError != null) {
       return; // Nothing will run, so nothing is kept.
     }

@@ -55,8 +55,8 @@ final class TransactionCommands {
    * @param length its size in bytes
    * @return null if the response is written; else writes it, on the connection's event loop
    */
-  @Nullable CompletionStage<Consumer<AnswerWriter>> answer(
-      Verb verb, Received command, int length, AnswerWriter out) throws RefusedCommandException {
+  @Nullable CompletionStage<Consumer<RespWriter>> handle(
+      Verb verb, RedisCommand command, int length, RespWriter out) throws RefusedCommandException {
     Transaction transaction = open;
     if (transaction == null) {
       outside(verb, out);
@@ -67,7 +67,7 @@ final class TransactionCommands {
       case WATCH -> out.error("ERR WATCH inside MULTI is not allowed");
       case DISCARD -> {
         discard();
-        out.word("OK");
+        out.simpleString("OK");
       }
       case EXEC -> {
         discard();
@@ -75,7 +75,7 @@ final class TransactionCommands {
       }
       default -> {
         transaction.add(verb, command, length);
-        out.word("QUEUED");
+        out.simpleString("QUEUED");
       }
     }
     return null;
@@ -86,7 +86,7 @@ final class TransactionCommands {
    *
    * @param verb null if the command is unknown
    */
-  void refuse(@Nullable Verb verb, String error, AnswerWriter out) {
+  void refuse(@Nullable Verb verb, String error, RespWriter out) {
     Transaction transaction = open;
     if (transaction != null && verb == Verb.EXEC) {
       discard();
@@ -104,7 +104,7 @@ final class TransactionCommands {
     watching = false;
   }
 
-  private void outside(Verb verb, AnswerWriter out) {
+  private void outside(Verb verb, RespWriter out) {
     switch (verb) {
       case MULTI -> open = new Transaction(watching);
       case WATCH -> watching = true;
@@ -114,11 +114,11 @@ final class TransactionCommands {
         return;
       }
     }
-    out.word("OK");
+    out.simpleString("OK");
   }
 
-  private @Nullable CompletionStage<Consumer<AnswerWriter>> execute(
-      Transaction transaction, AnswerWriter out) {
+  private @Nullable CompletionStage<Consumer<RespWriter>> execute(
+      Transaction transaction, RespWriter out) {
     String error = transaction.firstError();
     if (error != null) {
       // Some clients show only this error, so it repeats the cause.
@@ -134,15 +134,15 @@ final class TransactionCommands {
         .thenApply(responses -> late -> write(transaction, responses.get(), late));
   }
 
-  private void write(Transaction transaction, @Nullable Responses responses, AnswerWriter out) {
-    out.list(transaction.queued().size());
+  private void write(Transaction transaction, @Nullable Responses responses, RespWriter out) {
+    out.array(transaction.queued().size());
     for (Transaction.Queued queued : transaction.queued()) {
       switch (queued) {
         case OnKey(KeyRequest request) -> Objects.requireNonNull(responses).write(request, out);
-        case OnConnection(Verb verb, _) when verb == Verb.UNWATCH -> out.word("OK");
-        case OnConnection(Verb verb, Received command) -> {
+        case OnConnection(Verb verb, _) when verb == Verb.UNWATCH -> out.simpleString("OK");
+        case OnConnection(Verb verb, RedisCommand command) -> {
           // Only AUTH and HELLO respond later, and they are never queued.
-          var _ = connectionCommands.answer(session, verb, command, out);
+          var _ = connectionCommands.handle(session, verb, command, out);
         }
       }
     }

@@ -91,12 +91,12 @@ enum Verb {
   }
 
   /** Returns whether the command is allowed before authentication. */
-  boolean isForAnyone() {
+  boolean isAllowedBeforeAuth() {
     return this == AUTH || this == HELLO || this == RESET || this == QUIT;
   }
 
   /** Returns whether the first argument is a key that the command reads or changes. */
-  boolean isAboutKeys() {
+  boolean isKeyCommand() {
     return switch (this) {
       case INCR, INCRBY, GET, SET, SETNX, SETEX, PSETEX, EXISTS, TYPE -> true;
       case EXPIRE, PEXPIRE, EXPIREAT, PEXPIREAT, PERSIST -> true;
@@ -115,7 +115,7 @@ enum Verb {
   }
 
   /** Returns the error for a wrong number of arguments. */
-  String miscounted() {
+  String arityError() {
     return "ERR wrong number of arguments for '%s' command"
         .formatted(name().toLowerCase(Locale.ROOT));
   }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.http.RunningServer.Reply;
-import io.tidemark.http.edge.CrossOrigin;
+import io.tidemark.http.edge.CorsPolicy;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -27,7 +27,7 @@ final class CrossOriginTest {
 
   @BeforeAll
   static void start() throws Exception {
-    server = new RunningServer(null, new CrossOrigin(Set.of(PAGE, "http://localhost:3000")));
+    server = new RunningServer(null, new CorsPolicy(Set.of(PAGE, "http://localhost:3000")));
   }
 
   @AfterAll
@@ -144,7 +144,7 @@ final class CrossOriginTest {
 
   @Test
   void everyPageMayCallWhereAllOriginsAreAllowed() throws Exception {
-    try (RunningServer open = new RunningServer(null, new CrossOrigin(Set.of(CrossOrigin.ANY)))) {
+    try (RunningServer open = new RunningServer(null, new CorsPolicy(Set.of(CorsPolicy.ANY)))) {
       for (String answer :
           new String[] {
             preflight(open, "/generate", "null"),

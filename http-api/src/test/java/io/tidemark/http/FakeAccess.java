@@ -15,9 +15,9 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.AccessControl;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,8 +34,8 @@ final class FakeAccess implements AccessControl {
   static final String PROOF = "what stands in the file";
   static final Instant NOW = Instant.parse("2026-12-18T12:00:00Z");
 
-  private static final InForce IN_FORCE =
-      new InForce(
+  private static final Propagation IN_FORCE =
+      new Propagation(
           List.of(new NodeName("n1"), new NodeName("n2")),
           List.of(new NodeName("n3")),
           NOW.plusSeconds(60));
@@ -52,9 +52,9 @@ final class FakeAccess implements AccessControl {
   }
 
   @Override
-  public synchronized Answer<Standing> access(RequestContext context) {
-    return Answer.of(
-        new Standing(
+  public synchronized Result<AccessStatus> access(RequestContext context) {
+    return Result.of(
+        new AccessStatus(
             mode,
             1,
             List.of(
@@ -69,20 +69,20 @@ final class FakeAccess implements AccessControl {
   }
 
   @Override
-  public synchronized Answer<Changed<AccessMode>> setMode(RequestContext context, AccessMode next) {
+  public synchronized Result<Changed<AccessMode>> setMode(RequestContext context, AccessMode next) {
     mode = next;
-    return Answer.of(new Changed<>(mode, IN_FORCE));
+    return Result.of(new Changed<>(mode, IN_FORCE));
   }
 
   @Override
-  public Answer<Issued> resetRootKey(RequestContext context, String proof) {
+  public Result<Issued> resetRootKey(RequestContext context, String proof) {
     return proof.equals(PROOF)
         ? createKey(context, "root", Grants.ROOT, List.of(), 0, Optional.empty())
-        : Answer.denied(Problem.refused(Problem.Code.CREDENTIALS_INVALID, "no proof"));
+        : Result.failure(Problem.refused(Problem.Code.CREDENTIALS_INVALID, "no proof"));
   }
 
   @Override
-  public synchronized Answer<Issued> createKey(
+  public synchronized Result<Issued> createKey(
       RequestContext context,
       String description,
       Grants grants,
@@ -108,31 +108,31 @@ final class FakeAccess implements AccessControl {
             1,
             IncarnationNumber.NONE);
     keys.put(key.id(), record);
-    return Answer.of(new Issued(key, record, IN_FORCE));
+    return Result.of(new Issued(key, record, IN_FORCE));
   }
 
   @Override
-  public Answer<Issued> rotateKey(RequestContext context, KeyId id, Duration overlap) {
+  public Result<Issued> rotateKey(RequestContext context, KeyId id, Duration overlap) {
     return switch (key(context, id)) {
-      case Answer.Denied<KeyRecord>(Problem problem) -> Answer.denied(problem);
-      case Answer.Granted<KeyRecord>(KeyRecord key) ->
-          Answer.of(new Issued(KeyText.of(id, new byte[KeyText.SECRET_BYTES]), key, IN_FORCE));
+      case Result.Failure<KeyRecord>(Problem problem) -> Result.failure(problem);
+      case Result.Success<KeyRecord>(KeyRecord key) ->
+          Result.of(new Issued(KeyText.of(id, new byte[KeyText.SECRET_BYTES]), key, IN_FORCE));
     };
   }
 
   @Override
-  public synchronized Answer<Changed<KeyId>> revokeKey(RequestContext context, KeyId id) {
-    return keys.remove(id) == null ? unknown() : Answer.of(new Changed<>(id, IN_FORCE));
+  public synchronized Result<Changed<KeyId>> revokeKey(RequestContext context, KeyId id) {
+    return keys.remove(id) == null ? unknown() : Result.of(new Changed<>(id, IN_FORCE));
   }
 
   @Override
-  public synchronized Answer<KeyRecord> key(RequestContext context, KeyId id) {
+  public synchronized Result<KeyRecord> key(RequestContext context, KeyId id) {
     KeyRecord key = keys.get(id);
-    return key == null ? unknown() : Answer.of(key);
+    return key == null ? unknown() : Result.of(key);
   }
 
   @Override
-  public synchronized Answer<List<KeyRecord>> keys(
+  public synchronized Result<List<KeyRecord>> keys(
       RequestContext context, @Nullable KeyId after, int limit) {
     List<KeyRecord> page = new ArrayList<>();
     keys.forEach(
@@ -141,51 +141,51 @@ final class FakeAccess implements AccessControl {
             page.add(key);
           }
         });
-    return Answer.of(page);
+    return Result.of(page);
   }
 
   @Override
-  public Answer<Verdict> check(
+  public Result<Verdict> check(
       RequestContext context, KeyId id, Permission permission, Optional<NamespaceName> namespace) {
     return switch (key(context, id)) {
-      case Answer.Denied<KeyRecord>(Problem problem) -> Answer.denied(problem);
-      case Answer.Granted<KeyRecord>(KeyRecord key) -> {
+      case Result.Failure<KeyRecord>(Problem problem) -> Result.failure(problem);
+      case Result.Success<KeyRecord>(KeyRecord key) -> {
         Grant grant =
             key.grants()
                 .by(permission, namespace.map(NamespaceName::value).orElse(null))
                 .orElse(null);
-        yield Answer.of(new Verdict(grant != null, grant, grant == null ? "no" : "yes"));
+        yield Result.of(new Verdict(grant != null, grant, grant == null ? "no" : "yes"));
       }
     };
   }
 
   @Override
-  public synchronized Answer<TenantChange> putTenant(
+  public synchronized Result<TenantChange> putTenant(
       RequestContext context, TenantId name, TenantLimits limits) {
     TenantRecord tenant = new TenantRecord(name, limits, 0, NOW.toEpochMilli(), 0, 0);
     tenants.put(name, tenant);
-    return Answer.of(new TenantChange(tenant, true, IN_FORCE));
+    return Result.of(new TenantChange(tenant, true, IN_FORCE));
   }
 
   @Override
-  public synchronized Answer<Changed<TenantId>> deleteTenant(
+  public synchronized Result<Changed<TenantId>> deleteTenant(
       RequestContext context, TenantId name) {
     tenants.remove(name);
-    return Answer.of(new Changed<>(name, IN_FORCE));
+    return Result.of(new Changed<>(name, IN_FORCE));
   }
 
   @Override
-  public synchronized Answer<TenantRecord> tenant(RequestContext context, TenantId name) {
+  public synchronized Result<TenantRecord> tenant(RequestContext context, TenantId name) {
     TenantRecord tenant = tenants.get(name);
-    return tenant == null ? unknown() : Answer.of(tenant);
+    return tenant == null ? unknown() : Result.of(tenant);
   }
 
   @Override
-  public synchronized Answer<List<TenantRecord>> tenants(RequestContext context) {
-    return Answer.of(List.copyOf(tenants.values()));
+  public synchronized Result<List<TenantRecord>> tenants(RequestContext context) {
+    return Result.of(List.copyOf(tenants.values()));
   }
 
-  private static <T> Answer<T> unknown() {
-    return Answer.denied(Problem.refused(Problem.Code.KEY_NOT_FOUND, "there is none"));
+  private static <T> Result<T> unknown() {
+    return Result.failure(Problem.refused(Problem.Code.KEY_NOT_FOUND, "there is none"));
   }
 }

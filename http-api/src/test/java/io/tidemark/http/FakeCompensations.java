@@ -3,11 +3,11 @@ package io.tidemark.http;
 import io.tidemark.core.compensation.Compensation;
 import io.tidemark.core.compensation.WebhookSecret;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Compensations;
 import io.tidemark.node.service.Destinations;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,8 @@ final class FakeCompensations implements Compensations, Destinations {
   private static final Instant TIME = Instant.parse("2026-12-22T10:00:00Z");
 
   private final Function<RequestContext, @Nullable Problem> denial;
-  private Standing known = standing(Phase.DEAD, new Compensation("https://a.example", "{}"), "");
+  private CompensationStatus known =
+      standing(Phase.DEAD, new Compensation("https://a.example", "{}"), "");
 
   /** Which ones were asked for last. */
   volatile @Nullable Phase listed;
@@ -34,17 +35,17 @@ final class FakeCompensations implements Compensations, Destinations {
     this.denial = denial;
   }
 
-  private static Standing standing(Phase phase, Compensation call, String reason) {
-    return new Standing(
+  private static CompensationStatus standing(Phase phase, Compensation call, String reason) {
+    return new CompensationStatus(
         ID, "t1", 1, phase, call, 30, Optional.empty(), 503, reason, TIME, "", false);
   }
 
-  private <T> Answer<T> answer(RequestContext context, T value) {
+  private <T> Result<T> answer(RequestContext context, T value) {
     Problem problem = denial.apply(context);
-    return problem == null ? Answer.of(value) : Answer.denied(problem);
+    return problem == null ? Result.of(value) : Result.failure(problem);
   }
 
-  private Answer<Standing> stands(RequestContext context, Standing now) {
+  private Result<CompensationStatus> stands(RequestContext context, CompensationStatus now) {
     known = now;
     return answer(context, now);
   }
@@ -53,34 +54,34 @@ final class FakeCompensations implements Compensations, Destinations {
   volatile long attempt;
 
   @Override
-  public Answer<Standing> register(
+  public Result<CompensationStatus> register(
       RequestContext context, String transaction, Compensation call, long named) {
     attempt = named;
     return stands(context, standing(Phase.REGISTERED, call, ""));
   }
 
   @Override
-  public Answer<Standing> get(RequestContext context, String id) {
+  public Result<CompensationStatus> get(RequestContext context, String id) {
     return answer(context, known);
   }
 
   @Override
-  public Answer<Standing> retry(RequestContext context, String id) {
+  public Result<CompensationStatus> retry(RequestContext context, String id) {
     return stands(context, standing(Phase.PENDING, known.call(), ""));
   }
 
   @Override
-  public Answer<Standing> dismiss(RequestContext context, String id, String reason) {
+  public Result<CompensationStatus> dismiss(RequestContext context, String id, String reason) {
     return stands(context, standing(Phase.DISMISSED, known.call(), reason));
   }
 
   @Override
-  public Answer<List<NamespaceName>> namespaces(RequestContext context, String id) {
-    return Answer.of(List.of(new NamespaceName("invoices")));
+  public Result<List<NamespaceName>> namespaces(RequestContext context, String id) {
+    return Result.of(List.of(new NamespaceName("invoices")));
   }
 
   @Override
-  public Answer<Page> list(
+  public Result<Page> list(
       RequestContext context,
       @Nullable Phase phase,
       @Nullable String transaction,
@@ -95,7 +96,7 @@ final class FakeCompensations implements Compensations, Destinations {
   }
 
   @Override
-  public Answer<Put> put(
+  public Result<Put> put(
       RequestContext context, NamespaceName name, String url, Optional<WebhookSecret> secret) {
     given = secret;
     WebhookSecret now = secret.orElse(WebhookSecret.of(new byte[24]));
@@ -103,19 +104,19 @@ final class FakeCompensations implements Compensations, Destinations {
   }
 
   @Override
-  public Answer<Put> rotate(RequestContext context, NamespaceName name) {
+  public Result<Put> rotate(RequestContext context, NamespaceName name) {
     WebhookSecret now = WebhookSecret.of(new byte[24]);
     return answer(
         context, new Put(destination(name, "https://a.example"), Optional.of(now), false));
   }
 
   @Override
-  public Answer<NamespaceName> delete(RequestContext context, NamespaceName name) {
+  public Result<NamespaceName> delete(RequestContext context, NamespaceName name) {
     return answer(context, name);
   }
 
   @Override
-  public Answer<List<Destination>> all(RequestContext context) {
+  public Result<List<Destination>> all(RequestContext context) {
     return answer(
         context, List.of(destination(new NamespaceName("shop"), "https://shop.example/undo")));
   }

@@ -1,9 +1,9 @@
 package io.tidemark.http;
 
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Events;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,13 +23,13 @@ final class FakeEvents implements Events {
     this.denial = denial;
   }
 
-  private <T> Answer<T> answer(RequestContext context, T value) {
+  private <T> Result<T> answer(RequestContext context, T value) {
     Problem problem = denial.apply(context);
-    return problem == null ? Answer.of(value) : Answer.denied(problem);
+    return problem == null ? Result.of(value) : Result.failure(problem);
   }
 
   @Override
-  public Answer<Page> after(
+  public Result<Page> after(
       RequestContext context, Optional<String> after, int limit, Duration wait) {
     return answer(
         context,
@@ -48,17 +48,17 @@ final class FakeEvents implements Events {
   }
 
   @Override
-  public Answer<String> person(RequestContext context, String name) {
+  public Result<String> person(RequestContext context, String name) {
     return answer(context, "token:corp:ann");
   }
 
   @Override
-  public Answer<Boolean> erase(RequestContext context, String name) {
+  public Result<Boolean> erase(RequestContext context, String name) {
     return answer(context, true);
   }
 
   @Override
-  public Answer<Checkpoint> checkpoint(RequestContext context, Optional<String> event) {
+  public Result<Checkpoint> checkpoint(RequestContext context, Optional<String> event) {
     return answer(
         context, new Checkpoint("c-2", "ab", Instant.parse("2026-12-22T10:00:00Z"), "eyJ.eyJ.sig"));
   }

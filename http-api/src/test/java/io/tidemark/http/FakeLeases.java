@@ -1,10 +1,10 @@
 package io.tidemark.http;
 
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Leases;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -21,13 +21,13 @@ final class FakeLeases implements Leases {
     this.denial = denial;
   }
 
-  private <T> Answer<T> answer(RequestContext context, T value) {
+  private <T> Result<T> answer(RequestContext context, T value) {
     Problem problem = denial.apply(context);
-    return problem == null ? Answer.of(value) : Answer.denied(problem);
+    return problem == null ? Result.of(value) : Result.failure(problem);
   }
 
   @Override
-  public Answer<Held> acquire(
+  public Result<Held> acquire(
       RequestContext context, NamespaceName lease, String holder, Duration life) {
     Held now = new Held(holder, 42, life, false);
     held = Optional.of(now);
@@ -35,24 +35,24 @@ final class FakeLeases implements Leases {
   }
 
   @Override
-  public Answer<Boolean> release(RequestContext context, NamespaceName lease, long token) {
+  public Result<Boolean> release(RequestContext context, NamespaceName lease, long token) {
     held = held.filter(now -> now.token() != token);
     return answer(context, true);
   }
 
   @Override
-  public Answer<Optional<Held>> holder(RequestContext context, NamespaceName lease) {
+  public Result<Optional<Held>> holder(RequestContext context, NamespaceName lease) {
     return answer(context, held);
   }
 
   @Override
-  public Answer<Optional<Held>> watch(
+  public Result<Optional<Held>> watch(
       RequestContext context, NamespaceName lease, long token, Duration wait) {
     return answer(context, held.filter(now -> now.token() != token));
   }
 
   @Override
-  public Answer<WorkerNumber> claimNumber(
+  public Result<WorkerNumber> claimNumber(
       RequestContext context, NamespaceName pool, String holder, int bits, Duration life) {
     Instant begin = Instant.parse("2026-12-21T10:00:00Z");
     return answer(context, new WorkerNumber(7, begin, begin.plus(life), 43));

@@ -17,7 +17,6 @@ import io.tidemark.node.access.GuardedTransactions;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.service.AccessControl;
 import io.tidemark.node.service.Admission;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Backups;
 import io.tidemark.node.service.ClusterMembership;
 import io.tidemark.node.service.ClusterOperations;
@@ -29,16 +28,17 @@ import io.tidemark.node.service.Events;
 import io.tidemark.node.service.Gaps;
 import io.tidemark.node.service.IdRun;
 import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.Idempotency;
+import io.tidemark.node.service.IdempotentIds;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
 import io.tidemark.node.service.Leases;
 import io.tidemark.node.service.Namespaces;
 import io.tidemark.node.service.NodeServices;
-import io.tidemark.node.service.OnceIds;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.Problem.Code;
-import io.tidemark.node.service.Repetition;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import io.tidemark.node.service.ServingNode;
 import io.tidemark.node.service.TokenIssuers;
 import io.tidemark.node.service.Tokens;
@@ -166,19 +166,19 @@ final class FakeNode
   private final Map<String, String> once = new ConcurrentHashMap<>();
 
   @Override
-  public Answer<OnceIds> issueOnce(IssueRequest request) {
+  public Result<IdempotentIds> issueIdempotent(IssueRequest request) {
     Problem barred = barred(request);
     if (barred != null) {
-      return Answer.denied(barred);
+      return Result.failure(barred);
     }
-    String name = String.valueOf(request.repetition());
+    String name = String.valueOf(request.idempotency());
     boolean again = once.containsKey(name);
     String id = once.computeIfAbsent(name, absent -> Long.toString(counter.incrementAndGet()));
-    return Answer.of(
-        new OnceIds(
+    return Result.of(
+        new IdempotentIds(
             Collections.nCopies(request.count(), id),
             again,
-            request.repetition() instanceof Repetition.ByRef
+            request.idempotency() instanceof Idempotency.ByRef
                 ? Optional.empty()
                 : Optional.of(Instant.parse("2026-12-19T12:00:00.5Z"))));
   }
@@ -187,12 +187,12 @@ final class FakeNode
   public Documents documents() {
     return new Documents() {
       @Override
-      public Answer<Document> find(RequestContext context, NamespaceName namespace, String ref) {
+      public Result<Document> find(RequestContext context, NamespaceName namespace, String ref) {
         asked.add(context);
-        String id = once.get(new Repetition.ByRef(ref).toString());
+        String id = once.get(new Idempotency.ByRef(ref).toString());
         return id == null
-            ? Answer.denied(Problem.refused(Problem.Code.REF_NOT_FOUND, "no " + ref))
-            : Answer.of(
+            ? Result.failure(Problem.refused(Problem.Code.REF_NOT_FOUND, "no " + ref))
+            : Result.of(
                 new Document(
                     ref,
                     id,
@@ -202,10 +202,10 @@ final class FakeNode
       }
 
       @Override
-      public Answer<Boolean> erase(RequestContext context, NamespaceName namespace, String ref) {
-        return find(context, namespace, ref) instanceof Answer.Denied<Document>(Problem problem)
-            ? Answer.denied(problem)
-            : Answer.of(true);
+      public Result<Boolean> erase(RequestContext context, NamespaceName namespace, String ref) {
+        return find(context, namespace, ref) instanceof Result.Failure<Document>(Problem problem)
+            ? Result.failure(problem)
+            : Result.of(true);
       }
     };
   }
@@ -290,9 +290,9 @@ final class FakeNode
   }
 
   @Override
-  public Answer<ServingNode> serving() {
+  public Result<ServingNode> serving() {
     Problem why = closed;
-    return why == null ? Answer.of(this) : Answer.denied(why);
+    return why == null ? Result.of(this) : Result.failure(why);
   }
 
   @Override
@@ -321,31 +321,31 @@ final class FakeNode
   }
 
   @Override
-  public Answer<Commit> commit(RequestContext context) {
+  public Result<Commit> commit(RequestContext context) {
     Problem denial = denial(context);
     return denial == null
-        ? Answer.of(new Commit(new LogPosition(3, 77), self(), 2_345_678))
-        : Answer.denied(denial);
+        ? Result.of(new Commit(new LogPosition(3, 77), self(), 2_345_678))
+        : Result.failure(denial);
   }
 
   @Override
-  public Answer<Changed> change(RequestContext context, MemberChange change) {
+  public Result<Changed> change(RequestContext context, MemberChange change) {
     memberChanges.add(change);
     Problem denial = denial(context);
-    return denial == null ? Answer.of(changed) : Answer.denied(denial);
+    return denial == null ? Result.of(changed) : Result.failure(denial);
   }
 
   @Override
-  public Answer<Backup> backup(RequestContext context) {
+  public Result<Backup> backup(RequestContext context) {
     beforeCopy.run();
     Problem denial = denial(context);
     return denial == null
-        ? Answer.of(
+        ? Result.of(
             new Backup(
                 new SnapshotSummary(
                     "4d0c1f5e", 1, new LogPosition(7, 9), 3, COPY_BYTES, "checksum"),
                 copy()))
-        : Answer.denied(denial);
+        : Result.failure(denial);
   }
 
   /** Endless zeros, of which the caller is told that they end. */
@@ -377,58 +377,58 @@ final class FakeNode
   }
 
   @Override
-  public Answer<Transfer> transferLeadership(RequestContext context, Optional<NodeName> to) {
+  public Result<Transfer> transferLeadership(RequestContext context, Optional<NodeName> to) {
     transfers.add(to);
     Problem denial = denial(context);
     return denial == null
-        ? Answer.of(new Transfer(self(), to.orElse(new NodeName("n2"))))
-        : Answer.denied(denial);
+        ? Result.of(new Transfer(self(), to.orElse(new NodeName("n2"))))
+        : Result.failure(denial);
   }
 
   @Override
-  public Answer<DutyChange> drain(
+  public Result<DrainChange> drain(
       RequestContext context, NodeName member, boolean drained, boolean force) {
     drains.add("%s %s %s".formatted(member, drained ? "off" : "on", force ? "by force" : "if fit"));
     Problem denial = denial(context);
     return denial == null
-        ? Answer.of(new DutyChange(member, drained, self(), drained ? "" : "a remark"))
-        : Answer.denied(denial);
+        ? Result.of(new DrainChange(member, drained, self(), drained ? "" : "a remark"))
+        : Result.failure(denial);
   }
 
   @Override
-  public Answer<Snapshot> takeSnapshot(RequestContext context, NodeName member) {
+  public Result<Snapshot> takeSnapshot(RequestContext context, NodeName member) {
     Problem denial = denial(context);
     return denial == null
-        ? Answer.of(new Snapshot(member, true, new LogPosition(3, 77), 649, 12))
-        : Answer.denied(denial);
+        ? Result.of(new Snapshot(member, true, new LogPosition(3, 77), 649, 12))
+        : Result.failure(denial);
   }
 
   @Override
-  public @Nullable Answer<IdText> tryIssue(IssueRequest request, IdText text) {
+  public @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text) {
     Problem barred = barred(request);
     if (barred != null) {
-      return Answer.denied(barred);
+      return Result.failure(barred);
     }
     if (waiting != null && waits.test(request.count())) {
       return null;
     }
     return switch (granted(request)) {
-      case Answer.Granted<List<String>>(var ids) -> {
+      case Result.Success<List<String>>(var ids) -> {
         ids.forEach(text::add);
         if (ids instanceof IdRun) {
           text.markRun();
         }
-        yield text.granted();
+        yield text.success();
       }
-      case Answer.Denied<List<String>>(var denied) -> Answer.denied(denied);
+      case Result.Failure<List<String>>(var denied) -> Result.failure(denied);
     };
   }
 
   @Override
-  public Answer<List<String>> issue(IssueRequest request) {
+  public Result<List<String>> issue(IssueRequest request) {
     Problem barred = barred(request);
     if (barred != null) {
-      return Answer.denied(barred);
+      return Result.failure(barred);
     }
     Runnable wait = waiting;
     if (wait != null) {
@@ -437,27 +437,27 @@ final class FakeNode
     return granted(request);
   }
 
-  private Answer<List<String>> granted(IssueRequest request) {
+  private Result<List<String>> granted(IssueRequest request) {
     issued.add(request);
     issuingThreads.add(Thread.currentThread());
     Problem denial = denial(request.context());
     if (denial != null) {
-      return Answer.denied(denial);
+      return Result.failure(denial);
     }
     if (request.source() instanceof Source.OfNamespace(NamespaceName name)
         && !namespaces.containsKey(name)) {
-      return Answer.denied(notFound(name));
+      return Result.failure(notFound(name));
     }
     long end = counter.addAndGet(request.count());
     List<String> ids =
         LongStream.range(end - request.count(), end)
             .mapToObj("019a0000-0000-7000-8000-%012x"::formatted)
             .toList();
-    return Answer.of(runs ? new IdRun(ids) : ids);
+    return Result.of(runs ? new IdRun(ids) : ids);
   }
 
   @Override
-  public Answer<Change> put(
+  public Result<Change> put(
       RequestContext context,
       NamespaceName name,
       NamespaceRule rule,
@@ -474,31 +474,31 @@ final class FakeNode
     NamespaceRecord stored = namespaces.get(name);
     Problem unmet = unmet(context, precondition, stored);
     if (unmet != null) {
-      return Answer.denied(unmet);
+      return Result.failure(unmet);
     }
     NamespaceRecord changed = record(name, stored == null ? 1 : stored.generation() + 1, rule);
     namespaces.put(name, changed);
-    return Answer.of(change(changed, stored == null));
+    return Result.of(change(changed, stored == null));
   }
 
   @Override
-  public Answer<Change> delete(
+  public Result<Change> delete(
       RequestContext context, NamespaceName name, Precondition precondition) {
     changes.add(context);
     NamespaceRecord stored = namespaces.get(name);
     Problem unmet = unmet(context, precondition, stored);
     if (unmet != null) {
-      return Answer.denied(unmet);
+      return Result.failure(unmet);
     }
     if (stored == null) {
-      return Answer.denied(notFound(name));
+      return Result.failure(notFound(name));
     }
     namespaces.remove(name);
-    return Answer.of(change(stored, false));
+    return Result.of(change(stored, false));
   }
 
   @Override
-  public Answer<Raised> raise(
+  public Result<Raised> raise(
       RequestContext context,
       NamespaceName name,
       Optional<String> period,
@@ -506,20 +506,20 @@ final class FakeNode
       @Nullable String key) {
     changes.add(context);
     Problem denial = denial(context);
-    return denial == null ? Answer.of(new Raised(1, to, key != null)) : Answer.denied(denial);
+    return denial == null ? Result.of(new Raised(1, to, key != null)) : Result.failure(denial);
   }
 
   /** Shows what it was asked to go by. */
   @Override
-  public Answer<Preview> preview(
+  public Result<Preview> preview(
       RequestContext context,
       NamespaceName name,
       Optional<NamespaceRule> rule,
       boolean neverIssued) {
     Problem denial = denial(context);
     return denial != null
-        ? Answer.denied(denial)
-        : Answer.of(
+        ? Result.failure(denial)
+        : Result.of(
             new Preview(
                 Optional.of("2026"),
                 List.of(
@@ -530,23 +530,23 @@ final class FakeNode
   }
 
   @Override
-  public Answer<Listed> get(RequestContext context, NamespaceName name, Consistency consistency) {
+  public Result<Listed> get(RequestContext context, NamespaceName name, Consistency consistency) {
     reads.add(consistency);
     Problem denial = denial(context);
     if (denial != null) {
-      return Answer.denied(denial);
+      return Result.failure(denial);
     }
     NamespaceRecord stored = namespaces.get(name);
-    return stored == null ? Answer.denied(notFound(name)) : Answer.of(listed(stored));
+    return stored == null ? Result.failure(notFound(name)) : Result.of(listed(stored));
   }
 
   @Override
-  public Answer<Page> list(
+  public Result<Page> list(
       RequestContext context, int limit, Optional<String> pageToken, Consistency consistency) {
     reads.add(consistency);
     Problem denial = denial(context);
     if (denial != null) {
-      return Answer.denied(denial);
+      return Result.failure(denial);
     }
     List<Listed> rest = new ArrayList<>();
     namespaces.forEach(
@@ -556,7 +556,7 @@ final class FakeNode
           }
         });
     List<Listed> page = rest.subList(0, Math.min(limit, rest.size()));
-    return Answer.of(
+    return Result.of(
         new Page(
             List.copyOf(page),
             page.size() < rest.size()
@@ -592,15 +592,15 @@ final class FakeNode
   }
 
   @Override
-  public Answer<List<Reading>> decode(
+  public Result<List<Reading>> decode(
       RequestContext context, String id, Optional<NamespaceName> namespace) {
     Problem denial = denial(context);
     if (denial != null) {
-      return Answer.denied(denial);
+      return Result.failure(denial);
     }
     return namespace.isPresent() && !namespaces.containsKey(namespace.get())
-        ? Answer.denied(notFound(namespace.get()))
-        : Answer.of(readings);
+        ? Result.failure(notFound(namespace.get()))
+        : Result.of(readings);
   }
 
   /** Stores a rule as another caller would. */

@@ -1,9 +1,9 @@
 package io.tidemark.http;
 
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Credential;
 import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
 import io.tidemark.node.service.Tokens;
 import java.time.Duration;
 import java.util.List;
@@ -14,10 +14,10 @@ final class FakeTokens implements Tokens {
   static final String PUBLIC_KEY = "{\"kty\":\"EC\",\"crv\":\"P-256\",\"kid\":\"k1\"}";
 
   @Override
-  public Answer<Token> create(Credential shown, Duration life) {
+  public Result<Token> create(Credential shown, Duration life) {
     return shown.text() == null
-        ? Answer.denied(Problem.refused(Problem.Code.CREDENTIALS_REQUIRED, "show a key"))
-        : Answer.of(
+        ? Result.failure(Problem.refused(Problem.Code.CREDENTIALS_REQUIRED, "show a key"))
+        : Result.of(
             new Token("token of " + shown.text(), FakeAccess.NOW.plus(life), TenantId.DEFAULT));
   }
 

@@ -2,10 +2,10 @@ package io.tidemark.http;
 
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Gaps;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import io.tidemark.node.service.Transactions;
 import java.time.Instant;
 import java.util.List;
@@ -23,10 +23,10 @@ final class FakeTransactions implements Transactions, Gaps {
   static final long ATTEMPT = 1_797_847_200_000L;
 
   private final Function<RequestContext, @Nullable Problem> denial;
-  private final Map<String, Standing> known = new TreeMap<>();
+  private final Map<String, TransactionStatus> known = new TreeMap<>();
 
   /** What was asked for last. */
-  volatile @Nullable Opening opening;
+  volatile @Nullable OpenRequest opening;
 
   /** Whether the last commit was said to be right after a restore. */
   volatile boolean afterRestore;
@@ -40,14 +40,14 @@ final class FakeTransactions implements Transactions, Gaps {
     this.denial = denial;
   }
 
-  private Answer<Standing> stands(
+  private Result<TransactionStatus> stands(
       RequestContext context, String id, TransactionState state, String reason) {
     Problem problem = denial.apply(context);
     if (problem != null) {
-      return Answer.denied(problem);
+      return Result.failure(problem);
     }
-    Standing before = known.get(id);
-    Opening asked = opening;
+    TransactionStatus before = known.get(id);
+    OpenRequest asked = opening;
     boolean committed = state == TransactionState.COMMITTED;
     List<Numbers> numbers =
         asked == null
@@ -62,8 +62,8 @@ final class FakeTransactions implements Transactions, Gaps {
                             Optional.empty(),
                             item.early() || committed ? List.of("17") : List.of()))
                 .toList();
-    Standing now =
-        new Standing(
+    TransactionStatus now =
+        new TransactionStatus(
             id,
             ATTEMPT,
             state,
@@ -76,53 +76,55 @@ final class FakeTransactions implements Transactions, Gaps {
             numbers,
             before != null && before.state() == state);
     known.put(id, now);
-    return Answer.of(now);
+    return Result.of(now);
   }
 
   @Override
-  public Answer<Standing> reserve(RequestContext context, Opening asked) {
+  public Result<TransactionStatus> reserve(RequestContext context, OpenRequest asked) {
     opening = asked;
     String id =
         switch (asked.name()) {
           case Name.Given(String given) -> given;
           case Name.ByKey(String key) -> "of-" + key;
-          case Name.Drawn _ -> "drawn";
+          case Name.Generated _ -> "drawn";
         };
     return stands(context, id, TransactionState.OPEN, "");
   }
 
   @Override
-  public Answer<Standing> commit(RequestContext context, String id, boolean sure, long named) {
+  public Result<TransactionStatus> commit(
+      RequestContext context, String id, boolean sure, long named) {
     attempt = named;
     afterRestore = sure;
     return stands(context, id, TransactionState.COMMITTED, "");
   }
 
   @Override
-  public Answer<Standing> annul(RequestContext context, String id, String reason, long named) {
+  public Result<TransactionStatus> annul(
+      RequestContext context, String id, String reason, long named) {
     attempt = named;
     return stands(context, id, TransactionState.VOIDED, reason);
   }
 
   @Override
-  public Answer<Standing> cancel(RequestContext context, String id, String reason) {
+  public Result<TransactionStatus> cancel(RequestContext context, String id, String reason) {
     return stands(context, id, TransactionState.CANCELLED, reason);
   }
 
   @Override
-  public Answer<Standing> get(RequestContext context, String id) {
+  public Result<TransactionStatus> get(RequestContext context, String id) {
     return stands(context, id, TransactionState.OPEN, "");
   }
 
   @Override
-  public Answer<List<NamespaceName>> namespaces(RequestContext context, String id) {
-    Standing stored = known.get(id);
-    return Answer.of(
+  public Result<List<NamespaceName>> namespaces(RequestContext context, String id) {
+    TransactionStatus stored = known.get(id);
+    return Result.of(
         stored == null ? List.of() : stored.numbers().stream().map(Numbers::namespace).toList());
   }
 
   @Override
-  public Answer<Transactions.Page> list(
+  public Result<Transactions.Page> list(
       RequestContext context,
       @Nullable TransactionState state,
       @Nullable NamespaceName namespace,
@@ -130,12 +132,12 @@ final class FakeTransactions implements Transactions, Gaps {
       Optional<String> pageToken) {
     Problem problem = denial.apply(context);
     return problem == null
-        ? Answer.of(new Transactions.Page(List.copyOf(known.values()), Optional.empty()))
-        : Answer.denied(problem);
+        ? Result.of(new Transactions.Page(List.copyOf(known.values()), Optional.empty()))
+        : Result.failure(problem);
   }
 
   @Override
-  public Answer<Report> report(
+  public Result<Report> report(
       RequestContext context,
       NamespaceName namespace,
       Optional<String> period,
@@ -143,7 +145,7 @@ final class FakeTransactions implements Transactions, Gaps {
       Optional<String> pageToken) {
     Problem problem = denial.apply(context);
     return problem == null
-        ? Answer.of(new Report(period, 20, 3, true, gaps, Optional.empty()))
-        : Answer.denied(problem);
+        ? Result.of(new Report(period, 20, 3, true, gaps, Optional.empty()))
+        : Result.failure(problem);
   }
 }

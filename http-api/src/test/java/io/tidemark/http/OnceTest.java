@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.http.RunningServer.Reply;
-import io.tidemark.node.service.Repetition;
+import io.tidemark.node.service.Idempotency;
 import java.net.http.HttpRequest.BodyPublishers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -82,7 +82,7 @@ final class OnceTest {
 
   @Test
   void aLongNameIsRefused() throws Exception {
-    String key = "k".repeat(Repetition.LENGTH_MAX + 1);
+    String key = "k".repeat(Idempotency.LENGTH_MAX + 1);
     assertProblem(server.post("/generate", "", "Idempotency-Key", key), 422, "request_invalid");
   }
 }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.tidemark.http.edge.CrossOrigin;
-import io.tidemark.http.edge.WaitingBound;
+import io.tidemark.http.edge.BlockingLimit;
+import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.resource.Release;
 import io.tidemark.node.config.TlsFiles;
 import java.io.ByteArrayOutputStream;
@@ -45,15 +45,15 @@ final class RunningServer implements AutoCloseable {
   }
 
   RunningServer(@Nullable TlsFiles tls) throws IOException {
-    this(tls, CrossOrigin.NONE);
+    this(tls, CorsPolicy.NONE);
   }
 
-  RunningServer(@Nullable TlsFiles tls, CrossOrigin crossOrigin) throws IOException {
+  RunningServer(@Nullable TlsFiles tls, CorsPolicy crossOrigin) throws IOException {
     server = HttpServer.start(content(node, registry), "127.0.0.1", 0, tls, crossOrigin);
   }
 
-  static HttpServer.Content content(FakeNode node, PrometheusMeterRegistry registry) {
-    return new HttpServer.Content(
+  static HttpServer.Dependencies content(FakeNode node, PrometheusMeterRegistry registry) {
+    return new HttpServer.Dependencies(
         node,
         registry,
         new Release("1.2.3", "abc1234"),
@@ -61,7 +61,7 @@ final class RunningServer implements AutoCloseable {
         RandomGenerator.of("L64X128MixRandom"),
         InstantSource.system(),
         System::nanoTime,
-        new WaitingBound(WAITING_CALLS_MAX));
+        new BlockingLimit(WAITING_CALLS_MAX));
   }
 
   @Override

@@ -101,7 +101,7 @@ final class TransactionsTest {
     server.post("/v1/transactions", ONE, "Idempotency-Key", "\"k-1\"");
     assertEquals(new Name.ByKey("k-1"), server.node.transactions.opening.name());
     server.post("/v1/transactions", ONE);
-    assertEquals(new Name.Drawn(), server.node.transactions.opening.name());
+    assertEquals(new Name.Generated(), server.node.transactions.opening.name());
   }
 
   @ParameterizedTest

@@ -49,7 +49,7 @@ final class CommandReaderTest {
     List<List<String>> read = new ArrayList<>();
     while (sent.isReadable()) {
       come.writeBytes(sent, Math.min(1 + random.nextInt(40), sent.readableBytes()));
-      for (Received next = reader.read(come); next != null; next = reader.read(come)) {
+      for (RedisCommand next = reader.read(come); next != null; next = reader.read(come)) {
         read.add(words(next));
       }
     }
@@ -108,7 +108,7 @@ final class CommandReaderTest {
     assertNull(reader.read(typed));
   }
 
-  private static List<String> words(@Nullable Received command) {
+  private static List<String> words(@Nullable RedisCommand command) {
     List<String> words = new ArrayList<>();
     for (int i = 0; command != null && i < command.size(); i++) {
       words.add(new String(command.bytes(i), StandardCharsets.ISO_8859_1));

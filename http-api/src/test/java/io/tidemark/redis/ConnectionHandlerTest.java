@@ -19,11 +19,11 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.edge.BlockingExecutor;
+import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.RecentRequests;
 import io.tidemark.http.edge.RequestIds;
-import io.tidemark.http.edge.ServerBounds;
-import io.tidemark.http.edge.WaitingBound;
-import io.tidemark.http.edge.WaitingCalls;
+import io.tidemark.http.edge.ServerLimits;
 import io.tidemark.node.service.Problem;
 import io.tidemark.period.Reset;
 import java.io.IOException;
@@ -45,9 +45,9 @@ final class ConnectionHandlerTest {
   private static final NamespaceRule FROM_MEMORY = NamespaceRule.of(SequenceRule.DEFAULT);
 
   private final FakeSequences node = new FakeSequences();
-  private final WaitingCalls waitingCalls = new WaitingCalls(new WaitingBound(8));
+  private final BlockingExecutor waitingCalls = new BlockingExecutor(new BlockingLimit(8));
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-  private final Journal journal = new Journal(registry, System::nanoTime, () -> 1);
+  private final CommandLog journal = new CommandLog(registry, System::nanoTime, () -> 1);
   private final Sequences sequences = new Sequences(node, waitingCalls);
   private final Flushes flushes = new Flushes();
   private final EmbeddedChannel channel = new EmbeddedChannel(flushes, handler());
@@ -69,7 +69,7 @@ final class ConnectionHandlerTest {
             new RequestIds(RandomGenerator.of("L64X128MixRandom")).series(),
             InetAddress.getLoopbackAddress(),
             5),
-        new IncreaseCommands(sequences, journal),
+        new IncrementCommands(sequences, journal),
         new KeyCommands(sequences, journal),
         new ConnectionCommands(node, waitingCalls, journal));
   }
@@ -249,7 +249,7 @@ final class ConnectionHandlerTest {
     node.admission.make("admin", TenantId.DEFAULT, grants(Role.ADMIN));
 
     for (Verb verb : Verb.values()) {
-      if (!verb.isForAnyone()) {
+      if (!verb.isAllowedBeforeAuth()) {
         assertRefused("NOAUTH Authentication required", shortest(verb));
       }
     }
@@ -257,7 +257,7 @@ final class ConnectionHandlerTest {
     assertRefused("WRONGPASS credentials_invalid: nobody has this key", "AUTH default wrong");
     assertRefused(
         "WRONGPASS credentials_invalid: the credential is too long",
-        "AUTH " + "x".repeat(ServerBounds.HEADERS_BYTES_MAX + 1));
+        "AUTH " + "x".repeat(ServerLimits.HEADERS_BYTES_MAX + 1));
     assertFalse(
         RecentRequests.PROCESS
             .latest(request -> request.method().equals("AUTH") && request.status() == 401, 1)
@@ -282,7 +282,7 @@ final class ConnectionHandlerTest {
     assertAnswers("+OK\r\n", "AUTH monitor");
 
     for (Verb verb : Verb.values()) {
-      if (verb.isAboutKeys()) {
+      if (verb.isKeyCommand()) {
         assertRefused("NOPERM", shortest(verb));
       }
     }

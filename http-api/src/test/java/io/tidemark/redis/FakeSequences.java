@@ -12,17 +12,17 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.edge.FakeAdmission;
 import io.tidemark.node.service.Admission;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdRun;
 import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.IdempotentIds;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
 import io.tidemark.node.service.Namespaces;
 import io.tidemark.node.service.NodeServices;
-import io.tidemark.node.service.OnceIds;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import io.tidemark.node.service.ServingNode;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -93,29 +93,29 @@ final class FakeSequences implements NodeServices, Namespaces {
   }
 
   @Override
-  public Answer<ServingNode> serving() {
+  public Result<ServingNode> serving() {
     Problem why = closed;
-    return why == null ? Answer.of(serving) : Answer.denied(why);
+    return why == null ? Result.of(serving) : Result.failure(why);
   }
 
   @Override
-  public @Nullable Answer<IdText> tryIssue(IssueRequest request, IdText text) {
+  public @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text) {
     NamespaceRecord stored = rules.get(name(request));
     SequenceRule rule = stored == null ? null : stored.rule().sequence();
     if (closed == null && (rule == null || rule.mode() != SequenceMode.RANGE)) {
       return null;
     }
     return switch (issue(request)) {
-      case Answer.Denied<List<String>>(Problem problem) -> Answer.denied(problem);
-      case Answer.Granted<List<String>>(List<String> ids) -> {
+      case Result.Failure<List<String>>(Problem problem) -> Result.failure(problem);
+      case Result.Success<List<String>>(List<String> ids) -> {
         text.addAll(ids);
-        yield text.granted();
+        yield text.success();
       }
     };
   }
 
   @Override
-  public synchronized Answer<List<String>> issue(IssueRequest request) {
+  public synchronized Result<List<String>> issue(IssueRequest request) {
     Problem why = closed;
     NamespaceName name = name(request);
     Problem refusal =
@@ -123,13 +123,13 @@ final class FakeSequences implements NodeServices, Namespaces {
     NamespaceRecord stored = rules.get(name);
     SequenceRule rule = stored == null ? null : stored.rule().sequence();
     if (refusal != null || rule == null) {
-      return Answer.denied(refusal != null ? refusal : missing(name));
+      return Result.failure(refusal != null ? refusal : missing(name));
     }
     requests++;
     long first = marks.getOrDefault(name, rule.start());
     int before = gaps.isEmpty() ? 0 : gaps.removeFirst();
     if (first + before + request.count() - 1 > rule.max()) {
-      return Answer.denied(Problem.refused(Problem.Code.SEQUENCE_EXHAUSTED, "no more"));
+      return Result.failure(Problem.refused(Problem.Code.SEQUENCE_EXHAUSTED, "no more"));
     }
     List<String> ids = new ArrayList<>();
     for (int i = 0; i < request.count(); i++) {
@@ -138,11 +138,11 @@ final class FakeSequences implements NodeServices, Namespaces {
     }
     marks.put(name, first + before + request.count());
     rules.put(name, record(stored.tenant(), name, stored.rule()));
-    return Answer.of(before == 0 ? new IdRun(ids) : ids);
+    return Result.of(before == 0 ? new IdRun(ids) : ids);
   }
 
   @Override
-  public CompletableFuture<Answer<Consumer<IdText>>> issueLater(IssueRequest request) {
+  public CompletableFuture<Result<Consumer<IdText>>> issueAsync(IssueRequest request) {
     return CompletableFuture.supplyAsync(() -> IdIssuing.written(issue(request)));
   }
 
@@ -161,31 +161,31 @@ final class FakeSequences implements NodeServices, Namespaces {
   }
 
   @Override
-  public synchronized Answer<Change> put(
+  public synchronized Result<Change> put(
       RequestContext context,
       NamespaceName name,
       NamespaceRule rule,
       Precondition precondition,
       boolean neverIssued) {
     if (rules.containsKey(name)) {
-      return Answer.denied(Problem.refused(Problem.Code.PRECONDITION_FAILED, "exists"));
+      return Result.failure(Problem.refused(Problem.Code.PRECONDITION_FAILED, "exists"));
     }
     NamespaceRecord made = record(context.tenant(), name, rule);
     rules.put(name, made);
     if (takenOnCreation > 0) {
       issue(new IssueRequest(context, new Source.OfNamespace(name), takenOnCreation));
     }
-    return Answer.of(new Change(made, true, List.of(self()), List.of(), 0));
+    return Result.of(new Change(made, true, List.of(self()), List.of(), 0));
   }
 
   @Override
-  public Answer<Listed> get(RequestContext context, NamespaceName name, Consistency consistency) {
+  public Result<Listed> get(RequestContext context, NamespaceName name, Consistency consistency) {
     NamespaceRecord stored = rules.get(name);
     if (stored == null) {
-      return Answer.denied(missing(name));
+      return Result.failure(missing(name));
     }
     SequenceRule rule = stored.rule().sequence();
-    return Answer.of(
+    return Result.of(
         new Listed(
             stored,
             rule == null
@@ -194,17 +194,17 @@ final class FakeSequences implements NodeServices, Namespaces {
   }
 
   @Override
-  public Answer<OnceIds> issueOnce(IssueRequest request) {
+  public Result<IdempotentIds> issueIdempotent(IssueRequest request) {
     throw new UnsupportedOperationException();
   }
 
   @Override
-  public Answer<Change> delete(RequestContext context, NamespaceName name, Precondition asked) {
+  public Result<Change> delete(RequestContext context, NamespaceName name, Precondition asked) {
     throw new UnsupportedOperationException();
   }
 
   @Override
-  public Answer<Raised> raise(
+  public Result<Raised> raise(
       RequestContext context,
       NamespaceName name,
       Optional<String> period,
@@ -214,7 +214,7 @@ final class FakeSequences implements NodeServices, Namespaces {
   }
 
   @Override
-  public Answer<Preview> preview(
+  public Result<Preview> preview(
       RequestContext context,
       NamespaceName name,
       Optional<NamespaceRule> rule,
@@ -223,7 +223,7 @@ final class FakeSequences implements NodeServices, Namespaces {
   }
 
   @Override
-  public Answer<Page> list(
+  public Result<Page> list(
       RequestContext context, int limit, Optional<String> pageToken, Consistency consistency) {
     throw new UnsupportedOperationException();
   }

@@ -145,9 +145,9 @@ final class KeyCommandsTest {
       for (int n = 2 + random.nextInt(6); n > 0; n--) {
         command.add(words.get(random.nextInt(words.size())).getBytes(StandardCharsets.UTF_8));
       }
-      if (verb.isAboutKeys() && verb.takes(command.size())) {
+      if (verb.isKeyCommand() && verb.takes(command.size())) {
         try {
-          assertEquals(verb, KeyRequest.parse(verb, new Received(command, false)).verb());
+          assertEquals(verb, KeyRequest.parse(verb, new RedisCommand(command, false)).verb());
           parsed++;
         } catch (RefusedCommandException e) {
           assertTrue(e.error().startsWith("ERR "), e.error());

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.http.edge.WaitingBound;
+import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.TlsFiles;
 import io.tidemark.node.tls.CertificateAuthority;
@@ -43,12 +43,12 @@ final class RedisServerTest {
 
   private static RedisServer start(HostPort address, @Nullable TlsFiles tls) throws IOException {
     return RedisServer.start(
-        new RedisServer.Content(
+        new RedisServer.Dependencies(
             new FakeSequences(),
             new SimpleMeterRegistry(),
             RandomGenerator.of("L64X128MixRandom"),
             System::nanoTime,
-            new WaitingBound(8)),
+            new BlockingLimit(8)),
         address,
         tls);
   }

@@ -6,9 +6,9 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.tidemark.http.edge.BlockingExecutor;
+import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.RequestIds;
-import io.tidemark.http.edge.WaitingBound;
-import io.tidemark.http.edge.WaitingCalls;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -23,11 +23,11 @@ import org.awaitility.Awaitility;
 /** A connection to a fake node that renders each response on one line, such as {@code [:1, :2]}. */
 final class TestConnection implements AutoCloseable {
 
-  private final WaitingCalls waitingCalls = new WaitingCalls(new WaitingBound(8));
+  private final BlockingExecutor waitingCalls = new BlockingExecutor(new BlockingLimit(8));
   private final EmbeddedChannel channel;
 
   TestConnection(FakeSequences node) {
-    Journal journal = new Journal(new SimpleMeterRegistry(), System::nanoTime, () -> 1);
+    CommandLog journal = new CommandLog(new SimpleMeterRegistry(), System::nanoTime, () -> 1);
     Sequences sequences = new Sequences(node, waitingCalls);
     channel =
         new EmbeddedChannel(
@@ -37,7 +37,7 @@ final class TestConnection implements AutoCloseable {
                     new RequestIds(RandomGenerator.of("L64X128MixRandom")).series(),
                     InetAddress.getLoopbackAddress(),
                     1),
-                new IncreaseCommands(sequences, journal),
+                new IncrementCommands(sequences, journal),
                 new KeyCommands(sequences, journal),
                 new ConnectionCommands(node, waitingCalls, journal)));
   }

@@ -16,7 +16,7 @@ import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.node.access.Gate;
+import io.tidemark.node.access.Authorizer;
 import io.tidemark.node.issue.Issuers;
 import io.tidemark.node.process.ClockReports;
 import io.tidemark.node.process.OwnIncarnation;
@@ -33,25 +33,25 @@ final class AppliedWatch implements AppliedListener {
 
   private final ChangeLog changes = new ChangeLog();
   private volatile @Nullable Watching watching;
-  private volatile @Nullable Gate gate;
+  private volatile @Nullable Authorizer gate;
 
   /** The components that react to applied entries. */
   private record Watching(Issuers issuers, ClockReports clock, OwnIncarnation own) {}
 
   /** Refreshes the given authorizer now, and after every later change of access control. */
-  void judgeBy(Gate next) {
+  void setAuthorizer(Authorizer next) {
     gate = next;
     next.renew(); // // Picks up the changes that were applied earlier.
   }
 
   /** Starts notifying these components. The issuers must reflect everything applied so far. */
-  void watchFor(Issuers issuers, ClockReports clock, OwnIncarnation own) {
+  void startNotifying(Issuers issuers, ClockReports clock, OwnIncarnation own) {
     watching = new Watching(issuers, clock, own);
   }
 
   @Override
   public void applied(LogPosition position, Entry entry, List<Reply> replies) {
-    Gate authorizer = gate;
+    Authorizer authorizer = gate;
     if (authorizer != null && replies.stream().anyMatch(AppliedWatch::changesAccess)) {
       authorizer.renew();
     }
@@ -77,7 +77,7 @@ final class AppliedWatch implements AppliedListener {
   }
 
   private static boolean changesAccess(Reply reply) {
-    return reply.outcome() instanceof AccessOutcome changed && changed.isOfAccess();
+    return reply.outcome() instanceof AccessOutcome changed && changed.affectsAuthorization();
   }
 
   /**
@@ -91,7 +91,7 @@ final class AppliedWatch implements AppliedListener {
 
   @Override
   public void stateReplaced(ClusterRecord cluster) {
-    Gate authorizer = gate;
+    Authorizer authorizer = gate;
     if (authorizer != null) {
       authorizer.renew();
     }

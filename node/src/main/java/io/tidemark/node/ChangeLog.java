@@ -4,8 +4,8 @@ import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.compensation.CompensationOutcome;
 import io.tidemark.core.compensation.DestinationRecord;
-import io.tidemark.core.document.OnceCommand;
-import io.tidemark.core.document.OnceOutcome;
+import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.NamespaceOutcome;
@@ -85,11 +85,12 @@ final class ChangeLog {
       case LineOutcome.HighWaterMarkRaised raised
           when envelope.command() instanceof LineCommand.RaiseHighWaterMark command ->
           Optional.of(text(envelope.tenant(), command, raised));
-      case OnceOutcome.Answered answered
-          when !answered.again()
-              && answered.answer().outcome() instanceof LineOutcome.HighWaterMarkRaised raised
+      case IdempotentOutcome.Executed answered
+          when !answered.replayed()
+              && answered.stored().outcome() instanceof LineOutcome.HighWaterMarkRaised raised
               && envelope.command()
-                  instanceof OnceCommand.Once(_, _, LineCommand.RaiseHighWaterMark command) ->
+                  instanceof
+                  IdempotentCommand.Execute(_, _, LineCommand.RaiseHighWaterMark command) ->
           Optional.of(text(envelope.tenant(), command, raised));
       case CompensationOutcome.DestinationPut(
               NamespaceName name,

@@ -6,7 +6,7 @@ import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.access.StartingGate;
+import io.tidemark.node.access.StartupAuthorizer;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.member.MemberPorts;
@@ -16,9 +16,9 @@ import io.tidemark.node.member.SelfReport;
 import io.tidemark.node.meter.RaftEventMeters;
 import io.tidemark.node.meter.RaftMeters;
 import io.tidemark.node.meter.VitalsMeters;
-import io.tidemark.node.operate.ClusterDesk;
-import io.tidemark.node.operate.DutyDesk;
-import io.tidemark.node.peer.Duty;
+import io.tidemark.node.operate.ClusterStatusService;
+import io.tidemark.node.operate.DrainService;
+import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.Vitals;
 import io.tidemark.node.process.Build;
 import io.tidemark.node.process.ClockWatch;
@@ -27,13 +27,13 @@ import io.tidemark.node.process.ElapsedTime;
 import io.tidemark.node.process.LiveStores;
 import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.service.Admission;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.IdempotentIds;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.NodeServices;
-import io.tidemark.node.service.OnceIds;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import io.tidemark.node.service.ServingNode;
 import io.tidemark.store.LmdbStore;
 import java.io.IOException;
@@ -95,13 +95,13 @@ public final class Node implements NodeServices {
   private volatile @Nullable RaftMember member;
   private volatile @Nullable ClockWatch clock;
   private volatile @Nullable Serving serving;
-  private volatile @Nullable DutyDesk duty;
+  private volatile @Nullable DrainService duty;
 
   private final Admission gate =
-      new StartingGate(
+      new StartupAuthorizer(
           () -> {
             Serving open = servingIfInitialized();
-            return open == null ? null : open.gate();
+            return open == null ? null : open.authorizer();
           });
 
   /**
@@ -172,10 +172,10 @@ public final class Node implements NodeServices {
     ClockWatch watch = new ClockWatch(config.name(), started.peers(), nanos);
     clock = watch;
     serving = begun;
-    DutyDesk service = new DutyDesk(config, begun, started, started.peers(), drainThread);
+    DrainService service = new DrainService(config, begun, started, started.peers(), drainThread);
     service.start();
     duty = service;
-    Recurring.run(drainThread, "compare the clock", CLOCK_MILLIS, watch::look);
+    Recurring.run(drainThread, "compare the clock", CLOCK_MILLIS, watch::poll);
     Recurring.run(
         drainThread,
         "check disk usage",
@@ -234,60 +234,61 @@ public final class Node implements NodeServices {
   }
 
   @Override
-  public @Nullable Answer<IdText> tryIssue(IssueRequest request, IdText text) {
+  public @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text) {
     Serving open = servingIfInitialized();
-    return open == null ? Answer.denied(notReady()) : open.issuing().tryIssue(request, text);
+    return open == null ? Result.failure(notReady()) : open.issuing().tryIssue(request, text);
   }
 
   @Override
-  public Answer<List<String>> issue(IssueRequest request) {
+  public Result<List<String>> issue(IssueRequest request) {
     return served(open -> open.issuing().issue(request));
   }
 
   @Override
-  public Answer<OnceIds> issueOnce(IssueRequest request) {
-    return served(open -> open.issuing().issueOnce(request));
+  public Result<IdempotentIds> issueIdempotent(IssueRequest request) {
+    return served(open -> open.issuing().issueIdempotent(request));
   }
 
   @Override
-  public @Nullable CompletableFuture<Answer<OnceIds>> issueOnceLater(IssueRequest request) {
+  public @Nullable CompletableFuture<Result<IdempotentIds>> issueIdempotentAsync(
+      IssueRequest request) {
     Serving open = servingIfInitialized();
-    return open == null || draining ? null : open.issuing().issueOnceLater(request);
+    return open == null || draining ? null : open.issuing().issueIdempotentAsync(request);
   }
 
   @Override
-  public @Nullable CompletableFuture<Answer<Consumer<IdText>>> issueLater(IssueRequest request) {
+  public @Nullable CompletableFuture<Result<Consumer<IdText>>> issueAsync(IssueRequest request) {
     Serving open = servingIfInitialized();
-    return open == null || draining ? null : open.issuing().issueLater(request);
+    return open == null || draining ? null : open.issuing().issueAsync(request);
   }
 
   @Override
-  public Answer<ServingNode> serving() {
-    return served(open -> Answer.of(open.desks()));
+  public Result<ServingNode> serving() {
+    return served(open -> Result.of(open.services()));
   }
 
   @Override
   public Overview overview(RequestContext context) {
-    return ClusterDesk.overview(config, member, trouble(), wall.millis());
+    return ClusterStatusService.overview(config, member, trouble(), wall.millis());
   }
 
   @Override
   public Health health() {
-    return ClusterDesk.health(member, trouble());
+    return ClusterStatusService.health(member, trouble());
   }
 
   /** Returns the serving part, or null until access control is initialized. */
   private @Nullable Serving servingIfInitialized() {
     Serving open = serving;
-    return open == null || !open.isFounded() ? null : open;
+    return open == null || !open.isAccessInitialized() ? null : open;
   }
 
-  private <T> Answer<T> served(Function<Serving, Answer<T>> call) {
+  private <T> Result<T> served(Function<Serving, Result<T>> call) {
     Serving open = servingIfInitialized();
     if (draining) {
-      return Answer.denied(Serving.STOPPING);
+      return Result.failure(Serving.STOPPING);
     }
-    return open == null ? Answer.denied(notReady()) : call.apply(open);
+    return open == null ? Result.failure(notReady()) : call.apply(open);
   }
 
   private Problem notReady() {
@@ -312,8 +313,8 @@ public final class Node implements NodeServices {
 
   /** Returns whether this node is stopping or was drained by an operator. */
   private boolean isDraining() {
-    DutyDesk service = duty;
-    return draining || (service != null && service.isOff());
+    DrainService service = duty;
+    return draining || (service != null && service.isDrained());
   }
 
   private void waiting(String reason) {
@@ -363,24 +364,26 @@ public final class Node implements NodeServices {
   }
 
   /** Handles drain and resume requests from peers, including during startup and shutdown. */
-  private final class LocalDrainControl implements Duty {
+  private final class LocalDrainControl implements DrainControl {
 
     @Override
-    public CompletableFuture<Result> leave(boolean force) {
-      return delegate(service -> service.leave(force));
+    public CompletableFuture<Result> drain(boolean force) {
+      return delegate(service -> service.drain(force));
     }
 
     @Override
     public CompletableFuture<Result> resume() {
-      return delegate(Duty::resume);
+      return delegate(DrainControl::resume);
     }
 
-    private CompletableFuture<Result> delegate(Function<Duty, CompletableFuture<Result>> change) {
-      DutyDesk service = duty;
+    private CompletableFuture<Result> delegate(
+        Function<DrainControl, CompletableFuture<Result>> change) {
+      DrainService service = duty;
       String state = draining ? "stopping" : "starting";
       return draining || service == null
           ? CompletableFuture.completedFuture(
-              Result.refused(Duty.Verdict.NOT_SERVING, "%s is %s".formatted(config.name(), state)))
+              Result.refused(
+                  DrainControl.Verdict.NOT_SERVING, "%s is %s".formatted(config.name(), state)))
           : change.apply(service);
     }
   }

@@ -10,35 +10,35 @@ import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.layout.InstanceField;
-import io.tidemark.node.access.AccessService;
-import io.tidemark.node.access.Founding;
-import io.tidemark.node.access.Gate;
+import io.tidemark.node.access.AccessBootstrap;
+import io.tidemark.node.access.AccessComponents;
+import io.tidemark.node.access.Authorizer;
 import io.tidemark.node.access.GuardedCompensations;
 import io.tidemark.node.access.GuardedIssuing;
 import io.tidemark.node.access.GuardedTransactions;
-import io.tidemark.node.backup.BackupDesk;
+import io.tidemark.node.backup.BackupService;
 import io.tidemark.node.backup.ScheduledBackup;
-import io.tidemark.node.compensation.CompensationService;
+import io.tidemark.node.compensation.CompensationComponents;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeLimits;
-import io.tidemark.node.decode.DecodingDesk;
-import io.tidemark.node.event.BackupTelling;
-import io.tidemark.node.event.EventDesk;
+import io.tidemark.node.decode.DecodingService;
+import io.tidemark.node.event.BackupRecorder;
+import io.tidemark.node.event.EventService;
 import io.tidemark.node.issue.AppliedState;
 import io.tidemark.node.issue.ClusterKey;
 import io.tidemark.node.issue.Confirmation;
 import io.tidemark.node.issue.FailedReservations;
 import io.tidemark.node.issue.Issuers;
 import io.tidemark.node.issue.IssuingContext;
-import io.tidemark.node.issue.IssuingDesk;
 import io.tidemark.node.issue.IssuingRules;
+import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.PeriodClock;
 import io.tidemark.node.issue.RandomBits;
 import io.tidemark.node.issue.SecureRandomBits;
 import io.tidemark.node.issue.SequencePrinting;
-import io.tidemark.node.lease.LeaseDesk;
-import io.tidemark.node.log.CallerCommands;
-import io.tidemark.node.log.LeaderSight;
+import io.tidemark.node.lease.LeaseService;
+import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog;
@@ -46,15 +46,15 @@ import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.meter.IssuingMeters;
 import io.tidemark.node.meter.ServingMeters;
-import io.tidemark.node.namespace.DocumentDesk;
-import io.tidemark.node.namespace.LineOutlook;
-import io.tidemark.node.namespace.NamespaceDesk;
-import io.tidemark.node.operate.DutyDesk;
-import io.tidemark.node.operate.MembershipDesk;
-import io.tidemark.node.operate.OperationsDesk;
+import io.tidemark.node.namespace.DocumentService;
+import io.tidemark.node.namespace.NamespaceService;
+import io.tidemark.node.namespace.SequenceForecast;
+import io.tidemark.node.operate.DrainService;
+import io.tidemark.node.operate.MembershipService;
+import io.tidemark.node.operate.OperationsService;
 import io.tidemark.node.outbound.OutboundTrust;
+import io.tidemark.node.peer.MembershipChanger;
 import io.tidemark.node.peer.Peers;
-import io.tidemark.node.peer.Roster;
 import io.tidemark.node.process.ClockCarryingLog;
 import io.tidemark.node.process.ClockReports;
 import io.tidemark.node.process.ClockWatch;
@@ -66,8 +66,8 @@ import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.ServingNode;
-import io.tidemark.node.transaction.GapDesk;
-import io.tidemark.node.transaction.TransactionDesk;
+import io.tidemark.node.transaction.GapService;
+import io.tidemark.node.transaction.TransactionService;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -82,7 +82,7 @@ import org.jspecify.annotations.Nullable;
  * The part of a node that serves requests on top of a running Raft member, from registration until
  * the last range is sealed at shutdown.
  */
-public final class Serving implements DutyDesk.Work {
+public final class Serving implements DrainService.Work {
 
   /** The error that clients get once shutdown has begun. */
   static final Problem STOPPING =
@@ -113,19 +113,19 @@ public final class Serving implements DutyDesk.Work {
   private final StateReader state;
   private final AppliedWatch applied;
   private final ReplicatedLog log;
-  private final LeaderSight leaderTracker;
+  private final LeaderTracker leaderTracker;
   private final Proposer proposer;
   private final Registration registration;
-  private final Founding founding;
+  private final AccessBootstrap founding;
   private final ClockReports clockReports;
   private final PeriodClock periodClock;
   private final ExtraClockReports extraReports;
-  private final IssuingDesk issuing;
+  private final IssuingService issuing;
   private final Confirmation confirmation;
-  private final AccessService access;
-  private final CompensationService compensations;
+  private final AccessComponents access;
+  private final CompensationComponents compensations;
   private final IdIssuing guarded;
-  private final ServingNode desks;
+  private final ServingNode services;
   private final @Nullable ScheduledExecutorService backupThread;
   private volatile @Nullable Issuers issuers;
 
@@ -133,7 +133,7 @@ public final class Serving implements DutyDesk.Work {
       NodeConfig config,
       ReplicatedLog log,
       Peers peers,
-      Roster roster,
+      MembershipChanger roster,
       StateReader state,
       AppliedWatch applied,
       MeterRegistry registry,
@@ -154,7 +154,7 @@ public final class Serving implements DutyDesk.Work {
     this.applied = applied;
     SecureRandom random = new SecureRandom();
     this.log = log;
-    this.leaderTracker = new LeaderSight(log, limits, nanos);
+    this.leaderTracker = new LeaderTracker(log, limits, nanos);
     VoterClocks clocks = new VoterClocks(name, peers::voterClocks, wall, nanos);
     this.proposer =
         new Proposer(
@@ -171,7 +171,7 @@ public final class Serving implements DutyDesk.Work {
     this.registration =
         new Registration(
             proposer, scheduler, processNonce, ClusterSecret.of(generateSecret(random)));
-    this.founding = new Founding(rootKey, proposer, state, scheduler);
+    this.founding = new AccessBootstrap(rootKey, proposer, state, scheduler);
     this.clockReports = new ClockReports(proposer, wall, limits);
     this.printing =
         new SequencePrinting(
@@ -179,21 +179,21 @@ public final class Serving implements DutyDesk.Work {
             () -> state.read(view -> view.cluster().epoch()),
             random::nextLong,
             () -> state.read(view -> Optional.ofNullable(view.cluster().secret())));
-    this.issuing = new IssuingDesk(limits, leaderTracker, log);
-    CallerCommands commands = new CallerCommands(proposer, leaderTracker);
-    NamespaceDesk namespaces =
-        new NamespaceDesk(commands, log, peers, state, limits, leaderTracker, wall, printing);
+    this.issuing = new IssuingService(limits, leaderTracker, log);
+    ClientCommands commands = new ClientCommands(proposer, leaderTracker);
+    NamespaceService namespaces =
+        new NamespaceService(commands, log, peers, state, limits, leaderTracker, wall, printing);
     QuorumRead quorumRead = new QuorumRead(log, leaderTracker);
-    BackupDesk backups =
-        new BackupDesk(
+    BackupService backups =
+        new BackupService(
             state,
             quorumRead,
             leaderTracker,
             config.dataDir().resolve(BACKUP_WORK),
-            new BackupTelling(commands, nanos));
+            new BackupRecorder(commands, nanos));
     this.confirmation = new Confirmation(quorumRead::confirm, nanos, limits.holdMillisMax());
     this.access =
-        new AccessService(
+        new AccessComponents(
             config,
             commands,
             log,
@@ -206,7 +206,7 @@ public final class Serving implements DutyDesk.Work {
             nanos,
             wall);
     this.compensations =
-        new CompensationService(
+        new CompensationComponents(
             config.name(),
             log,
             commands,
@@ -223,29 +223,32 @@ public final class Serving implements DutyDesk.Work {
             state,
             nanos,
             count -> Thread.ofPlatform().daemon().name("tidemark-count").start(count));
-    TransactionDesk transactions =
-        new TransactionDesk(
+    TransactionService transactions =
+        new TransactionService(
             commands, state, quorumRead, leaderTracker, shares, printing, random::nextLong);
-    this.desks =
-        new Desks(
+    this.services =
+        new ServiceSet(
             namespaces,
-            new DecodingDesk(state, leaderTracker, log, printing),
-            new DocumentDesk(commands, state, quorumRead, leaderTracker, printing),
-            new GuardedTransactions(transactions, access.gate()),
-            new GapDesk(state, quorumRead, leaderTracker, printing),
-            new LeaseDesk(commands, state, quorumRead, leaderTracker, shares, clocks, nanos),
-            new EventDesk(
+            new DecodingService(state, leaderTracker, log, printing),
+            new DocumentService(commands, state, quorumRead, leaderTracker, printing),
+            new GuardedTransactions(transactions, access.authorizer()),
+            new GapService(state, quorumRead, leaderTracker, printing),
+            new LeaseService(commands, state, quorumRead, leaderTracker, shares, clocks, nanos),
+            new EventService(
                 commands, state, quorumRead, leaderTracker, access::signCheckpoint, nanos),
-            new OperationsDesk(commands, log, peers, leaderTracker, nanos, limits.drainMillisMax()),
-            new MembershipDesk(extraReports.around(roster), log, leaderTracker, nanos),
+            new OperationsService(
+                commands, log, peers, leaderTracker, nanos, limits.drainMillisMax()),
+            new MembershipService(extraReports.around(roster), log, leaderTracker, nanos),
             backups,
-            access.desk(),
+            access.accessControl(),
             access.tokens(),
             access.issuers(),
-            new GuardedCompensations(compensations.desk(), transactions, access.gate()),
+            new GuardedCompensations(
+                compensations.compensations(), transactions, access.authorizer()),
             compensations.destinations());
-    applied.judgeBy(access.gate());
-    this.guarded = new GuardedIssuing(new ExplainedIssuing(issuing, namespaces), access.gate());
+    applied.setAuthorizer(access.authorizer());
+    this.guarded =
+        new GuardedIssuing(new ExplainedIssuing(issuing, namespaces), access.authorizer());
     this.backupThread = ScheduledBackup.begin(config, state, backups, wall, registry);
   }
 
@@ -256,8 +259,8 @@ public final class Serving implements DutyDesk.Work {
   }
 
   /** Returns all services other than ID generation. */
-  ServingNode desks() {
-    return desks;
+  ServingNode services() {
+    return services;
   }
 
   /** Returns the ID generation service, which checks permissions. */
@@ -268,12 +271,12 @@ public final class Serving implements DutyDesk.Work {
   /**
    * Returns whether access control is initialized. Until then the node must not serve any request.
    */
-  boolean isFounded() {
+  boolean isAccessInitialized() {
     return founding.isDone();
   }
 
-  Gate gate() {
-    return access.gate();
+  Authorizer authorizer() {
+    return access.authorizer();
   }
 
   /**
@@ -281,7 +284,7 @@ public final class Serving implements DutyDesk.Work {
    * blocks.
    */
   void start(Consumer<IncarnationNumber> registered) {
-    Recurring.run(scheduler, "propose pending commands", REPLENISH_MILLIS, proposer::hurry);
+    Recurring.run(scheduler, "propose pending commands", REPLENISH_MILLIS, proposer::tick);
     var _ =
         registration
             .start()
@@ -347,11 +350,11 @@ public final class Serving implements DutyDesk.Work {
     long deadline = nanos.getAsLong() + millisMax * 1_000_000;
     compensations.close();
     issuing.close(STOPPING);
-    boolean quiet = issuing.awaitQuiet(millisMax);
+    boolean quiet = issuing.awaitIdle(millisMax);
     Issuers open = issuers;
     if (open != null) {
       open.drop();
-      compensations.awaitQuiet(deadline);
+      compensations.awaitIdle(deadline);
       proposer.awaitQuiet(nanos.getAsLong() + millisMax * 1_000_000, nanos);
     }
     proposer.close();
@@ -367,7 +370,7 @@ public final class Serving implements DutyDesk.Work {
   @Override
   public boolean pause(Problem why, long millisMax) throws InterruptedException {
     issuing.close(why);
-    boolean quiet = issuing.awaitQuiet(millisMax);
+    boolean quiet = issuing.awaitIdle(millisMax);
     Issuers open = issuers;
     if (open != null) {
       open.burn();
@@ -408,19 +411,19 @@ public final class Serving implements DutyDesk.Work {
             new IssuingMeters(registry));
     Issuers opened = new Issuers(context, this::liveNamespace, cluster.replicatedTimeMillis());
     OwnIncarnation own = new OwnIncarnation(name, number, faults);
-    applied.watchFor(opened, clockReports, own);
+    applied.startNotifying(opened, clockReports, own);
     own.compareWith(state.read(view -> view.cluster()));
-    new ServingMeters(opened, periodClock, state, new LineOutlook(printing, wall), wall)
+    new ServingMeters(opened, periodClock, state, new SequenceForecast(printing, wall), wall)
         .register(registry, number, confirmation);
-    Recurring.run(scheduler, "check replicated time", CLOCK_CHECK_MILLIS, periodClock::look);
+    Recurring.run(scheduler, "check replicated time", CLOCK_CHECK_MILLIS, periodClock::sample);
     Recurring.run(scheduler, "reserve again", REPLENISH_MILLIS, opened::replenish);
-    Recurring.run(scheduler, "time out waiting requests", REPLENISH_MILLIS, issuing::endWaits);
+    Recurring.run(scheduler, "time out waiting requests", REPLENISH_MILLIS, issuing::expireWaits);
     clockReports.start(scheduler);
     Recurring.run(
         scheduler,
         "keep replicated time current",
         REPLENISH_MILLIS,
-        () -> extraReports.look(periodClock.majorityMillis()));
+        () -> extraReports.poll(periodClock.majorityMillis()));
     access.start(scheduler, proposer);
     compensations.start(scheduler, registry);
     Recurring.run(scheduler, "drop expired holdings", SWEEP_MILLIS, opened::sweep);

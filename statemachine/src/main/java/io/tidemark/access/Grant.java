@@ -20,7 +20,7 @@ public record Grant(Role role, List<NamePattern> namespaces) {
       throw new IllegalArgumentException(
           "a grant names 1 to %d patterns, not %d".formatted(NAMESPACES_MAX, namespaces.size()));
     }
-    if (role.isWhole() && !namespaces.equals(List.of(NamePattern.ANY))) {
+    if (role.isClusterWide() && !namespaces.equals(List.of(NamePattern.ANY))) {
       throw new IllegalArgumentException(
           "role %s applies to the whole cluster and can't be limited to namespaces"
               .formatted(role.word()));
@@ -41,7 +41,7 @@ public record Grant(Role role, List<NamePattern> namespaces) {
     if (!role.permissions().contains(permission)) {
       return false;
     }
-    if (permission.reach() != Permission.Reach.NAMESPACE) {
+    if (permission.scope() != Permission.PermissionScope.NAMESPACE) {
       return namespaces.contains(NamePattern.ANY);
     }
     return namespace == null || matches(namespace);

@@ -5,28 +5,28 @@ import java.util.Locale;
 /** An action that a principal may be allowed to perform. Every operation requires exactly one. */
 public enum Permission {
   /** Generate IDs, from a namespace or by format. */
-  ISSUE(Reach.NAMESPACE),
+  ISSUE(PermissionScope.NAMESPACE),
   /** Read namespace rules and decode IDs. */
-  READ(Reach.NAMESPACE),
+  READ(PermissionScope.NAMESPACE),
   /** Change namespace rules and raise high-water marks. */
-  MANAGE(Reach.NAMESPACE),
+  MANAGE(PermissionScope.NAMESPACE),
   /** Read a tenant's keys and reports. */
-  AUDIT(Reach.TENANT),
+  AUDIT(PermissionScope.TENANT),
   /** Create, rotate and revoke a tenant's keys. */
-  KEYS(Reach.TENANT),
+  KEYS(PermissionScope.TENANT),
   /** Read the status of the cluster and its nodes. */
-  MONITOR(Reach.CLUSTER),
+  MONITOR(PermissionScope.CLUSTER),
   /** Change the membership, drain nodes and inspect them. */
-  OPERATE(Reach.CLUSTER),
+  OPERATE(PermissionScope.CLUSTER),
   /** Read the events of all tenants, wherever {@link #AUDIT} reads those of one. */
-  CLUSTER_AUDIT(Reach.CLUSTER),
+  CLUSTER_AUDIT(PermissionScope.CLUSTER),
   /** Download a copy of the whole state. */
-  BACKUP(Reach.CLUSTER),
+  BACKUP(PermissionScope.CLUSTER),
   /** Manage access control for the whole cluster. */
-  ROOT(Reach.CLUSTER);
+  ROOT(PermissionScope.CLUSTER);
 
   /** The scope of a permission. */
-  public enum Reach {
+  public enum PermissionScope {
     /** The namespaces that a grant names. */
     NAMESPACE,
     /** The whole tenant. */
@@ -35,14 +35,14 @@ public enum Permission {
     CLUSTER
   }
 
-  private final Reach reach;
+  private final PermissionScope scope;
 
-  Permission(Reach reach) {
-    this.reach = reach;
+  Permission(PermissionScope reach) {
+    this.scope = reach;
   }
 
-  public Reach reach() {
-    return reach;
+  public PermissionScope scope() {
+    return scope;
   }
 
   /** Returns the name used in the API and the CLI. */

@@ -48,9 +48,9 @@ public enum Role {
   /**
    * Returns whether the role has a cluster-wide permission, so it can't be limited to namespaces.
    */
-  public boolean isWhole() {
+  public boolean isClusterWide() {
     return permissions.stream()
-        .anyMatch(permission -> permission.reach() == Permission.Reach.CLUSTER);
+        .anyMatch(permission -> permission.scope() == Permission.PermissionScope.CLUSTER);
   }
 
   /** Returns the name used in the API and the CLI. */

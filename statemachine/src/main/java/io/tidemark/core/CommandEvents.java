@@ -12,8 +12,8 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.compensation.CompensationOutcome;
 import io.tidemark.core.compensation.CompensationState;
-import io.tidemark.core.document.OnceCommand;
-import io.tidemark.core.document.OnceOutcome;
+import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.event.EventChain;
 import io.tidemark.core.event.EventChain.Actor;
@@ -61,7 +61,7 @@ final class CommandEvents {
   private CommandEvents() {}
 
   /** Records the events of a successful command that changed the state. */
-  static void tell(Transition transition, Envelope envelope, Outcome outcome) {
+  static void recordEvents(Transition transition, Envelope envelope, Outcome outcome) {
     Actor actor = EventRules.actor(transition, envelope);
     switch (outcome) {
       case NamespaceOutcome.NamespacePut o -> {
@@ -78,10 +78,11 @@ final class CommandEvents {
       case IncarnationOutcome.IncarnationRegistered o ->
           EventRules.started(transition, actor, envelope.proposer(), o.number());
       case AccessOutcome o -> access(transition, actor, envelope.command(), o);
-      case OnceOutcome.Answered o when !o.again() ->
-          idempotent(transition, actor, envelope.command(), o.answer().outcome());
-      case OnceOutcome.RefBound o when !o.again() -> bound(transition, actor, envelope, o);
-      case TransactionOutcome.Stands o when !o.again() -> transaction(transition, actor, o);
+      case IdempotentOutcome.Executed o when !o.replayed() ->
+          idempotent(transition, actor, envelope.command(), o.stored().outcome());
+      case IdempotentOutcome.RefBound o when !o.replayed() -> bound(transition, actor, envelope, o);
+      case TransactionOutcome.TransactionStored o when !o.replayed() ->
+          transaction(transition, actor, o);
       case CompensationOutcome o -> compensation(transition, actor, envelope.command(), o);
       case LeaseOutcome.Leased o when !o.renewed() ->
           lease(transition, actor, "lease.acquired", envelope.command(), o.lease().token());
@@ -164,7 +165,7 @@ final class CommandEvents {
 
   private static void idempotent(
       Transition transition, Actor actor, Command command, Outcome outcome) {
-    if (!(command instanceof OnceCommand.Once once)) {
+    if (!(command instanceof IdempotentCommand.Execute once)) {
       return;
     }
     switch (outcome) {
@@ -176,8 +177,8 @@ final class CommandEvents {
   }
 
   private static void bound(
-      Transition transition, Actor actor, Envelope envelope, OnceOutcome.RefBound outcome) {
-    if (envelope.command() instanceof OnceCommand.BindRef bind) {
+      Transition transition, Actor actor, Envelope envelope, IdempotentOutcome.RefBound outcome) {
+    if (envelope.command() instanceof IdempotentCommand.BindRef bind) {
       RefRecord ref = outcome.ref();
       reserved(
           transition,
@@ -189,7 +190,7 @@ final class CommandEvents {
               ref.label(),
               new IdRange(ref.value(), ref.value() + 1, 1),
               0));
-    } else if (envelope.command() instanceof OnceCommand.EraseRef erase) {
+    } else if (envelope.command() instanceof IdempotentCommand.EraseRef erase) {
       EventText facts =
           new EventText()
               .putIfAny("period", outcome.ref().label().value())
@@ -199,7 +200,7 @@ final class CommandEvents {
   }
 
   private static void transaction(
-      Transition transition, Actor actor, TransactionOutcome.Stands outcome) {
+      Transition transition, Actor actor, TransactionOutcome.TransactionStored outcome) {
     TransactionRecord transaction = outcome.transaction();
     List<EventText> numbers =
         transaction.items().stream()
@@ -226,7 +227,7 @@ final class CommandEvents {
   private static void compensation(
       Transition transition, Actor actor, Command command, CompensationOutcome outcome) {
     switch (outcome) {
-      case CompensationOutcome.Stands o when !o.again() -> {
+      case CompensationOutcome.CompensationStored o when !o.replayed() -> {
         CompensationState state = o.compensation().state();
         boolean ended = state.isOver() || state == CompensationState.DEAD;
         String action =
@@ -238,7 +239,7 @@ final class CommandEvents {
           add(transition, actor, "compensation." + action, o.key().id(), facts);
         }
       }
-      case CompensationOutcome.Stands ignored -> {}
+      case CompensationOutcome.CompensationStored ignored -> {}
       case CompensationOutcome.DestinationPut o ->
           add(transition, actor, "destination." + changed(o.created()), o.name(), none());
       case CompensationOutcome.DestinationDeleted o ->
@@ -270,7 +271,7 @@ final class CommandEvents {
       case AccessOutcome.KeyRevoked o -> add(transition, actor, "key.revoked", o.id(), none());
       case AccessOutcome.AccessSet o -> {
         EventText facts = new EventText();
-        if (command instanceof AccessCommand.FoundAccess c) {
+        if (command instanceof AccessCommand.BootstrapAccess c) {
           facts.put("root_key", c.id().value());
         }
         String mode = o.access().mode().name().toLowerCase(Locale.ROOT);
@@ -285,7 +286,7 @@ final class CommandEvents {
       case TokenOutcome.TokenIssuerDeleted o ->
           add(transition, actor, "token_issuer.deleted", o.name(), none());
       case AccessOutcome.KeyUseNoted ignored -> {}
-      case AccessOutcome.AllowanceTaken ignored -> {}
+      case AccessOutcome.QuotaTaken ignored -> {}
       case TokenOutcome.SigningKeyRegistered ignored -> {}
     }
   }

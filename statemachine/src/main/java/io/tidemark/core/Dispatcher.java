@@ -12,8 +12,8 @@ import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.compensation.CompensationRules;
 import io.tidemark.core.compensation.DestinationRules;
-import io.tidemark.core.document.OnceCommand;
-import io.tidemark.core.document.OnceRules;
+import io.tidemark.core.document.IdempotencyRules;
+import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.event.EventChain;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.event.EventRules;
@@ -67,7 +67,7 @@ final class Dispatcher {
       case LineCommand c -> line(transition, envelope, c);
       case WindowCommand c -> window(transition, envelope, c);
       case AccessCommand c -> access(transition, envelope, c);
-      case OnceCommand c -> OnceRules.decide(transition, envelope, c);
+      case IdempotentCommand c -> IdempotencyRules.decide(transition, envelope, c);
       case TransactionCommand c -> TransactionRules.decide(transition, envelope, c);
       case LeaseCommand c -> LeaseRules.decide(transition, envelope, c);
       case EventCommand c -> EventRules.decide(transition, envelope, c);
@@ -89,10 +89,10 @@ final class Dispatcher {
 
   /** Removes expired state on each clock report, so that an idle cluster is cleaned up too. */
   private static Outcome cleanUp(Transition transition) {
-    TransactionEnds.endOver(transition, TransactionEnds.COUNT_BY_CLOCK_MAX);
+    TransactionEnds.expireOverdue(transition, TransactionEnds.COUNT_BY_CLOCK_MAX);
     CommandEvents.endMinutes(transition, CommandEvents.MINUTES_BY_CLOCK_MAX);
-    EventChain.forgetSome(transition, EventChain.FORGOTTEN_BY_CLOCK_MAX);
-    transition.answers().forget(OnceRules.FORGOTTEN_BY_CLOCK_MIN);
+    EventChain.trim(transition, EventChain.DELETED_BY_CLOCK_MAX);
+    transition.idempotencyRecords().scheduleExpiry(IdempotencyRules.DELETED_BY_CLOCK_MIN);
     return new IncarnationOutcome.ClockReported();
   }
 
@@ -128,9 +128,9 @@ final class Dispatcher {
       case AccessCommand.RevokeKey c -> AccessRules.revoke(transition, envelope, c);
       case AccessCommand.SetAccessMode c -> AccessRules.setMode(transition, envelope, c);
       case AccessCommand.ResetRootKey c -> AccessRules.resetRoot(transition, envelope, c);
-      case AccessCommand.FoundAccess c -> AccessRules.found(transition, envelope, c);
+      case AccessCommand.BootstrapAccess c -> AccessRules.bootstrap(transition, envelope, c);
       case AccessCommand.NoteKeyUse c -> AccessRules.noteUse(transition, c);
-      case AccessCommand.TakeAllowance c -> TenantRules.takeAllowance(transition, envelope, c);
+      case AccessCommand.TakeQuota c -> TenantRules.takeQuota(transition, envelope, c);
       case AccessCommand.PutTenant c -> TenantRules.put(transition, envelope, c);
       case AccessCommand.DeleteTenant c -> TenantRules.delete(transition, envelope, c);
       case TokenCommand c -> TokenRules.decide(transition, envelope, c);

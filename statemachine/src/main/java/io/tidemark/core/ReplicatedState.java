@@ -81,12 +81,12 @@ public final class ReplicatedState {
       int written = transition.written();
       Outcome outcome = rules.decide(transition, envelope);
       if (outcome instanceof Rejected) {
-        transition.takeBack();
+        transition.rollBack();
       } else {
         if (transition.written() > written) {
-          CommandEvents.tell(transition, envelope, outcome);
+          CommandEvents.recordEvents(transition, envelope, outcome);
         }
-        transition.keep();
+        transition.commit();
       }
       replies.add(
           new Reply(

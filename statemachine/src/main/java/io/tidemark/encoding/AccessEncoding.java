@@ -75,14 +75,14 @@ final class AccessEncoding {
               .number(c.overlapMillis());
       case AccessCommand.RevokeKey c -> out.array(2).text("revoke_key").text(c.id().value());
       case AccessCommand.SetAccessMode c ->
-          out.array(2).text("access").item(c.mode(), Words.ACCESS::write);
+          out.array(2).text("access").item(c.mode(), EnumEncoding.ACCESS::write);
       case AccessCommand.ResetRootKey c ->
           out.array(3).text("reset_root").text(c.id().value()).text(c.secret().hex());
-      case AccessCommand.FoundAccess c ->
+      case AccessCommand.BootstrapAccess c ->
           out.array(3).text("found_access").text(c.id().value()).text(c.secret().hex());
       case AccessCommand.NoteKeyUse c ->
           out.array(2).text("key_use").list(c.ids(), AccessEncoding::writeKeyId);
-      case AccessCommand.TakeAllowance c ->
+      case AccessCommand.TakeQuota c ->
           out.array(3).text("allowance").number(c.countMin()).number(c.countWanted());
       case AccessCommand.PutTenant c ->
           out.array(3)
@@ -109,11 +109,11 @@ final class AccessEncoding {
               in.number());
       case "rotate_key" -> new AccessCommand.RotateKey(readKeyId(in), readSecret(in), in.number());
       case "revoke_key" -> new AccessCommand.RevokeKey(readKeyId(in));
-      case "access" -> new AccessCommand.SetAccessMode(Words.ACCESS.read(in));
+      case "access" -> new AccessCommand.SetAccessMode(EnumEncoding.ACCESS.read(in));
       case "reset_root" -> new AccessCommand.ResetRootKey(readKeyId(in), readSecret(in));
-      case "found_access" -> new AccessCommand.FoundAccess(readKeyId(in), readSecret(in));
+      case "found_access" -> new AccessCommand.BootstrapAccess(readKeyId(in), readSecret(in));
       case "key_use" -> new AccessCommand.NoteKeyUse(in.list(AccessEncoding::readKeyId));
-      case "allowance" -> new AccessCommand.TakeAllowance(in.number(), in.number());
+      case "allowance" -> new AccessCommand.TakeQuota(in.number(), in.number());
       case "tenant" -> new AccessCommand.PutTenant(new TenantId(in.text()), readLimits(in));
       case "delete_tenant" -> new AccessCommand.DeleteTenant(new TenantId(in.text()));
       default -> TokenEncoding.readCommand(type, in);
@@ -129,7 +129,7 @@ final class AccessEncoding {
       case AccessOutcome.AccessSet o ->
           out.array(2).text("access").item(o.access(), AccessEncoding::writeAccess);
       case AccessOutcome.KeyUseNoted ignored -> out.array(1).text("key_use");
-      case AccessOutcome.AllowanceTaken o ->
+      case AccessOutcome.QuotaTaken o ->
           out.array(3).text("allowance").number(o.day()).number(o.count());
       case AccessOutcome.TenantStored o ->
           out.array(3)
@@ -149,7 +149,7 @@ final class AccessEncoding {
       case "key_revoked" -> new AccessOutcome.KeyRevoked(readKeyId(in));
       case "access" -> new AccessOutcome.AccessSet(readAccess(in));
       case "key_use" -> new AccessOutcome.KeyUseNoted();
-      case "allowance" -> new AccessOutcome.AllowanceTaken(in.number(), in.number());
+      case "allowance" -> new AccessOutcome.QuotaTaken(in.number(), in.number());
       case "tenant" -> new AccessOutcome.TenantStored(readTenant(in), in.flag());
       case "tenant_deleted" -> new AccessOutcome.TenantDeleted(new TenantId(in.text()));
       default -> TokenEncoding.readOutcome(type, in);
@@ -167,7 +167,7 @@ final class AccessEncoding {
         .list(key.networks(), CborWriter::text)
         .number(key.idsPerSecond())
         .text(key.secret().hex());
-    (former == null ? out.nothing() : out.text(former.hex()))
+    (former == null ? out.nullValue() : out.text(former.hex()))
         .number(key.formerEndMillis())
         .number(key.createdMillis())
         .text(key.createdBy())
@@ -230,7 +230,7 @@ final class AccessEncoding {
   static void writeAccess(CborWriter out, AccessRecord access) {
     out.array(4)
         .number(ACCESS_VERSION)
-        .item(access.mode(), Words.ACCESS::write)
+        .item(access.mode(), EnumEncoding.ACCESS::write)
         .number(access.generation())
         .list(access.roots(), AccessEncoding::writeKeyId)
         .end();
@@ -239,7 +239,8 @@ final class AccessEncoding {
   static AccessRecord readAccess(CborReader in) {
     in.open().version(ACCESS_VERSION);
     AccessRecord access =
-        new AccessRecord(Words.ACCESS.read(in), in.number(), in.list(AccessEncoding::readKeyId));
+        new AccessRecord(
+            EnumEncoding.ACCESS.read(in), in.number(), in.list(AccessEncoding::readKeyId));
     in.close();
     return access;
   }
@@ -249,7 +250,7 @@ final class AccessEncoding {
         grants.list(),
         (item, grant) ->
             item.array(2)
-                .item(grant.role(), Words.ROLE::write)
+                .item(grant.role(), EnumEncoding.ROLE::write)
                 .list(grant.namespaces(), (text, pattern) -> text.text(pattern.text()))
                 .end());
   }
@@ -261,7 +262,7 @@ final class AccessEncoding {
   private static Grant readGrant(CborReader in) {
     in.open();
     Grant grant =
-        new Grant(Words.ROLE.read(in), in.list(pattern -> new NamePattern(pattern.text())));
+        new Grant(EnumEncoding.ROLE.read(in), in.list(pattern -> new NamePattern(pattern.text())));
     in.closeExactly();
     return grant;
   }

@@ -95,7 +95,7 @@ final class CborWriter {
     return this;
   }
 
-  CborWriter nothing() {
+  CborWriter nullValue() {
     try {
       generator.writeNull();
     } catch (IOException e) {

@@ -3,7 +3,7 @@ package io.tidemark.encoding;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.compensation.CompensationCommand;
-import io.tidemark.core.document.OnceCommand;
+import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.lease.LeaseCommand;
@@ -27,7 +27,7 @@ final class CommandEncoding {
         boolean appended = offer != null || c.knownLevel() > 1;
         out.array(appended ? 4 : 2).text("register").text(c.processNonce());
         if (appended) {
-          (offer == null ? out.nothing() : out.text(offer.hex())).number(c.knownLevel());
+          (offer == null ? out.nullValue() : out.text(offer.hex())).number(c.knownLevel());
         }
       }
       case IncarnationCommand.ReportClock ignored -> out.array(1).text("clock");
@@ -86,7 +86,7 @@ final class CommandEncoding {
               .number(c.to())
               .item(c.period(), ValueEncoding::writePeriod);
       case AccessCommand c -> AccessEncoding.writeCommand(out, c);
-      case OnceCommand c -> OnceEncoding.writeCommand(out, c);
+      case IdempotentCommand c -> IdempotencyEncoding.writeCommand(out, c);
       case TransactionCommand c -> TransactionEncoding.writeCommand(out, c);
       case LeaseCommand c -> LeaseEncoding.writeCommand(out, c);
       case EventCommand c -> EventEncoding.writeCommand(out, c);
@@ -150,7 +150,8 @@ final class CommandEncoding {
           case "raise" ->
               new LineCommand.RaiseHighWaterMark(
                   readNamespace(in), readLabel(in), in.number(), ValueEncoding.readPeriod(in));
-          case "once", "keep_ids", "bind_ref", "erase_ref" -> OnceEncoding.readCommand(type, in);
+          case "once", "keep_ids", "bind_ref", "erase_ref" ->
+              IdempotencyEncoding.readCommand(type, in);
           case "tx_reserve", "tx_commit", "tx_void", "tx_cancel" ->
               TransactionEncoding.readCommand(type, in);
           case "lease", "lease_release", "pool_claim" -> LeaseEncoding.readCommand(type, in);

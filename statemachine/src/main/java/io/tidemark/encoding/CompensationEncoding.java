@@ -140,14 +140,14 @@ final class CompensationEncoding {
   /** Begins the outcome's array and writes its items. */
   static void writeOutcome(CborWriter out, CompensationOutcome outcome) {
     switch (outcome) {
-      case CompensationOutcome.Stands o ->
+      case CompensationOutcome.CompensationStored o ->
           out.array(6)
               .text("saga_stands")
               .text(o.key().tenant().value())
               .text(o.key().saga())
               .number(o.key().step())
               .item(o.compensation(), CompensationEncoding::writeCompensation)
-              .flag(o.again());
+              .flag(o.replayed());
       case CompensationOutcome.DestinationPut o ->
           out.array(4)
               .text("destination_put")
@@ -163,7 +163,7 @@ final class CompensationEncoding {
   static Outcome readOutcome(String type, CborReader in) {
     return switch (type) {
       case "saga_stands" ->
-          new CompensationOutcome.Stands(
+          new CompensationOutcome.CompensationStored(
               new CompensationKey(new TenantId(in.text()), in.text(), in.smallNumber()),
               readCompensation(in),
               in.flag());
@@ -192,7 +192,7 @@ final class CompensationEncoding {
         .number(VERSION)
         .text(compensation.transaction())
         .item(compensation.call(), CompensationEncoding::writeCall)
-        .item(compensation.state(), Words.COMPENSATION::write)
+        .item(compensation.state(), EnumEncoding.COMPENSATION::write)
         .number(compensation.attempts())
         .number(compensation.forgiven())
         .flag(compensation.underway())
@@ -210,7 +210,7 @@ final class CompensationEncoding {
         new CompensationRecord(
             in.text(),
             readCall(in),
-            Words.COMPENSATION.read(in),
+            EnumEncoding.COMPENSATION.read(in),
             in.smallNumber(),
             in.smallNumber(),
             in.flag(),
@@ -226,7 +226,7 @@ final class CompensationEncoding {
   private static void writeDestination(CborWriter out, DestinationRecord destination) {
     WebhookSecret former = destination.former();
     out.array(6).number(VERSION).text(destination.url()).text(destination.secret().text());
-    (former == null ? out.nothing() : out.text(former.text()))
+    (former == null ? out.nullValue() : out.text(former.text()))
         .number(destination.formerEndMillis())
         .number(destination.changedMillis())
         .end();

@@ -108,9 +108,9 @@ final class EventEncoding {
   /** Begins the command's array and writes its items. */
   static void writeCommand(CborWriter out, EventCommand command) {
     switch (command) {
-      case EventCommand.TellBackup ignored -> out.array(1).text("tell_backup");
+      case EventCommand.RecordBackup ignored -> out.array(1).text("tell_backup");
       case EventCommand.ErasePerson c -> out.array(2).text("erase_person").text(c.name());
-      case EventCommand.TellRefusals c ->
+      case EventCommand.RecordDenials c ->
           out.array(2).text("tell_refusals").list(c.refusals(), EventEncoding::writeRefusal);
     }
   }
@@ -118,13 +118,13 @@ final class EventEncoding {
   /** Reads the fields of a command of the given type. */
   static Command readCommand(String type, CborReader in) {
     return switch (type) {
-      case "tell_backup" -> new EventCommand.TellBackup();
+      case "tell_backup" -> new EventCommand.RecordBackup();
       case "erase_person" -> new EventCommand.ErasePerson(in.text());
-      default -> new EventCommand.TellRefusals(in.list(EventEncoding::readRefusal));
+      default -> new EventCommand.RecordDenials(in.list(EventEncoding::readRefusal));
     };
   }
 
-  private static void writeRefusal(CborWriter out, EventCommand.Refusal refusal) {
+  private static void writeRefusal(CborWriter out, EventCommand.DeniedRequests refusal) {
     out.array(5)
         .text(refusal.tenant().value())
         .text(refusal.principal())
@@ -134,10 +134,10 @@ final class EventEncoding {
         .end();
   }
 
-  private static EventCommand.Refusal readRefusal(CborReader in) {
+  private static EventCommand.DeniedRequests readRefusal(CborReader in) {
     in.open();
-    EventCommand.Refusal refusal =
-        new EventCommand.Refusal(
+    EventCommand.DeniedRequests refusal =
+        new EventCommand.DeniedRequests(
             new TenantId(in.text()), in.text(), in.text(), in.text(), in.number());
     in.close();
     return refusal;

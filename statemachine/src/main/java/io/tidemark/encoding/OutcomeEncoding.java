@@ -3,7 +3,7 @@ package io.tidemark.encoding;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.compensation.CompensationOutcome;
-import io.tidemark.core.document.OnceOutcome;
+import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.event.EventOutcome;
 import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.lease.LeaseOutcome;
@@ -38,7 +38,7 @@ final class OutcomeEncoding {
               .item(o.worker(), ValueEncoding::writeWorker)
               .item(o.window(), ValueEncoding::writeWindow);
       case WindowOutcome.WorkerReleased ignored -> out.array(1).text("released");
-      case EventOutcome.Told ignored -> out.array(1).text("told");
+      case EventOutcome.Recorded ignored -> out.array(1).text("told");
       case NamespaceOutcome.NamespacePut o ->
           out.array(3)
               .text("put")
@@ -50,14 +50,14 @@ final class OutcomeEncoding {
       case LineOutcome.HighWaterMarkRaised o ->
           out.array(3).text("raised").number(o.from()).number(o.to());
       case AccessOutcome o -> AccessEncoding.writeOutcome(out, o);
-      case OnceOutcome o -> OnceEncoding.writeOutcome(out, o);
+      case IdempotentOutcome o -> IdempotencyEncoding.writeOutcome(out, o);
       case TransactionOutcome o -> TransactionEncoding.writeOutcome(out, o);
       case LeaseOutcome o -> LeaseEncoding.writeOutcome(out, o);
       case CompensationOutcome o -> CompensationEncoding.writeOutcome(out, o);
       case Outcome.Rejected o ->
           out.array(4)
               .text("rejected")
-              .item(o.reason(), Words.REASON::write)
+              .item(o.reason(), EnumEncoding.REASON::write)
               .text(o.detail())
               .list(o.faults(), ValueEncoding::writeFault);
       default ->
@@ -87,7 +87,7 @@ final class OutcomeEncoding {
               new WindowOutcome.WorkerClaimed(
                   ValueEncoding.readWorker(in), ValueEncoding.readWindow(in));
           case "released" -> new WindowOutcome.WorkerReleased();
-          case "told" -> new EventOutcome.Told();
+          case "told" -> new EventOutcome.Recorded();
           case "put" ->
               new NamespaceOutcome.NamespacePut(RecordEncoding.readNamespace(in), in.flag());
           case "deleted" -> new NamespaceOutcome.NamespaceDeleted(RecordEncoding.readNamespace(in));
@@ -95,8 +95,8 @@ final class OutcomeEncoding {
           case "raised" -> new LineOutcome.HighWaterMarkRaised(in.number(), in.number());
           case "rejected" ->
               new Outcome.Rejected(
-                  Words.REASON.read(in), in.text(), in.list(ValueEncoding::readFault));
-          case "answered", "ids_kept", "ref_bound" -> OnceEncoding.readOutcome(type, in);
+                  EnumEncoding.REASON.read(in), in.text(), in.list(ValueEncoding::readFault));
+          case "answered", "ids_kept", "ref_bound" -> IdempotencyEncoding.readOutcome(type, in);
           case "tx_stands" -> TransactionEncoding.readOutcome(type, in);
           case "leased", "lease_released", "pool_claimed" -> LeaseEncoding.readOutcome(type, in);
           case "saga_stands", "destination_put", "destination_deleted" ->

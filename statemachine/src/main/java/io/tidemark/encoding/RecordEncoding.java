@@ -80,7 +80,7 @@ public final class RecordEncoding {
     writeByNode(out, cluster.clockMillis(), Long::longValue);
     writeByNode(out, cluster.current(), IncarnationNumber::value);
     if (appended) {
-      (secret == null ? out.nothing() : out.text(secret.hex())).text(cluster.lineage());
+      (secret == null ? out.nullValue() : out.text(secret.hex())).text(cluster.lineage());
     }
     if (located) {
       out.number(members.index())

@@ -63,7 +63,7 @@ final class TransactionEncoding {
               out.array(7)
                   .number(VERSION)
                   .number(gap.end())
-                  .item(gap.cause(), Words.GAP::write)
+                  .item(gap.cause(), EnumEncoding.GAP::write)
                   .text(gap.reason())
                   .number(gap.timeMillis())
                   .text(gap.by())
@@ -73,7 +73,12 @@ final class TransactionEncoding {
             in.open().version(VERSION);
             GapRecord gap =
                 new GapRecord(
-                    in.number(), Words.GAP.read(in), in.text(), in.number(), in.text(), in.text());
+                    in.number(),
+                    EnumEncoding.GAP.read(in),
+                    in.text(),
+                    in.number(),
+                    in.text(),
+                    in.text());
             in.close();
             return gap;
           });
@@ -170,11 +175,11 @@ final class TransactionEncoding {
   /** Begins the outcome's array and writes its items. */
   static void writeOutcome(CborWriter out, TransactionOutcome outcome) {
     switch (outcome) {
-      case TransactionOutcome.Stands o ->
+      case TransactionOutcome.TransactionStored o ->
           out.array(3)
               .text("tx_stands")
               .item(o.transaction(), TransactionEncoding::writeTransaction)
-              .flag(o.again());
+              .flag(o.replayed());
     }
   }
 
@@ -183,7 +188,7 @@ final class TransactionEncoding {
     if (!type.equals("tx_stands")) {
       throw UnsupportedVersionException.ofWord("outcome", type);
     }
-    return new TransactionOutcome.Stands(readTransaction(in), in.flag());
+    return new TransactionOutcome.TransactionStored(readTransaction(in), in.flag());
   }
 
   /** Reads the attempt that may follow a command's other fields. */
@@ -235,7 +240,7 @@ final class TransactionEncoding {
     out.array(10 + (hasSaga ? 1 : 0) + (hasScopes ? 1 : 0))
         .number(VERSION)
         .text(transaction.id())
-        .item(transaction.state(), Words.TRANSACTION::write)
+        .item(transaction.state(), EnumEncoding.TRANSACTION::write)
         .list(transaction.items(), TransactionEncoding::writeItem)
         .text(transaction.ref())
         .number(transaction.openedMillis())
@@ -257,7 +262,7 @@ final class TransactionEncoding {
     TransactionRecord transaction =
         new TransactionRecord(
             in.text(),
-            Words.TRANSACTION.read(in),
+            EnumEncoding.TRANSACTION.read(in),
             in.list(TransactionEncoding::readItem),
             in.text(),
             in.number(),

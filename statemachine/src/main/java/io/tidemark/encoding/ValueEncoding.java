@@ -152,10 +152,10 @@ final class ValueEncoding {
   static void writeRule(CborWriter out, NamespaceRule rule) {
     // The default form is omitted, so a rule that older versions support keeps its encoding.
     boolean formed = !rule.form().equals(Form.standardOf(rule.kind()));
-    out.array(formed ? 5 : 4).item(rule.kind(), Words.KIND::write);
+    out.array(formed ? 5 : 4).item(rule.kind(), EnumEncoding.KIND::write);
     SequenceRule sequence = rule.sequence();
     if (sequence == null) {
-      out.nothing();
+      out.nullValue();
     } else {
       writeSequence(out, sequence);
     }
@@ -168,7 +168,7 @@ final class ValueEncoding {
 
   static NamespaceRule readRule(CborReader in) {
     in.open();
-    Kind kind = Words.KIND.read(in);
+    Kind kind = EnumEncoding.KIND.read(in);
     SequenceRule sequence = readSequence(in);
     String description = in.text();
     SortedMap<String, String> labels = readLabels(in);
@@ -181,7 +181,7 @@ final class ValueEncoding {
     switch (form) {
       case Form.Fixed _ -> out.array(1).text("fixed").end();
       case Form.Rendered(UuidRendering rendering) ->
-          out.array(2).text("rendering").item(rendering, Words.RENDERING::write).end();
+          out.array(2).text("rendering").item(rendering, EnumEncoding.RENDERING::write).end();
       case Form.Prefixed(String prefix) -> out.array(2).text("prefix").text(prefix).end();
       case Form.LaidOut(SnowflakeRule layout) ->
           out.array(7)
@@ -191,7 +191,7 @@ final class ValueEncoding {
               .number(layout.timeBits())
               .number(layout.workerBits())
               .number(layout.sequenceBits())
-              .item(layout.order(), Words.ORDER::write)
+              .item(layout.order(), EnumEncoding.ORDER::write)
               .end();
     }
   }
@@ -202,7 +202,7 @@ final class ValueEncoding {
     Form form =
         switch (type) {
           case "fixed" -> new Form.Fixed();
-          case "rendering" -> new Form.Rendered(Words.RENDERING.read(in));
+          case "rendering" -> new Form.Rendered(EnumEncoding.RENDERING.read(in));
           case "prefix" -> new Form.Prefixed(in.text());
           case "layout" ->
               new Form.LaidOut(
@@ -212,7 +212,7 @@ final class ValueEncoding {
                       in.smallNumber(),
                       in.smallNumber(),
                       in.smallNumber(),
-                      Words.ORDER.read(in)));
+                      EnumEncoding.ORDER.read(in)));
           default -> throw UnsupportedVersionException.ofWord("form", type);
         };
     in.closeExactly();
@@ -224,7 +224,7 @@ final class ValueEncoding {
     boolean fiscal = late || !sequence.yearStart().isJanuary1();
     boolean templated = fiscal || hasTemplateFields(sequence);
     out.array(late ? 11 : fiscal ? 10 : templated ? 9 : 6)
-        .item(sequence.mode(), Words.MODE::write)
+        .item(sequence.mode(), EnumEncoding.MODE::write)
         .number(sequence.start())
         .number(sequence.step())
         .number(sequence.max())
@@ -252,11 +252,11 @@ final class ValueEncoding {
   private static void writeTemplateFields(CborWriter out, SequenceRule sequence) {
     String template = sequence.template();
     if (template == null) {
-      out.nothing();
+      out.nullValue();
     } else {
       out.text(template);
     }
-    out.item(sequence.reset(), Words.RESET::write).text(sequence.zone());
+    out.item(sequence.reset(), EnumEncoding.RESET::write).text(sequence.zone());
   }
 
   private static @Nullable SequenceRule readSequence(CborReader in) {
@@ -265,7 +265,7 @@ final class ValueEncoding {
           sequence.open();
           SequenceRule rule =
               new SequenceRule(
-                  Words.MODE.read(sequence),
+                  EnumEncoding.MODE.read(sequence),
                   sequence.number(),
                   sequence.number(),
                   sequence.number(),
@@ -275,7 +275,7 @@ final class ValueEncoding {
             rule =
                 rule.withTemplate(
                     sequence.optional(CborReader::text),
-                    Words.RESET.read(sequence),
+                    EnumEncoding.RESET.read(sequence),
                     sequence.text());
           }
           if (sequence.hasMore()) {

@@ -18,7 +18,7 @@ public final class DecimalText {
    * @throws IllegalArgumentException if the value is negative
    */
   public static String format(long value) {
-    return Long.toString(Anatomy.checkFits("value", value, Long.SIZE - 1));
+    return Long.toString(IdBits.checkFits("value", value, Long.SIZE - 1));
   }
 
   /**
@@ -29,7 +29,7 @@ public final class DecimalText {
    * @throws IllegalArgumentException if the value is negative
    */
   public static int write(long value, byte[] target, int offset) {
-    long rest = Anatomy.checkFits("value", value, Long.SIZE - 1);
+    long rest = IdBits.checkFits("value", value, Long.SIZE - 1);
     int end = offset + lengthOf(value);
     int at = end;
     do {

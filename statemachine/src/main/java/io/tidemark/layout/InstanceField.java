@@ -1,7 +1,7 @@
 package io.tidemark.layout;
 
-import static io.tidemark.layout.Anatomy.INSTANCE_BITS;
-import static io.tidemark.layout.Anatomy.checkFits;
+import static io.tidemark.layout.IdBits.INSTANCE_BITS;
+import static io.tidemark.layout.IdBits.checkFits;
 
 import java.nio.ByteBuffer;
 

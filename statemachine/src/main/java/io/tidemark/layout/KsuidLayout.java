@@ -1,9 +1,9 @@
 package io.tidemark.layout;
 
-import static io.tidemark.layout.Anatomy.COUNTER_BITS;
-import static io.tidemark.layout.Anatomy.INSTANCE_BITS;
-import static io.tidemark.layout.Anatomy.checkFits;
-import static io.tidemark.layout.Anatomy.mask;
+import static io.tidemark.layout.IdBits.COUNTER_BITS;
+import static io.tidemark.layout.IdBits.INSTANCE_BITS;
+import static io.tidemark.layout.IdBits.checkFits;
+import static io.tidemark.layout.IdBits.mask;
 
 /**
  * The bits of a {@code ksuid}: 32 bits of seconds since 2014-05-13, then the 128 bits that KSUID

@@ -32,7 +32,7 @@ public final class KsuidText {
    * @throws IllegalArgumentException if the seconds need more than 32 bits
    */
   public static String format(long seconds, long most, long least) {
-    Anatomy.checkFits("seconds", seconds, KsuidLayout.SECONDS_BITS);
+    IdBits.checkFits("seconds", seconds, KsuidLayout.SECONDS_BITS);
     return TEXT.format(
         new int[] {
           (int) seconds, (int) (most >>> 32), (int) most, (int) (least >>> 32), (int) least

@@ -1,8 +1,8 @@
 package io.tidemark.layout;
 
-import static io.tidemark.layout.Anatomy.INSTANCE_BITS;
-import static io.tidemark.layout.Anatomy.checkFits;
-import static io.tidemark.layout.Anatomy.mask;
+import static io.tidemark.layout.IdBits.INSTANCE_BITS;
+import static io.tidemark.layout.IdBits.checkFits;
+import static io.tidemark.layout.IdBits.mask;
 
 /**
  * The 96 bits of an {@code objectid}, as the specification of BSON's ObjectID divides them: 4 bytes

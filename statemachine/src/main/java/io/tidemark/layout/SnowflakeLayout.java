@@ -1,7 +1,7 @@
 package io.tidemark.layout;
 
-import static io.tidemark.layout.Anatomy.checkFits;
-import static io.tidemark.layout.Anatomy.mask;
+import static io.tidemark.layout.IdBits.checkFits;
+import static io.tidemark.layout.IdBits.mask;
 
 import java.time.Instant;
 
@@ -85,7 +85,7 @@ public record SnowflakeLayout(
 
   /** Checks the bounds of every component and that the widths fit in 63 bits together. */
   public SnowflakeLayout {
-    checkFits("epoch in milliseconds", epochMillis, Anatomy.MILLIS_BITS);
+    checkFits("epoch in milliseconds", epochMillis, IdBits.MILLIS_BITS);
     checkBetween("timeUnitMillis", timeUnitMillis, 1, TIME_UNIT_MILLIS_MAX);
     checkBetween("timeBits", timeBits, TIME_BITS_MIN, TIME_BITS_MAX);
     checkBetween("workerBits", workerBits, 1, WORKER_BITS_MAX);

@@ -1,6 +1,6 @@
 package io.tidemark.layout;
 
-import static io.tidemark.layout.Anatomy.mask;
+import static io.tidemark.layout.IdBits.mask;
 
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -63,7 +63,7 @@ public final class StampCounter {
           "counterBits " + counterBits + " is not between 1 and " + COUNTER_BITS_MAX);
     }
     this.counterBits = counterBits;
-    this.originTick = Anatomy.checkFits("origin tick", originTick, Anatomy.MILLIS_BITS);
+    this.originTick = IdBits.checkFits("origin tick", originTick, IdBits.MILLIS_BITS);
     this.horizonTick = originTick + mask(Long.SIZE - 1 - counterBits);
   }
 

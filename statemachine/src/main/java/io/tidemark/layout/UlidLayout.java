@@ -1,10 +1,10 @@
 package io.tidemark.layout;
 
-import static io.tidemark.layout.Anatomy.COUNTER_BITS;
-import static io.tidemark.layout.Anatomy.INSTANCE_BITS;
-import static io.tidemark.layout.Anatomy.MILLIS_BITS;
-import static io.tidemark.layout.Anatomy.checkFits;
-import static io.tidemark.layout.Anatomy.mask;
+import static io.tidemark.layout.IdBits.COUNTER_BITS;
+import static io.tidemark.layout.IdBits.INSTANCE_BITS;
+import static io.tidemark.layout.IdBits.MILLIS_BITS;
+import static io.tidemark.layout.IdBits.checkFits;
+import static io.tidemark.layout.IdBits.mask;
 
 /**
  * The bits of a {@code ulid}: 48 bits of Unix milliseconds, then the 80 bits that the ULID

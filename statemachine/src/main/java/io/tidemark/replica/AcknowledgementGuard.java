@@ -67,7 +67,7 @@ final class AcknowledgementGuard {
     RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException;
 
     /** Returns the index of the last fsynced entry. Only reliable while no request is in flight. */
-    long forcedIndex(RaftRpcRequestProto request) throws IOException;
+    long syncedIndex(RaftRpcRequestProto request) throws IOException;
 
     long currentTerm(RaftRpcRequestProto request) throws IOException;
   }
@@ -124,16 +124,16 @@ final class AcknowledgementGuard {
       AppendEntriesRequestProto heartbeat) throws IOException {
     return heartbeat.getLeaderTerm() == member.currentTerm(heartbeat.getServerRequest())
         ? member.append(heartbeat)
-        : alone(() -> member.append(heartbeat));
+        : runExclusively(() -> member.append(heartbeat));
   }
 
   /** Handles a vote request while no other request is between its term check and its append. */
   RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
-    return alone(() -> member.vote(request));
+    return runExclusively(() -> member.vote(request));
   }
 
   /** Runs a request exclusively: no append, vote or snapshot installation starts concurrently. */
-  <T> T alone(Request<T> request) throws IOException {
+  <T> T runExclusively(Request<T> request) throws IOException {
     order.lock();
     try {
       return request.run();
@@ -207,7 +207,7 @@ final class AcknowledgementGuard {
 
     /** Reads the fsynced index first, because the term must still be the request's after that. */
     private void poll() throws IOException {
-      long forced = member.forcedIndex(request.getServerRequest());
+      long forced = member.syncedIndex(request.getServerRequest());
       long term = member.currentTerm(request.getServerRequest());
       if (term != request.getLeaderTerm()) {
         outcome.complete(notLeader(term));

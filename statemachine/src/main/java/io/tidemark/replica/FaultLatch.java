@@ -33,14 +33,14 @@ final class FaultLatch {
     void run() throws IOException;
   }
 
-  boolean isSound() {
+  boolean isHealthy() {
     return fault.get() == null;
   }
 
   /**
    * @throws IllegalStateException after a fault
    */
-  void requireSound() {
+  void requireHealthy() {
     Fault first = fault.get();
     if (first != null) {
       throw new IllegalStateException("halted: " + first.detail(), first.thrown());
@@ -61,7 +61,7 @@ final class FaultLatch {
    * or skip the entry if the exception were reported through the future.
    */
   <R> R apply(LogPosition position, Supplier<R> step) {
-    requireSound();
+    requireHealthy();
     try {
       return step.get();
     } catch (RuntimeException e) {
@@ -86,7 +86,7 @@ final class FaultLatch {
    * @throws IOException after halting the node
    */
   void load(Step step) throws IOException {
-    requireSound();
+    requireHealthy();
     try {
       step.run();
     } catch (StoreFailedException e) {

@@ -106,7 +106,7 @@ public final class GuardedGrpc implements RpcType {
         ? guard.install(
             () -> pass(server, request),
             reply -> reply.getResult() == InstallSnapshotResult.SUCCESS)
-        : guard.alone(() -> pass(server, request));
+        : guard.runExclusively(() -> pass(server, request));
   }
 
   /**
@@ -179,7 +179,7 @@ public final class GuardedGrpc implements RpcType {
     }
 
     @Override
-    public long forcedIndex(RaftRpcRequestProto request) throws IOException {
+    public long syncedIndex(RaftRpcRequestProto request) throws IOException {
       return division(server, request).getRaftLog().getFlushIndex();
     }
 

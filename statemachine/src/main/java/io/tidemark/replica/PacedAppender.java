@@ -57,7 +57,7 @@ final class PacedAppender extends GrpcLogAppender {
   /** Called for each new entry, commit and response, on the thread that handles it. */
   @Override
   public void notifyLogAppender() {
-    pace.see(getRaftLog().getLastCommittedIndex(), getFollower().getMatchIndex());
+    pace.updateCommitIndex(getRaftLog().getLastCommittedIndex(), getFollower().getMatchIndex());
     if (!isRunning() || shouldSendAppendEntries()) {
       rest.signal();
     }

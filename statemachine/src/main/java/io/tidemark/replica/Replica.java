@@ -12,14 +12,14 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
 import io.tidemark.encoding.UnsupportedVersionException;
+import io.tidemark.replica.disk.DurabilityMarker;
+import io.tidemark.replica.disk.DurabilityMarkerFile;
 import io.tidemark.replica.disk.RaftFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.replica.disk.SkippedEntries;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.replica.disk.StartCheck;
 import io.tidemark.replica.disk.StoredConfiguration;
-import io.tidemark.replica.disk.Witness;
-import io.tidemark.replica.disk.WitnessFile;
 import io.tidemark.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -69,7 +69,7 @@ final class Replica {
 
   /** The state that is available once Ratis has opened its storage. */
   private record Opened(
-      String clusterId, RaftFiles raft, WitnessFile witness, SkippedEntries skips) {}
+      String clusterId, RaftFiles raft, DurabilityMarkerFile witness, SkippedEntries skips) {}
 
   Replica(
       ReplicaDirectory directory,
@@ -98,13 +98,13 @@ final class Replica {
         () -> {
           directory.create();
           snapshots.open();
-          WitnessFile witness = WitnessFile.open(directory.witness());
-          new StartCheck(raft, snapshots.position()).require(witness.witness(), clusterId);
+          DurabilityMarkerFile witness = DurabilityMarkerFile.open(directory.durabilityMarker());
+          new StartCheck(raft, snapshots.position()).require(witness.marker(), clusterId);
           opened = new Opened(clusterId, raft, witness, SkippedEntries.open(directory.root()));
           live.clear();
           rebuild();
-          if (witness.witness() == null) {
-            witness.begin(Witness.nothing(clusterId));
+          if (witness.marker() == null) {
+            witness.begin(DurabilityMarker.empty(clusterId));
           }
           witness.update(last -> last.withSnapshot(snapshots.position()));
         });
@@ -242,13 +242,13 @@ final class Replica {
   /**
    * Makes this member's vote durable before it acknowledges anything to the leader it voted for.
    */
-  void forceVote() {
-    onRaftFiles("the vote", RaftFiles::forceNames);
+  void syncVote() {
+    onRaftFiles("the vote", RaftFiles::fsyncDirectory);
   }
 
   /** Fsyncs the directory entries of new log segments before their contents are acknowledged. */
-  void forceSegments() {
-    onRaftFiles("a segment of the log", RaftFiles::forceNewNames);
+  void syncSegments() {
+    onRaftFiles("a segment of the log", RaftFiles::fsyncNewSegments);
   }
 
   /** Notes that the log is about to be truncated from this index. */
@@ -268,7 +268,7 @@ final class Replica {
           if (stored.index() < position.index()) {
             throw new IOException("raft-meta.conf does not hold it; check the disk");
           }
-          raft.forceNames();
+          raft.fsyncDirectory();
           StoredConfiguration confirmed = stored.at(position.index());
           writer.record(opened().witness(), last -> last.withConfiguration(confirmed));
         });
@@ -295,8 +295,8 @@ final class Replica {
    *     call; {@link SnapshotSchedule#NO_SNAPSHOT} if none did, or if the whole log must be kept
    */
   long snapshot() {
-    faults.requireSound();
-    return schedule.look(applied.index(), () -> writer.begin(opened().witness()));
+    faults.requireHealthy();
+    return schedule.poll(applied.index(), () -> writer.begin(opened().witness()));
   }
 
   /**
@@ -305,7 +305,7 @@ final class Replica {
    * @return a future of the newest snapshot's position
    */
   CompletableFuture<LogPosition> takeSnapshotNow() {
-    faults.requireSound();
+    faults.requireHealthy();
     return writer.takeNow(opened().witness());
   }
 
@@ -330,7 +330,7 @@ final class Replica {
     writer.close();
     live.close();
     Opened files = opened;
-    if (files != null && faults.isSound() && applied.index() >= 0) {
+    if (files != null && faults.isHealthy() && applied.index() >= 0) {
       files.witness().update(last -> last.withApplied(applied));
     }
   }

@@ -61,7 +61,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   private final FaultLatch faults;
   private final RaftEvents events;
   private final Replica replica;
-  private final SeenConfigurations configurations = new SeenConfigurations();
+  private final PendingConfigurations configurations = new PendingConfigurations();
   private final AtomicReference<@Nullable RaftGroupId> group = new AtomicReference<>();
   private volatile boolean closeExpected;
   private volatile @Nullable Thread loader;
@@ -139,7 +139,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
             () ->
                 replica.start(
                     groupId.getUuid().toString(),
-                    new RaftFiles(storage, DurableFiles::forceDirectory)),
+                    new RaftFiles(storage, DurableFiles::fsyncDirectory)),
             IOException.class);
     setLastAppliedTermIndex(termIndex(replica.applied()));
   }
@@ -306,7 +306,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     SortedMap<NodeName, String> listeners = addresses(configuration.getListenersList());
     SortedMap<NodeName, String> all = new TreeMap<>(voters);
     all.putAll(listeners);
-    configurations.see(
+    configurations.add(
         new LogPosition(term, index), Membership.of(voters.keySet(), listeners.keySet(), all));
   }
 
@@ -356,7 +356,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   /** Called by the log before it treats written entries as durable. */
   @Override
   public CompletableFuture<Void> flush(long logIndex) {
-    replica.forceSegments();
+    replica.syncSegments();
     return CompletableFuture.completedFuture(null);
   }
 
@@ -382,7 +382,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId groupMemberId, RaftPeerId newLeaderId) {
-    replica.forceVote();
+    replica.syncVote();
     events.leaderChanged(nodeOf(newLeaderId));
   }
 
@@ -402,7 +402,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   }
 
   private void closed() {
-    if (!closeExpected && faults.isSound()) {
+    if (!closeExpected && faults.isHealthy()) {
       faults.halt(
           Fault.Cause.RAFT_CLOSED,
           "the Raft server closed itself: the process was paused for too long, the member was"

@@ -2,11 +2,11 @@ package io.tidemark.replica;
 
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.state.Store;
+import io.tidemark.replica.disk.DurabilityMarker;
+import io.tidemark.replica.disk.DurabilityMarkerFile;
 import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.replica.disk.SnapshotStorage;
-import io.tidemark.replica.disk.Witness;
-import io.tidemark.replica.disk.WitnessFile;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.snapshot.SnapshotSummary;
@@ -52,9 +52,9 @@ public final class RestoredReplica {
     }
     DurableFiles.deleteTree(home.live());
     SnapshotSummary written = SnapshotFile.verify(file);
-    WitnessFile.open(home.witness())
-        .begin(Witness.nothing(restoration.clusterId()).withSnapshot(Restoration.BEGIN));
-    DurableFiles.forceDirectory(home.root());
+    DurabilityMarkerFile.open(home.durabilityMarker())
+        .begin(DurabilityMarker.empty(restoration.clusterId()).withSnapshot(Restoration.BEGIN));
+    DurableFiles.fsyncDirectory(home.root());
     return written;
   }
 }

@@ -40,7 +40,7 @@ final class SendingPace {
    * @param matchIndex the last index that the follower has acknowledged; read it after the commit
    *     index
    */
-  void see(long commitIndex, long matchIndex) {
+  void updateCommitIndex(long commitIndex, long matchIndex) {
     if (matchIndex < commitIndex) {
       missedCommitIndex = commitIndex;
     } else if (missedCommitIndex != commitIndex) {

@@ -77,7 +77,7 @@ final class SnapshotSchedule implements SnapshotWriter.Report {
    * @return the index up to which the log may be purged, if a snapshot finished since the last
    *     call; {@link #NO_SNAPSHOT} if none did, or if the whole log must be kept
    */
-  long look(long index, BooleanSupplier begin) {
+  long poll(long index, BooleanSupplier begin) {
     long covered = snapshots.position().index();
     if (covered > reported) {
       reported = covered;

@@ -5,9 +5,9 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.encoding.Schema;
 import io.tidemark.encoding.TableEncoding;
+import io.tidemark.replica.disk.DurabilityMarker;
+import io.tidemark.replica.disk.DurabilityMarkerFile;
 import io.tidemark.replica.disk.SnapshotStorage;
-import io.tidemark.replica.disk.Witness;
-import io.tidemark.replica.disk.WitnessFile;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.SnapshotSummary;
@@ -68,7 +68,7 @@ final class SnapshotWriter {
    *
    * @return whether it was started
    */
-  boolean begin(WitnessFile witness) {
+  boolean begin(DurabilityMarkerFile witness) {
     if (!writing.compareAndSet(false, true)) {
       return false;
     }
@@ -89,7 +89,7 @@ final class SnapshotWriter {
    * @return a future of the newest snapshot's position, which is an older snapshot if nothing was
    *     applied since; completes on the writer's thread
    */
-  CompletableFuture<LogPosition> takeNow(WitnessFile witness) {
+  CompletableFuture<LogPosition> takeNow(DurabilityMarkerFile witness) {
     CompletableFuture<LogPosition> done = new CompletableFuture<>();
     submit(
         () -> {
@@ -110,7 +110,7 @@ final class SnapshotWriter {
   }
 
   /** Updates the durability marker asynchronously. */
-  void record(WitnessFile witness, UnaryOperator<Witness> change) {
+  void record(DurabilityMarkerFile witness, UnaryOperator<DurabilityMarker> change) {
     submit(() -> witness.update(change));
   }
 
@@ -124,7 +124,7 @@ final class SnapshotWriter {
     }
   }
 
-  private void take(WitnessFile witness) throws IOException {
+  private void take(DurabilityMarkerFile witness) throws IOException {
     Path file = work.resolve("snapshot");
     SnapshotSummary snapshot = live.read(view -> write(view, file));
     SnapshotFile.verify(file);

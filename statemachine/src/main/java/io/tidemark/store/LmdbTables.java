@@ -1,8 +1,8 @@
 package io.tidemark.store;
 
 import io.tidemark.core.fault.BrokenInvariantException;
-import io.tidemark.core.state.AnswerBatch;
 import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.IdempotencyBatch;
 import io.tidemark.core.state.RequestIndex;
 import io.tidemark.core.state.Table;
 import io.tidemark.core.state.TableId;
@@ -75,9 +75,9 @@ final class LmdbTables implements Tables {
         rows(table.rows()),
         table.encoding(),
         table.records(),
-        table.encoding().id().equals(AnswerBatch.TABLE)
+        table.encoding().id().equals(IdempotencyBatch.TABLE)
             ? (key, before, after) ->
-                requests().changed((Long) key, (AnswerBatch) before, (AnswerBatch) after)
+                requests().changed((Long) key, (IdempotencyBatch) before, (IdempotencyBatch) after)
             : null);
   }
 

@@ -14,7 +14,7 @@ public final class MemoryStore implements Store {
 
   private final StoreLock lock = new StoreLock();
   private final Schema schema;
-  private volatile MemoryMoment committed;
+  private volatile MemoryVersion committed;
 
   /** Creates an empty store, without a cluster record. */
   public MemoryStore() {
@@ -24,7 +24,7 @@ public final class MemoryStore implements Store {
   /** Creates an empty store with these tables. */
   public MemoryStore(Schema schema) {
     this.schema = schema;
-    this.committed = MemoryMoment.empty(schema);
+    this.committed = MemoryVersion.empty(schema);
   }
 
   @Override
@@ -38,14 +38,14 @@ public final class MemoryStore implements Store {
         () -> {
           MemoryTables tables = new MemoryTables(schema, committed, true);
           R result = in(tables, change);
-          committed = tables.moment();
+          committed = tables.version();
           return result;
         });
   }
 
   @Override
   public void close() {
-    lock.close(() -> committed = MemoryMoment.empty(schema));
+    lock.close(() -> committed = MemoryVersion.empty(schema));
   }
 
   private static <R> R in(MemoryTables tables, Function<? super MemoryTables, R> function) {

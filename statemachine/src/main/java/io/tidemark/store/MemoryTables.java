@@ -21,7 +21,7 @@ final class MemoryTables implements Tables {
   /** In the schema's order. */
   private final List<MemoryTable<?, ?>> tables = new ArrayList<>();
 
-  MemoryTables(Schema schema, MemoryMoment committed, boolean writable) {
+  MemoryTables(Schema schema, MemoryVersion committed, boolean writable) {
     this.scope = new Scope(writable);
     this.schema = schema;
     this.cluster = committed.cluster();
@@ -33,10 +33,10 @@ final class MemoryTables implements Tables {
   }
 
   /** Returns the version that results from committing this transaction. */
-  MemoryMoment moment() {
+  MemoryVersion version() {
     List<NavigableMap<?, ?>> rows = new ArrayList<>();
     tables.forEach(table -> rows.add(table.rowsByKey()));
-    return new MemoryMoment(cluster, rows);
+    return new MemoryVersion(cluster, rows);
   }
 
   @Override

@@ -98,7 +98,7 @@ public enum Checksum {
     }
 
     @Override
-    boolean isLater() {
+    boolean isExtendedSyntax() {
       return true;
     }
   },
@@ -118,7 +118,7 @@ public enum Checksum {
     }
 
     @Override
-    boolean isLater() {
+    boolean isExtendedSyntax() {
       return true;
     }
   };
@@ -174,7 +174,7 @@ public enum Checksum {
   }
 
   /** Returns whether it was added after the first version of templates. */
-  boolean isLater() {
+  boolean isExtendedSyntax() {
     return false;
   }
 

@@ -99,7 +99,7 @@ enum DateField {
   }
 
   /** Returns whether it was added after the first version of templates. */
-  boolean isLater() {
+  boolean isExtendedSyntax() {
     return isOfCentury() || this == FIRST_YEAR || this == LAST_YEAR;
   }
 

@@ -128,8 +128,8 @@ public final class Template {
   }
 
   /** Returns whether it uses a feature added after the first version of templates. */
-  public boolean isLater() {
-    return tokens.stream().anyMatch(Token::isLater);
+  public boolean usesExtendedSyntax() {
+    return tokens.stream().anyMatch(Token::isExtendedSyntax);
   }
 
   /**
@@ -139,7 +139,7 @@ public final class Template {
    * @throws IllegalArgumentException if the value is above {@link #valueMax}, or {@link #prints}
    *     rejects the period
    */
-  public String print(@Nullable Period period, long number, Surroundings surroundings) {
+  public String print(@Nullable Period period, long number, TemplateContext surroundings) {
     if (number < 0 || number > valueMax) {
       throw new IllegalArgumentException(
           "value %d is not within 0..%d, what %s can print".formatted(number, valueMax, text));

@@ -32,7 +32,7 @@ sealed interface Token {
   /**
    * Returns whether it was added after the first version of templates, so older nodes reject it.
    */
-  default boolean isLater() {
+  default boolean isExtendedSyntax() {
     return false;
   }
 
@@ -102,8 +102,8 @@ sealed interface Token {
   record Date(String text, DateField field) implements Token {
 
     @Override
-    public boolean isLater() {
-      return field.isLater();
+    public boolean isExtendedSyntax() {
+      return field.isExtendedSyntax();
     }
 
     @Override
@@ -126,8 +126,8 @@ sealed interface Token {
   record Check(String text, Checksum checksum) implements Token {
 
     @Override
-    public boolean isLater() {
-      return checksum.isLater();
+    public boolean isExtendedSyntax() {
+      return checksum.isExtendedSyntax();
     }
 
     @Override

@@ -51,7 +51,7 @@ public final class ComposedCommands {
         (transition, envelope) -> {
           Outcome outcome = decide(transition, envelope);
           if (outcome instanceof Rejected) {
-            transition.keep();
+            transition.commit();
           }
           return outcome;
         });

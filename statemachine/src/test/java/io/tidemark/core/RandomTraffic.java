@@ -16,8 +16,8 @@ import io.tidemark.core.compensation.CompensationOutcome;
 import io.tidemark.core.compensation.CompensationRecord;
 import io.tidemark.core.compensation.DestinationRecord;
 import io.tidemark.core.compensation.WebhookSecret;
-import io.tidemark.core.document.OnceCommand;
-import io.tidemark.core.document.OnceOutcome;
+import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.event.EventOutcome;
 import io.tidemark.core.incarnation.IncarnationCommand;
@@ -166,11 +166,11 @@ public final class RandomTraffic {
           workers.put(envelope.proposer(), worker);
       case IncarnationOutcome.ClockReported ignored -> {}
       case AccessOutcome ignored -> {}
-      case OnceOutcome ignored -> {}
+      case IdempotentOutcome ignored -> {}
       case TransactionOutcome ignored -> {}
       case LeaseOutcome ignored -> {}
-      case EventOutcome.Told ignored -> {}
-      case CompensationOutcome.Stands(
+      case EventOutcome.Recorded ignored -> {}
+      case CompensationOutcome.CompensationStored(
               CompensationKey key,
               CompensationRecord known,
               boolean again) ->
@@ -208,20 +208,21 @@ public final class RandomTraffic {
     int document = random.nextInt(9);
     LineCommand.ReserveRange reservation = nextReservation(name, tenant);
     return document == 0
-        ? new OnceCommand.EraseRef(name, RequestHash.of(List.of("INV-1")))
-        : new OnceCommand.BindRef("INV-" + document, reservation);
+        ? new IdempotentCommand.EraseRef(name, RequestHash.of(List.of("INV-1")))
+        : new IdempotentCommand.BindRef("INV-" + document, reservation);
   }
 
   private Command nextCommand(NodeName node, IncarnationNumber incarnation, TenantId tenant) {
     NamespaceName name = new NamespaceName(oneOf(NAMES));
     long windowEnd = clockMillis + random.nextInt(70_000);
     return switch (random.nextInt(21)) {
-      case 20 -> new EventCommand.TellBackup();
+      case 20 -> new EventCommand.RecordBackup();
       case 18, 19 -> nextCompensation();
       case 17 -> nextLease(name);
       case 15, 16 -> nextTransaction(name);
-      case 12 -> new AccessCommand.TakeAllowance(1, 1 + random.nextInt(9));
-      case 13 -> new OnceCommand.Once(nextHash(), nextHash(), nextReservation(name, tenant));
+      case 12 -> new AccessCommand.TakeQuota(1, 1 + random.nextInt(9));
+      case 13 ->
+          new IdempotentCommand.Execute(nextHash(), nextHash(), nextReservation(name, tenant));
       case 14 -> nextDocument(name, tenant);
       case 0 -> new IncarnationCommand.ReportClock();
       case 1 ->

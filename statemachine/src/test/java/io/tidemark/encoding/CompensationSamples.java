@@ -75,7 +75,7 @@ final class CompensationSamples {
   static List<Outcome> outcomes() {
     List<Outcome> outcomes = new ArrayList<>();
     for (CompensationState state : CompensationState.values()) {
-      outcomes.add(new CompensationOutcome.Stands(KEY, record(state), true));
+      outcomes.add(new CompensationOutcome.CompensationStored(KEY, record(state), true));
     }
     outcomes.add(new CompensationOutcome.DestinationPut(Samples.ORDERS, DESTINATION, true));
     outcomes.add(new CompensationOutcome.DestinationDeleted(Samples.ORDERS));

@@ -66,7 +66,7 @@ final class EntryEncodingTest {
                     .text("a field of the envelope")
                     .array(1)
                     .array(1)
-                    .nothing()
+                    .nullValue()
                     .end()
                     .end()
                     .end()

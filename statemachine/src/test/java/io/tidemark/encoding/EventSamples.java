@@ -29,9 +29,11 @@ final class EventSamples {
 
   static List<Command> commands() {
     return List.of(
-        new EventCommand.TellBackup(),
+        new EventCommand.RecordBackup(),
         new EventCommand.ErasePerson(PERSON_NAME),
-        new EventCommand.TellRefusals(
-            List.of(new EventCommand.Refusal(Samples.TENANT, "key:3fa9", "manage", "orders", 17))));
+        new EventCommand.RecordDenials(
+            List.of(
+                new EventCommand.DeniedRequests(
+                    Samples.TENANT, "key:3fa9", "manage", "orders", 17))));
   }
 }

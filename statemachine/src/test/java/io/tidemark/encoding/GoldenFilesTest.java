@@ -17,8 +17,8 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.compensation.CompensationCommand;
-import io.tidemark.core.document.OnceCommand;
-import io.tidemark.core.document.OnceOutcome;
+import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.event.EventOutcome;
 import io.tidemark.core.incarnation.IncarnationCommand;
@@ -29,7 +29,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.state.AnswerCount;
+import io.tidemark.core.state.IdempotencyCount;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
@@ -122,7 +122,7 @@ final class GoldenFilesTest {
                 TransactionSamples.outcomes(),
                 LeaseSamples.outcomes(),
                 CompensationSamples.outcomes(),
-                List.of(new EventOutcome.Told()))
+                List.of(new EventOutcome.Recorded()))
             .flatMap(List::stream)
             .map(Object::getClass)
             .collect(Collectors.toSet()));
@@ -149,7 +149,7 @@ final class GoldenFilesTest {
                     .text("teleport")
                     .array(2)
                     .number(1)
-                    .nothing()
+                    .nullValue()
                     .end()
                     .flag(true)
                     .end()
@@ -325,15 +325,20 @@ final class GoldenFilesTest {
         replies(
             "reply-once-rejections",
             Samples.rejections(RejectionReason.KEY_REUSED, RejectionReason.NOT_REPEATABLE)));
-    addRow(goldens, OnceEncoding.ANSWERS, 1_800_086_400_000L, OnceSamples.ANSWERS);
-    addRow(goldens, OnceEncoding.ANSWER_COUNT, OneRow.KEY, new AnswerCount(10_000_000));
-    addRow(goldens, OnceEncoding.REFS, OnceSamples.REF_KEY, OnceSamples.REF);
+    addRow(
+        goldens, IdempotencyEncoding.IDEMPOTENCY_BATCHES, 1_800_086_400_000L, OnceSamples.ANSWERS);
     addRow(
         goldens,
-        OnceEncoding.REFS_BY_VALUE,
+        IdempotencyEncoding.IDEMPOTENCY_COUNT,
+        OneRow.KEY,
+        new IdempotencyCount(10_000_000));
+    addRow(goldens, IdempotencyEncoding.REFS, OnceSamples.REF_KEY, OnceSamples.REF);
+    addRow(
+        goldens,
+        IdempotencyEncoding.REFS_BY_VALUE,
         new RangeKey(Samples.LINE, 4_711),
         OnceSamples.REF_OF_VALUE);
-    addRow(goldens, OnceEncoding.AGE, OneRow.KEY, OnceSamples.AGE);
+    addRow(goldens, IdempotencyEncoding.AGE, OneRow.KEY, OnceSamples.AGE);
     addRow(goldens, AccessEncoding.ACCESS, OneRow.KEY, AccessSamples.ACCESS_RECORD);
     addRow(goldens, AccessEncoding.KEYS, AccessSamples.KEY, AccessSamples.KEY_RECORD);
     addRow(goldens, AccessEncoding.TENANTS, Samples.TENANT, AccessSamples.TENANT_RECORD);
@@ -407,7 +412,7 @@ final class GoldenFilesTest {
     for (Command command : EventSamples.commands()) {
       goldens.add(entry("entry-event-" + nameOf(command), command));
     }
-    goldens.add(replies("reply-event", List.of(new EventOutcome.Told())));
+    goldens.add(replies("reply-event", List.of(new EventOutcome.Recorded())));
     goldens.add(
         replies(
             "reply-event-rejection",
@@ -515,13 +520,13 @@ final class GoldenFilesTest {
   /** Golden files keep their names when a record is renamed. */
   private static String nameOf(Object value) {
     return switch (value) {
-      case AccessCommand.FoundAccess _ -> "foundaccess";
-      case AccessCommand.TakeAllowance _ -> "takeallowance";
-      case AccessOutcome.AllowanceTaken _ -> "allowancetaken";
-      case EventCommand.TellBackup _ -> "tellbackup";
-      case EventCommand.TellRefusals _ -> "tellrefusals";
-      case OnceCommand.Once _ -> "once";
-      case OnceOutcome.Answered _ -> "answered";
+      case AccessCommand.BootstrapAccess _ -> "foundaccess";
+      case AccessCommand.TakeQuota _ -> "takeallowance";
+      case AccessOutcome.QuotaTaken _ -> "allowancetaken";
+      case EventCommand.RecordBackup _ -> "tellbackup";
+      case EventCommand.RecordDenials _ -> "tellrefusals";
+      case IdempotentCommand.Execute _ -> "once";
+      case IdempotentOutcome.Executed _ -> "answered";
       default -> value.getClass().getSimpleName().toLowerCase(Locale.ROOT);
     };
   }

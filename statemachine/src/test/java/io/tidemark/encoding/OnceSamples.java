@@ -2,17 +2,17 @@ package io.tidemark.encoding;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
-import io.tidemark.core.document.OnceCommand;
-import io.tidemark.core.document.OnceOutcome;
+import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefOfValue;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.state.AgeRecord;
-import io.tidemark.core.state.AnswerBatch;
-import io.tidemark.core.state.AnswerKey;
-import io.tidemark.core.state.AnswerRecord;
+import io.tidemark.core.state.IdempotencyBatch;
+import io.tidemark.core.state.IdempotencyRecord;
+import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
@@ -24,17 +24,18 @@ final class OnceSamples {
   static final RequestHash REQUEST = new RequestHash("0123456789abcdef0123".repeat(2));
   static final RequestHash ASKED = new RequestHash("fedcba98765432100123".repeat(2));
   static final PeriodLabel LABEL = new PeriodLabel("2026-11-22");
-  static final AnswerKey ANSWER_KEY = new AnswerKey(Samples.TENANT, REQUEST);
+  static final IdempotencyRecordKey ANSWER_KEY = new IdempotencyRecordKey(Samples.TENANT, REQUEST);
 
-  static final AnswerRecord ANSWER =
-      new AnswerRecord(
+  static final IdempotencyRecord ANSWER =
+      new IdempotencyRecord(
           ASKED,
           1_800_086_400_000L,
           2,
           new LineOutcome.RangeReserved(12, LABEL, new IdRange(1_000, 1_015, 5), 3, Samples.DAY));
 
-  static final AnswerBatch ANSWERS =
-      new AnswerBatch(2, List.of(new AnswerBatch.Item(ANSWER_KEY, ASKED, ANSWER.outcome())));
+  static final IdempotencyBatch ANSWERS =
+      new IdempotencyBatch(
+          2, List.of(new IdempotencyBatch.Item(ANSWER_KEY, ASKED, ANSWER.outcome())));
 
   static final RefKey REF_KEY = new RefKey(Samples.TENANT, 12, REQUEST);
 
@@ -51,16 +52,16 @@ final class OnceSamples {
 
   static List<Command> commands() {
     return List.of(
-        new OnceCommand.Once(REQUEST, ASKED, RESERVATION),
-        new OnceCommand.KeepIds(Samples.ORDERS, 3, List.of("a", "b")),
-        new OnceCommand.BindRef("order-8812 / für", RESERVATION),
-        new OnceCommand.EraseRef(Samples.ORDERS, RequestHash.of(List.of("order-8812"))));
+        new IdempotentCommand.Execute(REQUEST, ASKED, RESERVATION),
+        new IdempotentCommand.KeepIds(Samples.ORDERS, 3, List.of("a", "b")),
+        new IdempotentCommand.BindRef("order-8812 / für", RESERVATION),
+        new IdempotentCommand.EraseRef(Samples.ORDERS, RequestHash.of(List.of("order-8812"))));
   }
 
   static List<Outcome> outcomes() {
     return List.of(
-        new OnceOutcome.Answered(ANSWER, true, 86_399_000),
-        new OnceOutcome.IdsKept(List.of("a", "b")),
-        new OnceOutcome.RefBound(12, REF, true));
+        new IdempotentOutcome.Executed(ANSWER, true, 86_399_000),
+        new IdempotentOutcome.IdsKept(List.of("a", "b")),
+        new IdempotentOutcome.RefBound(12, REF, true));
   }
 }

@@ -135,7 +135,7 @@ final class TransactionSamples {
   /** In every state that there is. */
   static List<Outcome> outcomes() {
     return Stream.of(TransactionState.values())
-        .<Outcome>map(state -> new TransactionOutcome.Stands(record(state), true))
+        .<Outcome>map(state -> new TransactionOutcome.TransactionStored(record(state), true))
         .toList();
   }
 

@@ -20,8 +20,8 @@ class FormatsTableTest {
   private static final Pattern LINE =
       Pattern.compile("\\| [^|]* \\| `([a-z0-9]+)`[^|]* \\| `([^`]+)` \\|");
 
-  private final Recognition recognition =
-      new Recognition(new InstanceField(new byte[InstanceField.KEY_BYTES]));
+  private final IdRecognizer recognition =
+      new IdRecognizer(new InstanceField(new byte[InstanceField.KEY_BYTES]));
 
   private static Kind kindOf(DecodedId decoded) {
     return switch (decoded) {

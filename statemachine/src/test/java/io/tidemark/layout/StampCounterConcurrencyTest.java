@@ -61,7 +61,7 @@ class StampCounterConcurrencyTest {
   void noCallMadeAfterPoisoningReturnedDealsAStamp() throws Exception {
     try (ExecutorService threads = Executors.newFixedThreadPool(DEALERS)) {
       for (int round = 0; round < POISONINGS; round++) {
-        StampCounter counter = new StampCounter(Anatomy.COUNTER_BITS, 0);
+        StampCounter counter = new StampCounter(IdBits.COUNTER_BITS, 0);
         CountDownLatch allDealing = new CountDownLatch(DEALERS);
         AtomicBoolean poisoned = new AtomicBoolean();
         List<Future<Long>> dealers = new ArrayList<>();

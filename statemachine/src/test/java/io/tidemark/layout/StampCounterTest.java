@@ -139,7 +139,7 @@ class StampCounterTest {
 
   @Property
   void aNewTickStartsInTheLowerHalfOfTheCounter(@ForAll long randomStart) {
-    StampCounter counter = new StampCounter(Anatomy.COUNTER_BITS, 0);
+    StampCounter counter = new StampCounter(IdBits.COUNTER_BITS, 0);
 
     long first = counter.next(5, 0, 10, 1, randomStart);
 
@@ -168,7 +168,7 @@ class StampCounterTest {
 
   @Example
   void aClockThatStepsBackAnHourMakesLogicalTime() {
-    StampCounter counter = new StampCounter(Anatomy.COUNTER_BITS, 0);
+    StampCounter counter = new StampCounter(IdBits.COUNTER_BITS, 0);
     long before = counter.next(10_000_000, 0, 20_000_000, 1, 7);
 
     long after = counter.next(10_000_000 - 3_600_000, 0, 20_000_000, 1, 9);
@@ -180,7 +180,7 @@ class StampCounterTest {
   @Example
   void theCounterEndsAtItsHorizonInsteadOfWrapping() {
     long origin = 1_764_000_000_000L;
-    StampCounter counter = new StampCounter(Anatomy.COUNTER_BITS, origin);
+    StampCounter counter = new StampCounter(IdBits.COUNTER_BITS, origin);
     long horizon = origin + (1L << 41) - 1;
     assertEquals(StampCounter.WINDOW_EXHAUSTED, counter.next(horizon, 0, Long.MAX_VALUE, 1, 0));
     long left = 1L << 22;

@@ -256,7 +256,7 @@ class AcknowledgementGuardTest {
     }
 
     @Override
-    public long forcedIndex(RaftRpcRequestProto request) {
+    public long syncedIndex(RaftRpcRequestProto request) {
       return forced;
     }
 

@@ -9,9 +9,9 @@ import io.tidemark.core.fault.Fault.Cause;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.encoding.EntryEncoding;
+import io.tidemark.replica.disk.DurabilityMarker;
+import io.tidemark.replica.disk.DurabilityMarkerFile;
 import io.tidemark.replica.disk.DurableFiles;
-import io.tidemark.replica.disk.Witness;
-import io.tidemark.replica.disk.WitnessFile;
 import io.tidemark.store.LmdbStore;
 import io.tidemark.store.MemoryStore;
 import java.io.IOException;
@@ -137,7 +137,8 @@ class FaultTest {
     LogPosition applied = member.applied();
     member.stop();
     assertEquals(List.of(), member.faults().all());
-    Witness witness = WitnessFile.open(member.replicaDirectory().resolve("witness")).witness();
+    DurabilityMarker witness =
+        DurabilityMarkerFile.open(member.replicaDirectory().resolve("witness")).marker();
     assertEquals(applied, witness == null ? null : witness.applied());
   }
 

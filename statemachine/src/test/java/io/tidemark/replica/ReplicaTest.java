@@ -11,12 +11,12 @@ import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.encoding.EntryEncoding;
+import io.tidemark.replica.disk.DurabilityMarker;
+import io.tidemark.replica.disk.DurabilityMarkerFile;
 import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.RaftFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.replica.disk.SkippedEntries;
-import io.tidemark.replica.disk.Witness;
-import io.tidemark.replica.disk.WitnessFile;
 import io.tidemark.store.MemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -134,7 +134,7 @@ class ReplicaTest {
     assertEquals(SnapshotSchedule.NO_SNAPSHOT, replica.snapshot(), "reported twice");
     awaitSnapshot(14);
     assertEquals(14, replica.snapshot());
-    Witness witness = WitnessFile.open(directory.witness()).witness();
+    DurabilityMarker witness = DurabilityMarkerFile.open(directory.durabilityMarker()).marker();
     assertEquals(new LogPosition(1, 14), witness == null ? null : witness.snapshot());
   }
 
@@ -205,14 +205,14 @@ class ReplicaTest {
   @Test
   void theNameOfASegmentIsForcedOnceAndBeforeWhatItHoldsIsAcknowledged() throws Exception {
     Path current = storage.getStorageDir().getCurrentDir().toPath();
-    replica.forceSegments();
+    replica.syncSegments();
     forced.clear();
     Path open = Files.createFile(current.resolve("log_inprogress_0"));
-    replica.forceSegments();
-    replica.forceSegments();
+    replica.syncSegments();
+    replica.syncSegments();
     assertEquals(List.of(current), forced);
     Files.move(open, current.resolve("log_0-9"));
-    replica.forceSegments();
+    replica.syncSegments();
     assertEquals(List.of(current, current), forced);
   }
 
@@ -220,27 +220,27 @@ class ReplicaTest {
   void aSegmentThatReplacesOneOfTheSameNameIsForcedToo() throws Exception {
     Path current = storage.getStorageDir().getCurrentDir().toPath();
     Path open = Files.createFile(current.resolve("log_inprogress_10"));
-    replica.forceSegments();
+    replica.syncSegments();
     replica.replaceFrom(10);
-    replica.forceSegments();
+    replica.syncSegments();
     Files.delete(open);
     Files.createFile(open);
     forced.clear();
-    replica.forceSegments();
+    replica.syncSegments();
     assertEquals(List.of(current), forced);
   }
 
   @Test
   void aVoteIsForcedEachTime() {
-    replica.forceVote();
-    replica.forceVote();
+    replica.syncVote();
+    replica.syncVote();
     assertEquals(2, forced.size());
   }
 
   @Test
   void aDiskThatCanNotKeepANameHalts() {
     diskFails = true;
-    assertThrows(IllegalStateException.class, replica::forceVote);
+    assertThrows(IllegalStateException.class, replica::syncVote);
     assertEquals(List.of(Fault.Cause.LOG_FAILED), faults.causes());
   }
 

@@ -17,15 +17,15 @@ final class SendingPaceTest {
 
   @Test
   void aFollowerOfTheMajorityDoesNotWait() {
-    pace.see(7, 7);
+    pace.updateCommitIndex(7, 7);
 
     assertEquals(0, pace.pauseNanos(7, 0));
   }
 
   @Test
   void aFollowerThatCameTooLateWaitsForTheRestOfThePause() {
-    pace.see(7, 6);
-    pace.see(7, 7);
+    pace.updateCommitIndex(7, 6);
+    pace.updateCommitIndex(7, 7);
 
     assertEquals(PAUSE_NANOS_MAX - 3, pace.pauseNanos(7, 3));
     assertEquals(0, pace.pauseNanos(7, PAUSE_NANOS_MAX + 1));
@@ -34,8 +34,8 @@ final class SendingPaceTest {
   @Test
   void aFollowerThatTookThePlaceOfAnotherWaitsNoMore() {
     AtomicLong committed = new AtomicLong(7);
-    pace.see(6, 6);
-    pace.see(7, 6);
+    pace.updateCommitIndex(6, 6);
+    pace.updateCommitIndex(7, 6);
     FutureTask<Boolean> turn =
         new FutureTask<>(
             () -> {
@@ -45,14 +45,14 @@ final class SendingPaceTest {
     Thread sender = Thread.ofPlatform().daemon().start(turn);
     await().until(() -> sender.getState() == Thread.State.TIMED_WAITING);
 
-    pace.see(committed.incrementAndGet(), 8);
+    pace.updateCommitIndex(committed.incrementAndGet(), 8);
 
     await().until(() -> turn.state() == Future.State.SUCCESS);
   }
 
   @Test
   void nobodyWaitsWhileMembersRead() {
-    pace.see(7, 6);
+    pace.updateCommitIndex(7, 6);
 
     pace.hurry();
     assertEquals(0, pace.pauseNanos(7, 0));

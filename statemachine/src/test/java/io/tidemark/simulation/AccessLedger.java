@@ -35,7 +35,7 @@ final class AccessLedger {
       return;
     }
     boolean byDisk = envelope.command() instanceof AccessCommand.ResetRootKey;
-    if (outcome.isOfAccess() && !byDisk) {
+    if (outcome.affectsAuthorization() && !byDisk) {
       checkKey(envelope, reply.replicatedTimeMillis());
     }
     switch (outcome) {

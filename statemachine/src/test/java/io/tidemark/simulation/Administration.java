@@ -81,7 +81,7 @@ final class Administration {
           case 8 -> new AccessCommand.SetAccessMode(chance.oneOf(List.of(AccessMode.values())));
           case 9, 15, 16 -> new AccessCommand.PutTenant(ACME, new TenantLimits(0, 10, 2));
           case 10 -> new AccessCommand.DeleteTenant(ACME);
-          case 11, 17, 18 -> new AccessCommand.TakeAllowance(chance.between(1L, 8L), 8);
+          case 11, 17, 18 -> new AccessCommand.TakeQuota(chance.between(1L, 8L), 8);
           case 13 -> new TokenCommand.DeleteTokenIssuer(new IssuerName("nobody"));
           case 12 -> new AccessCommand.NoteKeyUse(List.of(anyKey(), anyKey()));
           default -> namespace();

@@ -21,7 +21,7 @@ final class AttemptLedger {
   void decided(Command command, Outcome outcome) {
     switch (command) {
       case TransactionCommand.Reserve reserve -> {
-        if (outcome instanceof TransactionOutcome.Stands stands && !stands.again()) {
+        if (outcome instanceof TransactionOutcome.TransactionStored stands && !stands.replayed()) {
           opened(reserve.id(), stands.transaction().attempt());
         }
       }

@@ -7,7 +7,7 @@ import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Reply;
-import io.tidemark.core.document.OnceCommand;
+import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.event.EventRecord;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationRecord;
@@ -25,10 +25,10 @@ import io.tidemark.core.line.RangeRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.state.AnswerBatch;
-import io.tidemark.core.state.AnswerKey;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EventHead;
+import io.tidemark.core.state.IdempotencyBatch;
+import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.transaction.TransactionCommand;
@@ -211,10 +211,12 @@ final class BrokenCore {
   static final Decider FORGETS_ANSWERS_EARLY =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
-          if (envelope.command() instanceof OnceCommand.Once once) {
+          if (envelope.command() instanceof IdempotentCommand.Execute once) {
             List<Long> ends = new ArrayList<>();
-            tables.requests().find(new AnswerKey(envelope.tenant(), once.request()), ends::add);
-            ends.forEach(tables.table(AnswerBatch.TABLE)::delete);
+            tables
+                .requests()
+                .find(new IdempotencyRecordKey(envelope.tenant(), once.request()), ends::add);
+            ends.forEach(tables.table(IdempotencyBatch.TABLE)::delete);
           }
         }
         return Decider.REAL.apply(tables, position, entry);

@@ -56,10 +56,10 @@ final class CompensationLedger {
     this.coverage = coverage;
   }
 
-  void decided(Envelope envelope, TransactionOutcome.Stands stands) {
+  void decided(Envelope envelope, TransactionOutcome.TransactionStored stands) {
     TransactionRecord now = stands.transaction();
     if (envelope.command() instanceof TransactionCommand.Reserve reserve
-        && !stands.again()
+        && !stands.replayed()
         && !reserve.compensations().isEmpty()) {
       Saga saga = new Saga(now.saga(), now.id());
       saga.calls.addAll(reserve.compensations());
@@ -74,7 +74,10 @@ final class CompensationLedger {
   }
 
   void decided(
-      Envelope envelope, Reply reply, CompensationOutcome.Stands stands, SimulatedStore after) {
+      Envelope envelope,
+      Reply reply,
+      CompensationOutcome.CompensationStored stands,
+      SimulatedStore after) {
     CompensationKey key = stands.key();
     long now =
         Math.clamp(
@@ -85,14 +88,14 @@ final class CompensationLedger {
         sagas.computeIfAbsent(
             key.saga(), name -> new Saga(name, stands.compensation().transaction()));
     switch (envelope.command()) {
-      case CompensationCommand.Register register when !stands.again() ->
+      case CompensationCommand.Register register when !stands.replayed() ->
           saga.calls.add(register.call());
       case CompensationCommand.BeginCall begin
-          when !stands.again() && stands.compensation().state() == CompensationState.PENDING -> {
+          when !stands.replayed() && stands.compensation().state() == CompensationState.PENDING -> {
         checkTurn(saga, key, now, after);
         saga.calledLast = key.step();
         saga.attemptLast = begin.attempt();
-        saga.answerUntilMillis = now + CompensationRecord.ANSWER_MILLIS_MAX;
+        saga.answerUntilMillis = now + CompensationRecord.RESPONSE_MILLIS_MAX;
         coverage.saw(Happening.COMPENSATION_CALLED);
       }
       case CompensationCommand.EndCall end -> {

@@ -3,8 +3,8 @@ package io.tidemark.simulation;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Reply;
-import io.tidemark.core.document.OnceCommand;
-import io.tidemark.core.document.OnceOutcome;
+import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineKey;
@@ -53,13 +53,13 @@ final class DocumentLedger {
     this.lines = lines;
   }
 
-  void decided(Envelope envelope, OnceOutcome outcome) {
+  void decided(Envelope envelope, IdempotentOutcome outcome) {
     switch (outcome) {
-      case OnceOutcome.Answered answered
-          when envelope.command() instanceof OnceCommand.Once once -> {
-        Outcome told = answered.answer().outcome();
+      case IdempotentOutcome.Executed answered
+          when envelope.command() instanceof IdempotentCommand.Execute once -> {
+        Outcome told = answered.stored().outcome();
         Outcome before = answers.putIfAbsent(once.request(), told);
-        if (answered.again() != (before != null) || (before != null && !before.equals(told))) {
+        if (answered.replayed() != (before != null) || (before != null && !before.equals(told))) {
           throw new InvariantViolation(
               Invariant.REQUEST_ANSWERED_ALIKE,
               "%s was answered %s, and before %s".formatted(once, answered, before));
@@ -71,7 +71,7 @@ final class DocumentLedger {
         }
         coverage.saw(before == null ? Happening.REQUEST_DONE : Happening.REQUEST_REPEATED);
       }
-      case OnceOutcome.RefBound(long number, RefRecord ref, boolean again) -> {
+      case IdempotentOutcome.RefBound(long number, RefRecord ref, boolean again) -> {
         RefRecord before = documents.putIfAbsent(new Document(number, ref.ref()), ref);
         if (again != (before != null) || (before != null && !before.equals(ref))) {
           throw new InvariantViolation(
@@ -87,10 +87,10 @@ final class DocumentLedger {
     }
   }
 
-  void decided(Envelope envelope, Reply reply, TransactionOutcome.Stands stands) {
+  void decided(Envelope envelope, Reply reply, TransactionOutcome.TransactionStored stands) {
     TransactionRecord now = stands.transaction();
     Deal before = deals.get(now.id());
-    if (before != null && now.state() == TransactionState.OPEN && !stands.again()) {
+    if (before != null && now.state() == TransactionState.OPEN && !stands.replayed()) {
       if (reply.replicatedTimeMillis() < before.expiresMillis()) {
         throw new InvariantViolation(
             Invariant.TRANSACTION_EXPIRES_IN_TIME, "%s begins anew as %s".formatted(before, now));

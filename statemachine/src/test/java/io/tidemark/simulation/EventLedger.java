@@ -63,7 +63,7 @@ final class EventLedger {
   private static Optional<String> action(Outcome outcome) {
     return switch (outcome) {
       case LeaseOutcome.Leased leased when !leased.renewed() -> Optional.of("lease.acquired");
-      case TransactionOutcome.Stands stands when !stands.again() -> {
+      case TransactionOutcome.TransactionStored stands when !stands.replayed() -> {
         TransactionState state = stands.transaction().state();
         yield Optional.of(
             "transaction."

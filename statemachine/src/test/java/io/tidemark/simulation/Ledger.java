@@ -7,7 +7,7 @@ import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.compensation.CompensationOutcome;
-import io.tidemark.core.document.OnceOutcome;
+import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.event.EventOutcome;
 import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.lease.LeaseOutcome;
@@ -225,16 +225,16 @@ final class Ledger {
       case IncarnationOutcome.IncarnationRegistered registered ->
           times.registered(envelope, registered.number());
       case IncarnationOutcome.ClockReported ignored -> {}
-      case EventOutcome.Told ignored -> {}
+      case EventOutcome.Recorded ignored -> {}
       case AccessOutcome changed -> access.decided(envelope, reply, changed);
-      case OnceOutcome once -> documents.decided(envelope, once);
+      case IdempotentOutcome once -> documents.decided(envelope, once);
       case LeaseOutcome lease -> leases.decided(envelope, reply, lease);
-      case TransactionOutcome.Stands stands -> {
+      case TransactionOutcome.TransactionStored stands -> {
         attempts.decided(envelope.command(), stands);
         documents.decided(envelope, reply, stands);
         compensations.decided(envelope, stands);
       }
-      case CompensationOutcome.Stands stands -> {
+      case CompensationOutcome.CompensationStored stands -> {
         attempts.decided(envelope.command(), stands);
         compensations.decided(envelope, reply, stands, after);
       }

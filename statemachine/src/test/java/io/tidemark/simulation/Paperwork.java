@@ -2,7 +2,7 @@ package io.tidemark.simulation;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
-import io.tidemark.core.document.OnceCommand;
+import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.line.LineCommand;
@@ -79,13 +79,13 @@ final class Paperwork {
     int count = chance.between(1, 3);
     return switch (chance.between(0, 20)) {
       case 0, 1, 2 ->
-          new OnceCommand.Once(
+          new IdempotentCommand.Execute(
               hash("key", chance.between(1, 30)),
               hash("asked", count),
               new LineCommand.ReserveRange(
                   RECEIPTS, receipts.generation(), PeriodLabel.NONE, count, count));
       case 3, 4 ->
-          new OnceCommand.BindRef(
+          new IdempotentCommand.BindRef(
               "document " + chance.between(1, 30),
               new LineCommand.ReserveRange(
                   RECEIPTS, receipts.generation(), PeriodLabel.NONE, 1, 1));
@@ -111,7 +111,7 @@ final class Paperwork {
       case 17 ->
           new LineCommand.ReserveRange(RECEIPTS, receipts.generation(), PeriodLabel.NONE, 1, count);
       case 18 ->
-          new OnceCommand.BindRef(
+          new IdempotentCommand.BindRef(
               "throw", new LineCommand.ReserveRange(DICE, 1, PeriodLabel.NONE, 1, 1));
       default -> put(RECEIPTS, rule(chance.between(1, VALUES)));
     };
@@ -126,7 +126,8 @@ final class Paperwork {
   }
 
   private void remember(Outcome outcome) {
-    if (outcome instanceof TransactionOutcome.Stands(TransactionRecord row, boolean again)
+    if (outcome
+            instanceof TransactionOutcome.TransactionStored(TransactionRecord row, boolean again)
         && !again
         && row.state() == TransactionState.OPEN) {
       attempts.computeIfAbsent(row.id(), absent -> new ArrayList<>()).add(row.attempt());

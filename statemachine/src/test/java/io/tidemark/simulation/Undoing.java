@@ -85,7 +85,7 @@ final class Undoing {
             new CompensationCommand.BeginCall(key.saga(), key.step(), attempt),
             Answer.of(
                 outcome -> {
-                  if (outcome instanceof CompensationOutcome.Stands stands
+                  if (outcome instanceof CompensationOutcome.CompensationStored stands
                       && stands.compensation().state() == CompensationState.PENDING
                       && chance.percent(85)) {
                     int status = chance.percent(70) ? 200 : 503;

@@ -15,9 +15,9 @@ import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.line.RangeRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.state.AnswerBatch;
-import io.tidemark.core.state.AnswerKey;
 import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.IdempotencyBatch;
+import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.ReadableTable;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.Table;
@@ -138,19 +138,19 @@ abstract class StoreConformance {
 
   @Test
   void requestsAreFoundByWhatTookEffect() {
-    store.writeOnly(tables -> tables.table(AnswerBatch.TABLE).put(7L, answerTo("a")));
+    store.writeOnly(tables -> tables.table(IdempotencyBatch.TABLE).put(7L, answerTo("a")));
     assertThrows(
         IllegalStateException.class,
         () ->
             store.writeOnly(
                 tables -> {
-                  tables.table(AnswerBatch.TABLE).put(8L, answerTo("b"));
-                  tables.table(AnswerBatch.TABLE).delete(7L);
+                  tables.table(IdempotencyBatch.TABLE).put(8L, answerTo("b"));
+                  tables.table(IdempotencyBatch.TABLE).delete(7L);
                   throw new IllegalStateException("on purpose");
                 }));
     assertEquals(List.of(7L), store.write(tables -> batchesOf(tables, "a")));
     assertEquals(List.of(), store.write(tables -> batchesOf(tables, "b")));
-    store.writeOnly(tables -> tables.table(AnswerBatch.TABLE).put(7L, answerTo("b")));
+    store.writeOnly(tables -> tables.table(IdempotencyBatch.TABLE).put(7L, answerTo("b")));
     assertEquals(List.of(), store.write(tables -> batchesOf(tables, "a")));
     assertEquals(List.of(7L), store.write(tables -> batchesOf(tables, "b")));
   }
@@ -158,22 +158,22 @@ abstract class StoreConformance {
   /** As when a snapshot is loaded. A tenant's share would end sooner here than on other nodes. */
   @Test
   void requestsThatAreStoredBeforeAnyIsLookedForCountOnce() {
-    store.writeOnly(tables -> tables.table(AnswerBatch.TABLE).put(7L, answerTo("a")));
+    store.writeOnly(tables -> tables.table(IdempotencyBatch.TABLE).put(7L, answerTo("a")));
     assertEquals(List.of(7L), store.write(tables -> batchesOf(tables, "a")));
 
-    store.writeOnly(tables -> tables.table(AnswerBatch.TABLE).delete(7L));
+    store.writeOnly(tables -> tables.table(IdempotencyBatch.TABLE).delete(7L));
     assertEquals(List.of(), store.write(tables -> batchesOf(tables, "a")));
   }
 
-  private static AnswerKey request(String name) {
-    return new AnswerKey(TenantId.DEFAULT, RequestHash.of(List.of(name)));
+  private static IdempotencyRecordKey request(String name) {
+    return new IdempotencyRecordKey(TenantId.DEFAULT, RequestHash.of(List.of(name)));
   }
 
-  private static AnswerBatch answerTo(String name) {
-    return new AnswerBatch(
+  private static IdempotencyBatch answerTo(String name) {
+    return new IdempotencyBatch(
         1,
         List.of(
-            new AnswerBatch.Item(
+            new IdempotencyBatch.Item(
                 request(name), RequestHash.LOWEST, new IncarnationOutcome.ClockReported())));
   }
 

@@ -10,7 +10,7 @@ import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.compensation.CompensationOutcome;
-import io.tidemark.core.document.OnceOutcome;
+import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.lease.LeaseOutcome;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.value.LogPosition;
@@ -88,7 +88,7 @@ final class StoresAgreeTest {
   private static Class<?> sortOf(Class<?> outcome) {
     return Stream.<Class<?>>of(
             AccessOutcome.class,
-            OnceOutcome.class,
+            IdempotentOutcome.class,
             TransactionOutcome.class,
             LeaseOutcome.class,
             CompensationOutcome.class)

@@ -4,7 +4,7 @@ import java.util.random.RandomGenerator;
 
 /** Prints what a generator draws; permutes by counting backwards. */
 record FakeSurroundings(String node, long epoch, RandomGenerator generator, long permutedMax)
-    implements Surroundings {
+    implements TemplateContext {
 
   @Override
   public int random(int bound) {

@@ -78,7 +78,7 @@ class TemplateTest {
     PrintedId read = template.read(id).orElseThrow();
     assertEquals(Optional.of(period), read.period());
     assertEquals(7, read.number());
-    assertTrue(template.isLater() || text.contains("yyyy'Q'Q"));
+    assertTrue(template.usesExtendedSyntax() || text.contains("yyyy'Q'Q"));
   }
 
   @ParameterizedTest
@@ -135,7 +135,7 @@ class TemplateTest {
     String mistyped = id.substring(0, id.length() - 1) + (last == '0' ? '1' : '0');
     assertEquals(
         Optional.of(PrintedId.Check.INVALID), template.read(mistyped).map(PrintedId::check));
-    assertTrue(template.isLater());
+    assertTrue(template.usesExtendedSyntax());
   }
 
   @ParameterizedTest

@@ -49,7 +49,7 @@ final class AccessCheckCommand implements Callable<Integer> {
     }
     ApiResult result = client.call(ApiCall.change("POST", "/v1/access/check", body.toString()));
     int code = Fields.print(spec, client, result);
-    return result instanceof ApiResult.Answered response
+    return result instanceof ApiResult.Response response
             && response.succeeded()
             && response.field("allowed").equals("false")
         ? ExitCode.NOT_ALLOWED.code()

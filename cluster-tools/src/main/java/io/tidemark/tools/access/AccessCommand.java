@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
       AccessStatusCommand.class,
       AccessCheckCommand.class,
       AccessResetCommand.class,
-      AccessDrawCommand.class,
+      AccessGenerateKeyCommand.class,
       AccessShowKeyCommand.class
     })
 public final class AccessCommand {}

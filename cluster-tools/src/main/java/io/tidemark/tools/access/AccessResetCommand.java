@@ -4,7 +4,7 @@ import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
-import io.tidemark.tools.output.Consent;
+import io.tidemark.tools.output.ConfirmationPrompt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,18 +22,18 @@ import picocli.CommandLine.Spec;
 final class AccessResetCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
-  @Mixin private Consent consent;
+  @Mixin private ConfirmationPrompt consent;
 
   @Override
   public Integer call() {
-    if (!consent.given("All root keys will be revoked.", "reset")) {
+    if (!consent.confirm("All root keys will be revoked.", "reset")) {
       return ExitCode.FAILED.code();
     }
-    return switch (NewRootKey.make(client.endpoints())) {
+    return switch (NewRootKey.create(client.endpoints())) {
       case NewRootKey.Result.Refused(Failure failure) -> CommandOutput.fail(spec, failure);
-      case NewRootKey.Result.Made made -> {
+      case NewRootKey.Result.Created made -> {
         CommandOutput.print(
-            spec, client.output() == ClientOptions.Output.JSON ? made.answer() : made.key());
+            spec, client.output() == ClientOptions.Output.JSON ? made.body() : made.key());
         yield ExitCode.OK.code();
       }
     };

@@ -35,7 +35,7 @@ final class AccessStatusCommand implements Callable<Integer> {
   @Override
   public Integer call() throws JsonProcessingException {
     ApiResult result = client.call(ApiCall.get("/v1/access"));
-    if (!(result instanceof ApiResult.Answered response)
+    if (!(result instanceof ApiResult.Response response)
         || !response.succeeded()
         || client.output() == ClientOptions.Output.JSON) {
       return CommandOutput.print(spec, result);

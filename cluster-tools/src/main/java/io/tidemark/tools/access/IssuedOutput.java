@@ -12,7 +12,7 @@ final class IssuedOutput {
   private IssuedOutput() {}
 
   static int print(CommandSpec spec, ClientOptions client, ApiResult result) {
-    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
+    if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
     }
     String key = response.field("key");

@@ -117,12 +117,12 @@ final class KeyCreateCommand implements Callable<Integer> {
       body.putObject("limits").put("ids_per_second", idsPerSecond.toString());
     }
     ApiResult result = client.call(ApiCall.change("POST", "/v1/keys", body.toString()));
-    return file != null && result instanceof ApiResult.Answered response && response.succeeded()
+    return file != null && result instanceof ApiResult.Response response && response.succeeded()
         ? save(response, file)
         : IssuedOutput.print(spec, client, result);
   }
 
-  private int save(ApiResult.Answered response, Path target) {
+  private int save(ApiResult.Response response, Path target) {
     String id = response.field("id");
     try {
       KeyFile.writeForGroup(target, KeyText.parse(response.field("key")).orElseThrow());

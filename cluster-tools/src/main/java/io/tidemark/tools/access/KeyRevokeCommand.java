@@ -3,7 +3,7 @@ package io.tidemark.tools.access;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
-import io.tidemark.tools.output.Consent;
+import io.tidemark.tools.output.ConfirmationPrompt;
 import io.tidemark.tools.output.Fields;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -24,11 +24,11 @@ final class KeyRevokeCommand implements Callable<Integer> {
   @Parameters(paramLabel = "KEY_ID", description = "The id of the key.")
   private String key = "";
 
-  @Mixin private Consent consent;
+  @Mixin private ConfirmationPrompt consent;
 
   @Override
   public Integer call() {
-    return consent.given("Requests with key %s will be rejected.".formatted(key), key)
+    return consent.confirm("Requests with key %s will be rejected.".formatted(key), key)
         ? Fields.print(spec, client, client.call(ApiCall.change("DELETE", KeyPath.of(key), null)))
         : ExitCode.FAILED.code();
   }

@@ -37,7 +37,7 @@ final class ModeChange {
       return changed(new ApiClient(endpoints).call(change(mode)), mode);
     }
     ApiResult status = new ApiClient(endpoints).call(ApiCall.get(PATH));
-    if (!(status instanceof ApiResult.Answered response)) {
+    if (!(status instanceof ApiResult.Response response)) {
       return CommandOutput.print(spec, status);
     }
     if (!response.succeeded() || !response.field("root_keys").equals("0")) {
@@ -48,17 +48,17 @@ final class ModeChange {
               "the cluster has root keys: give one with --api-key-file or TIDEMARK_API_KEY, or make"
                   + " a new one with 'tidemark access reset'"));
     }
-    return switch (NewRootKey.make(endpoints)) {
+    return switch (NewRootKey.create(endpoints)) {
       case NewRootKey.Result.Refused(Failure failure) -> CommandOutput.fail(spec, failure);
-      case NewRootKey.Result.Made made -> withNew(made, mode);
+      case NewRootKey.Result.Created made -> withNew(made, mode);
     };
   }
 
   /** Sets the mode with a new root key. The key is valid, and printed, even if that fails. */
-  private int withNew(NewRootKey.Result.Made made, String mode) {
+  private int withNew(NewRootKey.Result.Created made, String mode) {
     ApiResult result =
-        new ApiClient(List.of(made.endpoint().showing(made.key()))).call(change(mode));
-    boolean done = result instanceof ApiResult.Answered response && response.succeeded();
+        new ApiClient(List.of(made.endpoint().withApiKey(made.key()))).call(change(mode));
+    boolean done = result instanceof ApiResult.Response response && response.succeeded();
     CommandOutput.print(
         spec,
         switch (client.output()) {
@@ -73,14 +73,14 @@ final class ModeChange {
               """
                   .formatted(made.key(), made.key(), done ? message(mode) : "");
           case PLAIN -> made.key();
-          case JSON -> json(made.answer(), done ? mode : null);
+          case JSON -> json(made.body(), done ? mode : null);
         });
     return done ? ExitCode.OK.code() : CommandOutput.print(spec, result);
   }
 
   private int changed(ApiResult result, String mode) {
     if (client.output() == ClientOptions.Output.TABLE
-        && result instanceof ApiResult.Answered response
+        && result instanceof ApiResult.Response response
         && response.succeeded()) {
       CommandOutput.print(spec, message(mode));
       return ExitCode.OK.code();

@@ -28,9 +28,9 @@ final class NewRootKey {
      * A new root key.
      *
      * @param endpoint the node that created it
-     * @param answer the response body
+     * @param body the response body
      */
-    record Made(Endpoint endpoint, String key, String answer) implements Result {
+    record Created(Endpoint endpoint, String key, String body) implements Result {
 
       /** Omits the key and the response body, which contains it. */
       @Override
@@ -44,12 +44,12 @@ final class NewRootKey {
   }
 
   /** Requests a key from the first node whose data directory is readable on this machine. */
-  static Result make(List<Endpoint> endpoints) {
+  static Result create(List<Endpoint> endpoints) {
     List<String> reasons = new ArrayList<>();
     for (Endpoint endpoint : endpoints) {
       ApiClient node = new ApiClient(List.of(endpoint));
       ApiResult where = node.call(ApiCall.get("/v1/access/proof"));
-      if (!(where instanceof ApiResult.Answered response)) {
+      if (!(where instanceof ApiResult.Response response)) {
         reasons.add("%s does not respond".formatted(endpoint));
         continue;
       }
@@ -83,9 +83,9 @@ final class NewRootKey {
 
   private static Result made(Endpoint endpoint, ApiResult result) {
     return switch (result) {
-      case ApiResult.Answered response when response.succeeded() ->
-          new Result.Made(endpoint, response.field("key"), response.text());
-      case ApiResult.Answered response -> new Result.Refused(Failure.of(response));
+      case ApiResult.Response response when response.succeeded() ->
+          new Result.Created(endpoint, response.field("key"), response.text());
+      case ApiResult.Response response -> new Result.Refused(Failure.of(response));
       case ApiResult.Unreachable unreachable -> new Result.Refused(Failure.of(unreachable));
       case ApiResult.Unknown unknown -> new Result.Refused(Failure.of(unknown));
     };

@@ -44,7 +44,7 @@ final class TokenCreateCommand implements Callable<Integer> {
       body.put("expires_in", expiresIn);
     }
     ApiResult result = client.call(ApiCall.change("POST", "/v1/tokens", body.toString()));
-    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
+    if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
     }
     CommandOutput.print(

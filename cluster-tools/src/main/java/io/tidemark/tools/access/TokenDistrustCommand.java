@@ -3,7 +3,7 @@ package io.tidemark.tools.access;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
-import io.tidemark.tools.output.Consent;
+import io.tidemark.tools.output.ConfirmationPrompt;
 import io.tidemark.tools.output.Fields;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -24,11 +24,11 @@ final class TokenDistrustCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NAME", description = "The issuer's name in this cluster.")
   private String name = "";
 
-  @Mixin private Consent consent;
+  @Mixin private ConfirmationPrompt consent;
 
   @Override
   public Integer call() {
-    return consent.given("Tokens issued by %s will be rejected.".formatted(name), name)
+    return consent.confirm("Tokens issued by %s will be rejected.".formatted(name), name)
         ? Fields.print(
             spec, client, client.call(ApiCall.change("DELETE", IssuerPath.of(name), null)))
         : ExitCode.FAILED.code();

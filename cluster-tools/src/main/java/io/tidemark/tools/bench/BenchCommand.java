@@ -123,7 +123,7 @@ public final class BenchCommand implements Callable<Integer> {
             Duration.ofSeconds(warmUp),
             Duration.ofSeconds(duration),
             countMax);
-    ProcessorUse use = ProcessorUse.start(System::nanoTime);
+    CpuUsage use = CpuUsage.start(System::nanoTime);
     BenchRun run = new BenchRun(plan, System::nanoTime, this::say);
     BenchResult result = BenchResult.of(plan, run, run.run(), use.share());
     CommandOutput.print(

@@ -16,15 +16,11 @@ import org.HdrHistogram.Histogram;
  * The result of a benchmark run.
  *
  * @param measuredSeconds the run time, excluding the warm-up
- * @param processorShare the fraction of the machine's CPU that this process used
+ * @param cpuShare the fraction of the machine's CPU that this process used
  * @param notes failures, and caveats about the numbers
  */
 record BenchResult(
-    BenchPlan plan,
-    BenchTally tally,
-    double measuredSeconds,
-    double processorShare,
-    List<String> notes) {
+    BenchPlan plan, BenchTally tally, double measuredSeconds, double cpuShare, List<String> notes) {
 
   /** At this CPU share or above, the benchmark client itself may be the bottleneck. */
   private static final double BUSY_SHARE = 0.5;
@@ -50,10 +46,10 @@ record BenchResult(
     }
     double seconds = nanos / 1e9;
     double scheduled = plan.rate() * Math.min(seconds, plan.duration().toMillis() / 1e3);
-    if (plan.isOpen() && !run.isFull() && tally.answered() < scheduled * TARGET_RATE_SHARE) {
+    if (plan.isOpen() && !run.isFull() && tally.succeeded() < scheduled * TARGET_RATE_SHARE) {
       notes.add(
           "%d of %.0f calls were answered in time: %d connections are too few, or the cluster or this client is too slow"
-              .formatted(tally.answered(), scheduled, plan.connections()));
+              .formatted(tally.succeeded(), scheduled, plan.connections()));
     }
     if (processorShare >= BUSY_SHARE) {
       notes.add(
@@ -75,7 +71,7 @@ record BenchResult(
 
   /** Returns whether requests succeeded, none failed, and no ID was duplicated. */
   boolean isClean() {
-    return tally.repeated() == 0 && tally.failed() == 0 && tally.answered() > 0;
+    return tally.repeated() == 0 && tally.failed() == 0 && tally.succeeded() > 0;
   }
 
   String json() {
@@ -84,8 +80,8 @@ record BenchResult(
     json.put("connections", plan.connections());
     json.put("rate", plan.isOpen() ? rounded(plan.rate(), 1) : null);
     json.put("seconds", rounded(measuredSeconds, 1));
-    json.put("calls", tally.answered());
-    json.put("calls_per_second", perSecond(tally.answered()));
+    json.put("calls", tally.succeeded());
+    json.put("calls_per_second", perSecond(tally.succeeded()));
     json.put("ids", tally.ids());
     json.put("ids_per_second", perSecond(tally.ids()));
     json.put("ids_checked", tally.checked());
@@ -95,7 +91,7 @@ record BenchResult(
     tally.failures().forEach(failures::put);
     ObjectNode latency = json.putObject("latency_millis");
     latencies().forEach(latency::put);
-    json.put("client_processor_share", rounded(processorShare, 2));
+    json.put("client_processor_share", rounded(cpuShare, 2));
     notes.forEach(json.putArray("notes")::add);
     return json.toString();
   }
@@ -110,7 +106,8 @@ record BenchResult(
 
   private List<List<String>> rows() {
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("calls", "%d, %s/s".formatted(tally.answered(), perSecond(tally.answered()))));
+    rows.add(
+        List.of("calls", "%d, %s/s".formatted(tally.succeeded(), perSecond(tally.succeeded()))));
     rows.add(List.of("ids", "%d, %s/s".formatted(tally.ids(), perSecond(tally.ids()))));
     latencies()
         .forEach(
@@ -122,7 +119,7 @@ record BenchResult(
             .map(failure -> "%d %s".formatted(failure.getValue(), failure.getKey()))
             .collect(Collectors.joining(", "));
     rows.add(List.of("failed", failures.isEmpty() ? "0" : failures));
-    rows.add(List.of("client processors", "%.0f %%".formatted(processorShare * 100)));
+    rows.add(List.of("client processors", "%.0f %%".formatted(cpuShare * 100)));
     return rows;
   }
 

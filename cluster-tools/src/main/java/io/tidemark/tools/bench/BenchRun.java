@@ -163,7 +163,7 @@ final class BenchRun {
     if (count != plan.count()) {
       tally.failed("%d IDs instead of %d".formatted(count, plan.count()));
     } else if (at >= measuredFrom) {
-      tally.answered(done - at, count);
+      tally.succeeded(done - at, count);
     }
   }
 
@@ -178,7 +178,7 @@ final class BenchRun {
       return "";
     }
     return ": "
-        + new ApiResult.Answered(plan.endpoints().getFirst(), status, response.body()).why();
+        + new ApiResult.Response(plan.endpoints().getFirst(), status, response.body()).why();
   }
 
   private long reportProgress(long lastNanos) {

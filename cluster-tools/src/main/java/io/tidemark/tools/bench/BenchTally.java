@@ -21,7 +21,7 @@ final class BenchTally {
   private final IdLedger ledger;
   private final Recorder recorder = new Recorder(LATENCY_MICROS_MAX, SIGNIFICANT_DIGITS);
   private final Histogram latencies = new Histogram(LATENCY_MICROS_MAX, SIGNIFICANT_DIGITS);
-  private final LongAdder answered = new LongAdder();
+  private final LongAdder succeeded = new LongAdder();
   private final LongAdder ids = new LongAdder();
   private final LongAdder repeated = new LongAdder();
   private final Queue<String> repeatedKept = new ConcurrentLinkedQueue<>();
@@ -32,9 +32,9 @@ final class BenchTally {
   }
 
   /** Records a successful response after the warm-up. */
-  void answered(long latencyNanos, int idCount) {
+  void succeeded(long latencyNanos, int idCount) {
     recorder.recordValue(Math.min(LATENCY_MICROS_MAX, Math.max(0, latencyNanos / 1_000)));
-    answered.increment();
+    succeeded.increment();
     ids.add(idCount);
   }
 
@@ -74,8 +74,8 @@ final class BenchTally {
     return latencies;
   }
 
-  long answered() {
-    return answered.sum();
+  long succeeded() {
+    return succeeded.sum();
   }
 
   long ids() {

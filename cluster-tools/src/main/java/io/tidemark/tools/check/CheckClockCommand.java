@@ -2,7 +2,7 @@ package io.tidemark.tools.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.node.service.ClockOffset;
-import io.tidemark.tools.check.ClusterReading.Told;
+import io.tidemark.tools.check.ClusterReading.MemberMetric;
 import io.tidemark.tools.check.Finding.Thresholds;
 import io.tidemark.tools.client.ClientOptions;
 import java.util.List;
@@ -44,8 +44,8 @@ final class CheckClockCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Thresholds thresholds = Checks.thresholds(spec, warning, critical);
-    Told offset = new Told("", "ms", CheckClockCommand::offsetMillis);
-    return ClusterReading.judged(
+    MemberMetric offset = new MemberMetric("", "ms", CheckClockCommand::offsetMillis);
+    return ClusterReading.evaluate(
             "clock",
             client,
             reading ->

@@ -1,7 +1,7 @@
 package io.tidemark.tools.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tidemark.tools.check.ClusterReading.Told;
+import io.tidemark.tools.check.ClusterReading.MemberMetric;
 import io.tidemark.tools.check.Finding.Measure;
 import io.tidemark.tools.check.Finding.Thresholds;
 import io.tidemark.tools.client.ClientOptions;
@@ -51,7 +51,7 @@ final class CheckDiskCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Thresholds thresholds = Checks.thresholds(spec, warning, critical);
-    return ClusterReading.judged("disk", client, reading -> judge(reading, thresholds))
+    return ClusterReading.evaluate("disk", client, reading -> judge(reading, thresholds))
         .print(spec, client);
   }
 
@@ -65,8 +65,8 @@ final class CheckDiskCommand implements Callable<Integer> {
         "disk",
         thresholds,
         List.of(
-            new Told("_disk", "%", CheckDiskCommand::diskPercent),
-            new Told("_map", "%", CheckDiskCommand::mapPercent)),
+            new MemberMetric("_disk", "%", CheckDiskCommand::diskPercent),
+            new MemberMetric("_map", "%", CheckDiskCommand::mapPercent)),
         measures,
         worst ->
             "%s is the fullest, %s %% used".formatted(worst.label(), Tenths.plain(worst.value())));

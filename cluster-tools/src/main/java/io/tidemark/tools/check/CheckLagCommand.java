@@ -1,6 +1,6 @@
 package io.tidemark.tools.check;
 
-import io.tidemark.tools.check.ClusterReading.Told;
+import io.tidemark.tools.check.ClusterReading.MemberMetric;
 import io.tidemark.tools.check.Finding.Thresholds;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Tenths;
@@ -42,8 +42,8 @@ final class CheckLagCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Thresholds thresholds = Checks.thresholds(spec, warning, critical);
-    Told lag = new Told("", "", member -> ClusterReading.number(member, "lag"));
-    return ClusterReading.judged(
+    MemberMetric lag = new MemberMetric("", "", member -> ClusterReading.number(member, "lag"));
+    return ClusterReading.evaluate(
             "lag",
             client,
             reading ->

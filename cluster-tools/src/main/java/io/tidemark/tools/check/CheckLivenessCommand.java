@@ -71,6 +71,6 @@ final class CheckLivenessCommand implements Callable<Integer> {
 
   private static boolean isLive(Endpoint endpoint) {
     ApiResult result = new ApiClient(List.of(endpoint)).call(ApiCall.get("/health/liveness"));
-    return result instanceof ApiResult.Answered response && response.succeeded();
+    return result instanceof ApiResult.Response response && response.succeeded();
   }
 }

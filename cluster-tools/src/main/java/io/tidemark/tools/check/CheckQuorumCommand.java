@@ -3,7 +3,7 @@ package io.tidemark.tools.check;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.tidemark.tools.certs.PeerTlsReading;
+import io.tidemark.tools.certs.PeerTlsOverview;
 import io.tidemark.tools.check.Finding.Level;
 import io.tidemark.tools.check.Finding.Measure;
 import io.tidemark.tools.check.Finding.Thresholds;
@@ -55,7 +55,7 @@ final class CheckQuorumCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Thresholds thresholds = Checks.thresholds(spec, warning, critical);
-    return ClusterReading.judged(CHECK, client, reading -> committed(reading, thresholds))
+    return ClusterReading.evaluate(CHECK, client, reading -> committed(reading, thresholds))
         .print(spec, client);
   }
 
@@ -79,7 +79,7 @@ final class CheckQuorumCommand implements Callable<Integer> {
     // A no-op commit is safe to retry.
     ApiResult result =
         client.call(new ApiCall("POST", "/v1/cluster/commit", "{}", "application/json", true));
-    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
+    if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
       return new Finding(
           CHECK,
           Level.CRITICAL,
@@ -87,7 +87,8 @@ final class CheckQuorumCommand implements Callable<Integer> {
           List.of());
     }
     Measure millis = new Measure("commit", millis(response), "ms", thresholds);
-    List<String> warnings = new PeerTlsReading(reading.cluster()).ending(Instant.now());
+    List<String> warnings =
+        new PeerTlsOverview(reading.cluster()).expiringCertificates(Instant.now());
     boolean healthy = silent.isEmpty() && warnings.isEmpty();
     return new Finding(
         CHECK,
@@ -100,7 +101,7 @@ final class CheckQuorumCommand implements Callable<Integer> {
         List.of(millis));
   }
 
-  private static double millis(ApiResult.Answered response) {
+  private static double millis(ApiResult.Response response) {
     try {
       return new JsonMapper().readTree(response.text()).path("millis").asDouble();
     } catch (JsonProcessingException e) {

@@ -22,18 +22,18 @@ import java.util.function.ToDoubleFunction;
 record ClusterReading(JsonNode cluster) {
 
   /** Fetches the cluster status from any endpoint and evaluates it. A failed fetch is UNKNOWN. */
-  static Finding judged(
+  static Finding evaluate(
       String check, ClientOptions client, Function<ClusterReading, Finding> judge) {
     ApiResult result = client.call(ApiCall.get("/v1/cluster"));
     return switch (result) {
-      case ApiResult.Answered response when response.succeeded() -> {
+      case ApiResult.Response response when response.succeeded() -> {
         try {
           yield judge.apply(new ClusterReading(new JsonMapper().readTree(response.text())));
         } catch (JsonProcessingException e) {
           yield Finding.unknown(check, response.endpoint() + " did not answer JSON");
         }
       }
-      case ApiResult.Answered response ->
+      case ApiResult.Response response ->
           Finding.unknown(check, Failure.of(response).lines().getFirst());
       case ApiResult.Unreachable unreachable ->
           Finding.unknown(
@@ -48,7 +48,7 @@ record ClusterReading(JsonNode cluster) {
    * @param label a suffix, possibly empty, that follows the member's name in the measure's label
    * @param number extracts the value, which is negative if the member doesn't report it
    */
-  record Told(String label, String unit, ToDoubleFunction<JsonNode> number) {}
+  record MemberMetric(String label, String unit, ToDoubleFunction<JsonNode> number) {}
 
   /**
    * Evaluates the metrics of every member against the same thresholds. A missing metric is a
@@ -57,7 +57,10 @@ record ClusterReading(JsonNode cluster) {
    * @param summary describes the worst measure
    */
   Finding each(
-      String check, Thresholds thresholds, List<Told> numbers, Function<Measure, String> summary) {
+      String check,
+      Thresholds thresholds,
+      List<MemberMetric> numbers,
+      Function<Measure, String> summary) {
     return each(check, thresholds, numbers, List.of(), summary);
   }
 
@@ -67,14 +70,14 @@ record ClusterReading(JsonNode cluster) {
   Finding each(
       String check,
       Thresholds thresholds,
-      List<Told> numbers,
+      List<MemberMetric> numbers,
       List<Measure> common,
       Function<Measure, String> summary) {
     List<Measure> measures = new ArrayList<>(common);
     List<String> silent = new ArrayList<>();
     for (JsonNode member : cluster.path("members")) {
       String name = member.path("name").asText();
-      for (Told metric : numbers) {
+      for (MemberMetric metric : numbers) {
         OptionalDouble value = known(metric.number().applyAsDouble(member));
         if (value.isPresent()) {
           measures.add(
@@ -84,10 +87,10 @@ record ClusterReading(JsonNode cluster) {
         }
       }
     }
-    return judged(check, measures, silent, summary);
+    return evaluate(check, measures, silent, summary);
   }
 
-  private static Finding judged(
+  private static Finding evaluate(
       String check,
       List<Measure> measures,
       List<String> silent,

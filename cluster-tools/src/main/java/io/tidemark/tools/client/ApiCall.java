@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param body JSON, or null for none
  * @param repeatable whether the request is safe to send twice
  * @param headers additional headers
- * @param answerMillisMax the response timeout
+ * @param responseMillisMax the response timeout
  */
 public record ApiCall(
     String method,
@@ -22,7 +22,7 @@ public record ApiCall(
     String accept,
     boolean repeatable,
     Map<String, String> headers,
-    int answerMillisMax) {
+    int responseMillisMax) {
 
   private static final int RESPONSE_MILLIS_MAX = 10_000;
 
@@ -49,11 +49,11 @@ public record ApiCall(
   public ApiCall withHeader(String name, String value) {
     Map<String, String> more = new TreeMap<>(headers);
     more.put(name, value);
-    return new ApiCall(method, path, body, accept, repeatable, more, answerMillisMax);
+    return new ApiCall(method, path, body, accept, repeatable, more, responseMillisMax);
   }
 
   /** Returns a copy that addresses the given tenant. */
-  ApiCall about(String tenant) {
+  ApiCall forTenant(String tenant) {
     String parameter = "tenant=" + URLEncoder.encode(tenant, StandardCharsets.UTF_8);
     return new ApiCall(
         method,
@@ -62,11 +62,11 @@ public record ApiCall(
         accept,
         repeatable,
         headers,
-        answerMillisMax);
+        responseMillisMax);
   }
 
   /** Returns a copy with a different response timeout. */
-  public ApiCall answeredWithin(int millisMax) {
+  public ApiCall withResponseTimeout(int millisMax) {
     return new ApiCall(method, path, body, accept, repeatable, headers, millisMax);
   }
 

@@ -39,7 +39,7 @@ public final class ApiClient {
   public ApiResult call(ApiCall call) {
     List<String> reasons = new ArrayList<>();
     CallOutcome outcome = new CallOutcome(call);
-    ApiResult.Answered unavailable = null;
+    ApiResult.Response unavailable = null;
     for (Endpoint endpoint : endpoints) {
       HttpURLConnection connection;
       try {
@@ -49,7 +49,7 @@ public final class ApiClient {
         continue;
       }
       try {
-        ApiResult.Answered response = exchange(endpoint, connection, sent(call));
+        ApiResult.Response response = exchange(endpoint, connection, sent(call));
         if (response.status() == HttpURLConnection.HTTP_UNAUTHORIZED && sent(call) != null) {
           // HttpURLConnection discards the body of a 401 to a streamed request, and with it the
           // reason. The request was refused, so sending it again can't make it happen twice.
@@ -86,7 +86,7 @@ public final class ApiClient {
   private static HttpURLConnection connect(Endpoint endpoint, ApiCall call) throws IOException {
     HttpURLConnection connection = endpoint.open(call.path());
     connection.setConnectTimeout(CONNECT_MILLIS_MAX);
-    connection.setReadTimeout(call.answerMillisMax());
+    connection.setReadTimeout(call.responseMillisMax());
     connection.setInstanceFollowRedirects(false);
     connection.setRequestMethod(call.method());
     connection.setRequestProperty("Accept", call.accept());
@@ -111,7 +111,7 @@ public final class ApiClient {
     return body == null && !call.repeatable() ? new byte[0] : body;
   }
 
-  private static ApiResult.Answered exchange(
+  private static ApiResult.Response exchange(
       Endpoint endpoint, HttpURLConnection connection, byte @Nullable [] body) throws IOException {
     if (body != null) {
       try (OutputStream out = connection.getOutputStream()) {
@@ -128,7 +128,7 @@ public final class ApiClient {
       if (bytes.length > BODY_BYTES_MAX) {
         throw new IOException("the response is larger than %d bytes".formatted(BODY_BYTES_MAX));
       }
-      return new ApiResult.Answered(
+      return new ApiResult.Response(
           endpoint,
           status,
           new String(bytes, StandardCharsets.UTF_8),

@@ -11,7 +11,7 @@ public sealed interface ApiResult {
   /** Returns a one-line description of the failure. */
   default String why() {
     return switch (this) {
-      case Answered response -> Failure.of(response).lines().getFirst();
+      case Response response -> Failure.of(response).lines().getFirst();
       case Unreachable unreachable -> String.join("; ", unreachable.reasons());
       case Unknown unknown -> unknown.reason();
     };
@@ -24,11 +24,11 @@ public sealed interface ApiResult {
    * @param scope the scope of an event feed; empty for other responses, or if the node is too old
    *     to report it
    */
-  record Answered(Endpoint endpoint, int status, String text, String lastEvent, String scope)
+  record Response(Endpoint endpoint, int status, String text, String lastEvent, String scope)
       implements ApiResult {
 
     /** Creates a response that is not an event feed. */
-    public Answered(Endpoint endpoint, int status, String text) {
+    public Response(Endpoint endpoint, int status, String text) {
       this(endpoint, status, text, "", "");
     }
 

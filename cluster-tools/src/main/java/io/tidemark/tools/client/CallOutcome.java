@@ -26,7 +26,7 @@ public final class CallOutcome {
   }
 
   /** Returns whether this is a proxy's error, in which case the request may have been forwarded. */
-  static boolean isProxyFailure(ApiResult.Answered response) {
+  static boolean isProxyFailure(ApiResult.Response response) {
     int status = response.status();
     if (status < 500) {
       return false;
@@ -43,14 +43,14 @@ public final class CallOutcome {
   }
 
   /** Records a response. */
-  void received(ApiResult.Answered response) {
+  void received(ApiResult.Response response) {
     if (isProxyFailure(response) || (!response.succeeded() && saysUnknown(response))) {
       lost("%s responded with status %d".formatted(response.endpoint(), response.status()));
     }
   }
 
   /** Returns the result to report when this is the final response. */
-  public ApiResult.Answered endedBy(ApiResult.Answered response) {
+  public ApiResult.Response endedBy(ApiResult.Response response) {
     received(response);
     if (doubt == null || response.succeeded() || saysUnknown(response)) {
       return response;
@@ -66,7 +66,7 @@ public final class CallOutcome {
     String detail = problem.path("detail").asText("");
     problem.put("outcome", "unknown");
     problem.put("detail", detail.isEmpty() ? warning : warning + ". Last response: " + detail);
-    return new ApiResult.Answered(response.endpoint(), response.status(), problem.toString());
+    return new ApiResult.Response(response.endpoint(), response.status(), problem.toString());
   }
 
   /** Returns the result to report when no endpoint responded. */
@@ -74,7 +74,7 @@ public final class CallOutcome {
     return doubt == null ? unreachable : new ApiResult.Unknown(unreachable.why());
   }
 
-  private static boolean saysUnknown(ApiResult.Answered response) {
+  private static boolean saysUnknown(ApiResult.Response response) {
     return Failure.json(response).path("outcome").asText("").equals("unknown");
   }
 }

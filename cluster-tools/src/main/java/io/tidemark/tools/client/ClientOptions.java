@@ -94,7 +94,7 @@ public final class ClientOptions {
     String key = apiKey();
     List<Endpoint> parsed =
         parseOption("--endpoints or TIDEMARK_ENDPOINTS", () -> parsed(endpoints)).stream()
-            .map(endpoint -> key.isEmpty() ? endpoint : endpoint.showing(key))
+            .map(endpoint -> key.isEmpty() ? endpoint : endpoint.withApiKey(key))
             .toList();
     if (caCertificate.isEmpty()) {
       return parsed;
@@ -102,7 +102,7 @@ public final class ClientOptions {
     SSLContext trust =
         parseOption(
             "--ca-certificate or TIDEMARK_CA_CERTIFICATE", () -> Trust.in(Path.of(caCertificate)));
-    return parsed.stream().map(endpoint -> endpoint.trusting(trust)).toList();
+    return parsed.stream().map(endpoint -> endpoint.withTrust(trust)).toList();
   }
 
   /** Returns whether an API key was supplied. */
@@ -154,6 +154,6 @@ public final class ClientOptions {
 
   /** Returns the request addressed to the tenant given by {@code --tenant}, if any. */
   public ApiCall addressed(ApiCall call) {
-    return tenant.isEmpty() ? call : call.about(tenant);
+    return tenant.isEmpty() ? call : call.forTenant(tenant);
   }
 }

@@ -40,12 +40,12 @@ public record Endpoint(URI base, @Nullable SSLContext trust, @Nullable String ke
   }
 
   /** Returns a copy that trusts the given CAs. */
-  Endpoint trusting(SSLContext trusted) {
+  Endpoint withTrust(SSLContext trusted) {
     return new Endpoint(base, trusted, key);
   }
 
   /** Returns a copy that sends the given key with every request. */
-  public Endpoint showing(String apiKey) {
+  public Endpoint withApiKey(String apiKey) {
     return new Endpoint(base, trust, apiKey);
   }
 

@@ -42,7 +42,7 @@ public record Failure(ExitCode exitCode, List<String> lines) {
   }
 
   /** Returns the failure described by an error response's problem details (RFC 9457). */
-  public static Failure of(ApiResult.Answered response) {
+  public static Failure of(ApiResult.Response response) {
     JsonNode problem = json(response);
     String code = problem.path("code").asText("");
     String detail = problem.path("detail").asText(problem.path("title").asText(""));
@@ -50,13 +50,14 @@ public record Failure(ExitCode exitCode, List<String> lines) {
     lines.add(
         (detail.isEmpty()
                 ? "the node answered with status " + response.status()
-                : Advice.forCommands(detail))
+                : CommandHints.forCommands(detail))
             + keyAdvice(response));
     for (JsonNode fault : problem.path("errors")) {
       lines.add(
           "  %s: %s"
               .formatted(
-                  fault.path("field").asText(), Advice.forCommands(fault.path("detail").asText())));
+                  fault.path("field").asText(),
+                  CommandHints.forCommands(fault.path("detail").asText())));
     }
     lines.add(
         "  %s answered %d %s, request id %s"
@@ -70,7 +71,7 @@ public record Failure(ExitCode exitCode, List<String> lines) {
   }
 
   /** Returns a hint on supplying a key if the response is a 401. */
-  private static String keyAdvice(ApiResult.Answered response) {
+  private static String keyAdvice(ApiResult.Response response) {
     if (response.status() != HttpURLConnection.HTTP_UNAUTHORIZED) {
       return "";
     }
@@ -80,7 +81,7 @@ public record Failure(ExitCode exitCode, List<String> lines) {
   }
 
   /** Returns whether the response states that the request was refused and had no effect. */
-  public static boolean nothingHappened(ApiResult.Answered response) {
+  public static boolean nothingHappened(ApiResult.Response response) {
     return json(response).path("outcome").asText("").equals("refused");
   }
 
@@ -94,7 +95,7 @@ public record Failure(ExitCode exitCode, List<String> lines) {
   }
 
   /** Parses the body. Returns a missing node if it is not JSON, as with a proxy's error page. */
-  static JsonNode json(ApiResult.Answered response) {
+  static JsonNode json(ApiResult.Response response) {
     JsonMapper mapper = new JsonMapper();
     try {
       return mapper.readTree(response.text());

@@ -16,7 +16,7 @@ public final class SingleRequest {
   private SingleRequest() {}
 
   /** Sends the request once, and returns the response whatever its status. */
-  public static ApiResult.Answered send(Endpoint endpoint, ApiCall call, String contentType)
+  public static ApiResult.Response send(Endpoint endpoint, ApiCall call, String contentType)
       throws IOException {
     HttpClient.Builder client =
         HttpClient.newBuilder()
@@ -28,7 +28,7 @@ public final class SingleRequest {
     }
     HttpRequest.Builder request =
         HttpRequest.newBuilder(endpoint.base().resolve(call.path()))
-            .timeout(Duration.ofMillis(call.answerMillisMax()))
+            .timeout(Duration.ofMillis(call.responseMillisMax()))
             .method(
                 call.method(),
                 call.body() == null
@@ -40,7 +40,7 @@ public final class SingleRequest {
     endpoint.credentials().forEach(request::header);
     try (HttpClient open = client.build()) {
       HttpResponse<String> response = open.send(request.build(), BodyHandlers.ofString());
-      return new ApiResult.Answered(endpoint, response.statusCode(), response.body());
+      return new ApiResult.Response(endpoint, response.statusCode(), response.body());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while waiting for the response", e);

@@ -31,7 +31,7 @@ final class ClusterHealthCommand implements Callable<Integer> {
     // A no-op commit is safe to retry.
     ApiResult result =
         client.call(new ApiCall("POST", "/v1/cluster/commit", "{}", "application/json", true));
-    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
+    if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
     }
     JsonNode commit = new JsonMapper().readTree(response.text());

@@ -3,7 +3,7 @@ package io.tidemark.tools.cluster;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.tidemark.tools.certs.PeerTlsReading;
+import io.tidemark.tools.certs.PeerTlsOverview;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +50,7 @@ record ClusterRoster(
       long incarnation) {
 
     /** Returns why the member is not yet serving and caught up, or an empty string if it is. */
-    String whyNotWell() {
+    String unhealthyReason() {
       if (!isUp) {
         return "is down";
       }
@@ -92,7 +92,7 @@ record ClusterRoster(
         cluster.path("configuration_index").asLong(-1),
         members,
         ClusterTable.pending(cluster.path("pending")),
-        new PeerTlsReading(cluster).modeInUse());
+        new PeerTlsOverview(cluster).modeInUse());
   }
 
   Optional<Entry> member(String name) {

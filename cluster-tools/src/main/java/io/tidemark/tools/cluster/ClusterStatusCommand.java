@@ -98,14 +98,14 @@ final class ClusterStatusCommand implements Callable<Integer> {
   private Status status() {
     ApiResult result = client.call(ApiCall.get("/v1/cluster"));
     return switch (result) {
-      case ApiResult.Answered response when response.succeeded() -> read(response);
-      case ApiResult.Answered response -> new Status("", Failure.of(response));
+      case ApiResult.Response response when response.succeeded() -> read(response);
+      case ApiResult.Response response -> new Status("", Failure.of(response));
       case ApiResult.Unreachable unreachable -> new Status("", Failure.of(unreachable));
       case ApiResult.Unknown unknown -> new Status("", Failure.of(unknown));
     };
   }
 
-  private Status read(ApiResult.Answered response) {
+  private Status read(ApiResult.Response response) {
     ClusterTable table;
     try {
       table = ClusterTable.of(new JsonMapper().readTree(response.text()));

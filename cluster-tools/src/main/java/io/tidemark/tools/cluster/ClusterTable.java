@@ -3,7 +3,7 @@ package io.tidemark.tools.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.service.ClockOffset;
-import io.tidemark.tools.certs.PeerTlsReading;
+import io.tidemark.tools.certs.PeerTlsOverview;
 import io.tidemark.tools.output.Columns;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
     List<List<String>> rows = new ArrayList<>();
     List<String> troubles = new ArrayList<>();
     StringBuilder notes = new StringBuilder();
-    PeerTlsReading tls = new PeerTlsReading(cluster);
+    PeerTlsOverview tls = new PeerTlsOverview(cluster);
     if (cluster.path("leader").asText("").isEmpty()) {
       troubles.add("there is no leader: a majority of the voters must be up and reach one another");
     }
@@ -64,7 +64,7 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
       troubles.add("the response lists no members");
     }
     notes.append(open(cluster));
-    tls.ending(Instant.now()).forEach(line -> notes.append(line).append('\n'));
+    tls.expiringCertificates(Instant.now()).forEach(line -> notes.append(line).append('\n'));
     notes.append(tls.nextStep().isEmpty() ? "" : tls.nextStep() + "\n");
     notes.append(pending(cluster.path("pending")));
     return new ClusterTable(rows, troubles, notes.toString());

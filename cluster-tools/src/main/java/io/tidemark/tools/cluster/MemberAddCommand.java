@@ -55,7 +55,7 @@ final class MemberAddCommand implements Callable<Integer> {
     }
     // Validate all nodes before printing start instructions for the first.
     for (int i = 0; i < nodes.size(); i += 2) {
-      Newcomer.require(spec, nodes.get(i), nodes.get(i + 1));
+      NewMemberArguments.require(spec, nodes.get(i), nodes.get(i + 1));
     }
     MemberSteps steps = new MemberSteps(spec, client, options.duration(), System::nanoTime);
     int exitCode = ExitCode.OK.code();

@@ -29,7 +29,7 @@ final class MemberListCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     ApiResult result = client.call(ApiCall.get("/v1/cluster"));
-    if (!(result instanceof ApiResult.Answered response)
+    if (!(result instanceof ApiResult.Response response)
         || !response.succeeded()
         || client.output() == ClientOptions.Output.JSON) {
       return CommandOutput.print(spec, result);

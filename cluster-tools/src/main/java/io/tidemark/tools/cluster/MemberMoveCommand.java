@@ -48,7 +48,7 @@ final class MemberMoveCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Newcomer.require(spec, name, address);
+    NewMemberArguments.require(spec, name, address);
     MemberSteps steps = new MemberSteps(spec, client, options.duration(), System::nanoTime);
     ClusterRoster roster = steps.roster();
     if (roster == null) {

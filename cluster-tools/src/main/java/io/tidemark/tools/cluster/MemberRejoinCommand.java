@@ -5,7 +5,7 @@ import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.cluster.MemberSteps.Ended;
 import io.tidemark.tools.output.CommandOutput;
-import io.tidemark.tools.output.Consent;
+import io.tidemark.tools.output.ConfirmationPrompt;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -28,7 +28,7 @@ final class MemberRejoinCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
   @Mixin private MemberOptions options;
-  @Mixin private Consent consent;
+  @Mixin private ConfirmationPrompt consent;
 
   @Parameters(paramLabel = "NAME", description = "The node.")
   private String name = "";
@@ -57,7 +57,7 @@ final class MemberRejoinCommand implements Callable<Integer> {
               "%s runs and has its data; stop it first to rejoin it with an empty data directory"
                   .formatted(name)));
     }
-    if (!consent.given(
+    if (!consent.confirm(
         "The old data directory of %s will become unusable.".formatted(name), name)) {
       return ExitCode.FAILED.code();
     }

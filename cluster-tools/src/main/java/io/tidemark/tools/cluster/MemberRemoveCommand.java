@@ -4,7 +4,7 @@ import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.cluster.MemberSteps.Ended;
 import io.tidemark.tools.output.CommandOutput;
-import io.tidemark.tools.output.Consent;
+import io.tidemark.tools.output.ConfirmationPrompt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,7 +25,7 @@ final class MemberRemoveCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
   @Mixin private MemberOptions options;
-  @Mixin private Consent consent;
+  @Mixin private ConfirmationPrompt consent;
 
   @Parameters(paramLabel = "NAME", description = "The member.")
   private String name = "";
@@ -37,7 +37,7 @@ final class MemberRemoveCommand implements Callable<Integer> {
     if (roster == null) {
       return ExitCode.UNREACHABLE.code();
     }
-    if (!consent.given(
+    if (!consent.confirm(
         "%s will stop, and can't come back with its data directory.".formatted(name), name)) {
       return ExitCode.FAILED.code();
     }

@@ -4,7 +4,7 @@ import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.cluster.MemberSteps.Ended;
 import io.tidemark.tools.output.CommandOutput;
-import io.tidemark.tools.output.Consent;
+import io.tidemark.tools.output.ConfirmationPrompt;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -32,7 +32,7 @@ final class MemberReplaceCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
   @Mixin private MemberOptions options;
-  @Mixin private Consent consent;
+  @Mixin private ConfirmationPrompt consent;
 
   @Parameters(index = "0", paramLabel = "OLD", description = "The voter to remove.")
   private String old = "";
@@ -50,7 +50,7 @@ final class MemberReplaceCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (address != null) {
-      Newcomer.require(spec, by, address);
+      NewMemberArguments.require(spec, by, address);
     }
     MemberSteps steps = new MemberSteps(spec, client, options.duration(), System::nanoTime);
     ClusterRoster roster = steps.roster();
@@ -65,7 +65,7 @@ final class MemberReplaceCommand implements Callable<Integer> {
           "%s is not a member yet; say where it is: tidemark member replace %s %s HOST:PORT"
               .formatted(by, old, by));
     }
-    if (!consent.given(
+    if (!consent.confirm(
         "%s will stop, and can't come back with its data directory.".formatted(old), old)) {
       return ExitCode.FAILED.code();
     }

@@ -57,7 +57,7 @@ final class MemberSteps {
   /** Fetches the current members. On failure, prints the reason and returns null. */
   @Nullable ClusterRoster roster() {
     ApiResult result = client.call(ApiCall.get("/v1/cluster"));
-    if (result instanceof ApiResult.Answered response && response.succeeded()) {
+    if (result instanceof ApiResult.Response response && response.succeeded()) {
       return ClusterRoster.of(response.text());
     }
     CommandOutput.print(spec, result);
@@ -76,7 +76,7 @@ final class MemberSteps {
     ApiResult result =
         client.call(
             new ApiCall("POST", PATH, addition(name, address, listener), "application/json", true));
-    return result instanceof ApiResult.Answered response
+    return result instanceof ApiResult.Response response
             && (response.succeeded()
                 || json(response).path("detail").asText("").contains("tidemark member move"))
         ? new Ended.Done(-1)
@@ -128,7 +128,7 @@ final class MemberSteps {
     ApiCall call = new ApiCall(method, path, body, "application/json", true);
     while (true) {
       ApiResult result = client.call(call);
-      if (!(result instanceof ApiResult.Answered response)) {
+      if (!(result instanceof ApiResult.Response response)) {
         return new Ended.Failed(CommandOutput.print(spec, result));
       }
       JsonNode json = json(response);
@@ -181,7 +181,7 @@ final class MemberSteps {
     return waitingFor;
   }
 
-  private static JsonNode json(ApiResult.Answered response) {
+  private static JsonNode json(ApiResult.Response response) {
     JsonMapper mapper = new JsonMapper();
     try {
       return mapper.readTree(response.text());

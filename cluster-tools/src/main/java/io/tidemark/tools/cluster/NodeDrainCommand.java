@@ -39,6 +39,6 @@ final class NodeDrainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return DutyChange.drain(node, yes).make(spec, client);
+    return DrainStateChange.drain(node, yes).send(spec, client);
   }
 }

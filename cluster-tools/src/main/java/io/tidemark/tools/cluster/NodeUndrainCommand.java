@@ -22,6 +22,6 @@ final class NodeUndrainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return DutyChange.undrain(node).make(spec, client);
+    return DrainStateChange.undrain(node).send(spec, client);
   }
 }

@@ -7,7 +7,7 @@ import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.cluster.MemberSteps.Ended;
 import io.tidemark.tools.output.CommandOutput;
-import io.tidemark.tools.output.Consent;
+import io.tidemark.tools.output.ConfirmationPrompt;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class RollingRestartCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
   @Mixin private MemberOptions options;
-  @Mixin private Consent consent;
+  @Mixin private ConfirmationPrompt consent;
 
   @Option(
       names = "--command",
@@ -59,7 +59,7 @@ final class RollingRestartCommand implements Callable<Integer> {
       return ExitCode.UNREACHABLE.code();
     }
     List<String> order = order(found.get());
-    if (!consent.given("Will restart %s, in this order.".formatted(order), "yes")) {
+    if (!consent.confirm("Will restart %s, in this order.".formatted(order), "yes")) {
       return ExitCode.FAILED.code();
     }
     for (String name : order) {
@@ -140,7 +140,7 @@ final class RollingRestartCommand implements Callable<Integer> {
   static String trouble(ClusterRoster roster, String name, long incarnation) {
     List<String> troubles = new ArrayList<>();
     for (ClusterRoster.Entry member : roster.members()) {
-      String trouble = member.whyNotWell();
+      String trouble = member.unhealthyReason();
       if (!trouble.isEmpty()) {
         troubles.add("%s %s".formatted(member.name(), trouble));
       } else if (member.name().equals(name) && member.incarnation() <= incarnation) {
@@ -155,7 +155,7 @@ final class RollingRestartCommand implements Callable<Integer> {
 
   /** Fetches the members without printing errors, which are expected while a node restarts. */
   private Optional<ClusterRoster> roster() {
-    return client.call(ApiCall.get("/v1/cluster")) instanceof ApiResult.Answered response
+    return client.call(ApiCall.get("/v1/cluster")) instanceof ApiResult.Response response
             && response.succeeded()
         ? Optional.of(ClusterRoster.of(response.text()))
         : Optional.empty();

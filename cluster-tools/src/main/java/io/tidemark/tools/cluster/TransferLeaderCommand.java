@@ -54,7 +54,7 @@ final class TransferLeaderCommand implements Callable<Integer> {
                 body.toString(),
                 "application/json",
                 node != null));
-    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
+    if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
     }
     JsonNode transfer = mapper.readTree(response.text());

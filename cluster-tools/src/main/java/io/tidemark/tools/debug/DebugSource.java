@@ -77,7 +77,7 @@ record DebugSource(String name, @Nullable Endpoint endpoint, String trouble) {
 
   private static DebugSource at(Endpoint endpoint, Map<Endpoint, JsonNode> views) {
     ApiResult result = new ApiClient(List.of(endpoint)).call(ApiCall.get("/v1/cluster"));
-    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
+    if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
       return new DebugSource(endpoint.toString(), endpoint, result.why());
     }
     try {
@@ -99,7 +99,7 @@ record DebugSource(String name, @Nullable Endpoint endpoint, String trouble) {
       Endpoint endpoint = via.neighbour(address);
       ApiResult result = new ApiClient(List.of(endpoint)).call(ApiCall.get("/version"));
       return new DebugSource(
-          name, endpoint, result instanceof ApiResult.Answered ? "" : result.why());
+          name, endpoint, result instanceof ApiResult.Response ? "" : result.why());
     } catch (IllegalArgumentException e) {
       return new DebugSource(name, null, String.valueOf(e.getMessage()));
     }
@@ -117,7 +117,7 @@ record DebugSource(String name, @Nullable Endpoint endpoint, String trouble) {
       ObjectNode noted = node.withArray("files").addObject().put("name", file.getKey());
       // Keep error responses too, such as a 503 from /health.
       ApiResult result = new ApiClient(List.of(target)).call(file.getValue());
-      if (result instanceof ApiResult.Answered response) {
+      if (result instanceof ApiResult.Response response) {
         noted.put("status", response.status());
         // An older node doesn't redact its log.
         archive.add(name + "/" + file.getKey(), Redaction.apply(response.text()));

@@ -146,7 +146,7 @@ final class DemoRun {
 
   private static boolean isReady(DemoNode node) {
     return new ApiClient(List.of(node.endpoint())).call(ApiCall.get("/health/readiness"))
-            instanceof ApiResult.Answered response
+            instanceof ApiResult.Response response
         && response.succeeded();
   }
 

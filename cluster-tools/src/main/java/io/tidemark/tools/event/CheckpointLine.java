@@ -67,8 +67,8 @@ public record CheckpointLine(String event, String hash, String issuer, String ke
 
   private static JsonNode json(ClientOptions client, String path) throws IOException {
     ApiResult result = client.call(ApiCall.get(path));
-    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
-      throw result instanceof ApiResult.Answered refused && refused.status() == NOT_FOUND
+    if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
+      throw result instanceof ApiResult.Response refused && refused.status() == NOT_FOUND
           ? new NoSuchFileException(result.why())
           : new IOException(result.why());
     }

@@ -56,8 +56,8 @@ public final class EventFeed {
             null,
             "application/x-ndjson",
             true);
-    ApiResult result = client.call(call.answeredWithin(RESPONSE_MILLIS_MAX));
-    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
+    ApiResult result = client.call(call.withResponseTimeout(RESPONSE_MILLIS_MAX));
+    if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
       return new Page.Failed(result);
     }
     scope = response.scope();

@@ -3,7 +3,7 @@ package io.tidemark.tools.namespace;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
-import io.tidemark.tools.output.Consent;
+import io.tidemark.tools.output.ConfirmationPrompt;
 import io.tidemark.tools.output.Fields;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -35,11 +35,11 @@ final class NamespaceDeleteCommand implements Callable<Integer> {
           "Delete only if the namespace is at this generation; otherwise exit with code 6.")
   private @Nullable Long generation;
 
-  @Mixin private Consent consent;
+  @Mixin private ConfirmationPrompt consent;
 
   @Override
   public Integer call() {
-    if (!consent.given("Requests for %s will be refused.".formatted(name), name)) {
+    if (!consent.confirm("Requests for %s will be refused.".formatted(name), name)) {
       return ExitCode.FAILED.code();
     }
     ApiCall call = ApiCall.change("DELETE", NamespacePath.of(name), null);

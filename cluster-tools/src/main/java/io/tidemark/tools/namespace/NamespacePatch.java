@@ -33,10 +33,10 @@ final class NamespacePatch {
 
   ApiResult send(ApiCall call) {
     List<String> reasons = new ArrayList<>();
-    ApiResult.Answered unavailable = null;
+    ApiResult.Response unavailable = null;
     for (Endpoint endpoint : endpoints) {
       try {
-        ApiResult.Answered response =
+        ApiResult.Response response =
             SingleRequest.send(endpoint, call, "application/merge-patch+json");
         if (response.status() != HttpURLConnection.HTTP_UNAVAILABLE
             || !Failure.nothingHappened(response)) {

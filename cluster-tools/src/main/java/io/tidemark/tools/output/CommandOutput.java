@@ -13,11 +13,11 @@ public final class CommandOutput {
   /** Prints a successful response's body unchanged, or else the error. Returns the exit code. */
   public static int print(CommandSpec spec, ApiResult result) {
     return switch (result) {
-      case ApiResult.Answered response when response.succeeded() -> {
+      case ApiResult.Response response when response.succeeded() -> {
         print(spec, response.text());
         yield ExitCode.OK.code();
       }
-      case ApiResult.Answered response -> fail(spec, Failure.of(response));
+      case ApiResult.Response response -> fail(spec, Failure.of(response));
       case ApiResult.Unreachable unreachable -> fail(spec, Failure.of(unreachable));
       case ApiResult.Unknown unknown -> fail(spec, Failure.of(unknown));
     };

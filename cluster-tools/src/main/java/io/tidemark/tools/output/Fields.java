@@ -18,7 +18,7 @@ public final class Fields {
 
   /** Prints a successful response's fields, or else the error. Returns the exit code. */
   public static int print(CommandSpec spec, ClientOptions client, ApiResult result) {
-    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
+    if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
     }
     CommandOutput.print(
@@ -31,7 +31,7 @@ public final class Fields {
     return ExitCode.OK.code();
   }
 
-  private static List<List<String>> rows(ApiResult.Answered response) {
+  private static List<List<String>> rows(ApiResult.Response response) {
     List<List<String>> rows = new ArrayList<>();
     try {
       for (Map.Entry<String, JsonNode> field :

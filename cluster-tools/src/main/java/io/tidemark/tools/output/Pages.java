@@ -63,7 +63,7 @@ public final class Pages {
       ApiResult result =
           client.call(
               ApiCall.get(first + (token.isEmpty() ? "" : "&page_token=" + encoded(token))));
-      if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
+      if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
         return CommandOutput.print(spec, result);
       }
       page = mapper.readTree(response.text());

@@ -38,7 +38,7 @@ public final class HealthProbe {
     boolean healthy;
     try {
       Map<String, String> environment = System.getenv();
-      String response = answer(socket(environment), address(environment), "/health/" + args[0]);
+      String response = fetch(socket(environment), address(environment), "/health/" + args[0]);
       healthy = response.startsWith(SUCCESS);
       System.out.println(response.substring(response.lastIndexOf('\n') + 1));
     } catch (IOException | IllegalArgumentException e) {
@@ -72,7 +72,7 @@ public final class HealthProbe {
    *
    * @param unconnected the socket to use, which this method closes
    */
-  public static String answer(Socket unconnected, InetSocketAddress address, String path)
+  public static String fetch(Socket unconnected, InetSocketAddress address, String path)
       throws IOException {
     try (Socket socket = unconnected) {
       socket.connect(address, MILLIS_MAX);

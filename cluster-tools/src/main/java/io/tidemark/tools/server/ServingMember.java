@@ -7,8 +7,8 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tidemark.http.HttpServer;
-import io.tidemark.http.edge.CrossOrigin;
-import io.tidemark.http.edge.WaitingBound;
+import io.tidemark.http.edge.BlockingLimit;
+import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.resource.Release;
 import io.tidemark.node.Node;
 import io.tidemark.node.config.ConfigReport;
@@ -83,8 +83,8 @@ public final class ServingMember implements Member {
   private static HttpServer serve(NodeConfig config, PrometheusMeterRegistry registry, Node node)
       throws StartRefusedException {
     Build build = Build.current();
-    HttpServer.Content content =
-        new HttpServer.Content(
+    HttpServer.Dependencies content =
+        new HttpServer.Dependencies(
             node,
             registry,
             new Release(build.version(), build.commit()),
@@ -92,10 +92,10 @@ public final class ServingMember implements Member {
             new SecureRandom(),
             InstantSource.system(),
             System::nanoTime,
-            new WaitingBound(config.limits().waitersMax()));
+            new BlockingLimit(config.limits().waitersMax()));
     try {
       return HttpServer.start(
-          content, config.http(), config.tls(), new CrossOrigin(config.corsOrigins()));
+          content, config.http(), config.tls(), new CorsPolicy(config.corsOrigins()));
     } catch (IOException e) {
       throw new StartRefusedException(
           StartRefusedException.Kind.CONFLICT, String.valueOf(e.getMessage()), e);
@@ -110,12 +110,12 @@ public final class ServingMember implements Member {
     }
     try {
       return RedisServer.start(
-          new RedisServer.Content(
+          new RedisServer.Dependencies(
               node,
               registry,
               new SecureRandom(),
               System::nanoTime,
-              new WaitingBound(config.limits().waitersMax())),
+              new BlockingLimit(config.limits().waitersMax())),
           address,
           config.tls());
     } catch (IOException e) {

@@ -86,7 +86,7 @@ final class TraceExport implements AccessLog.Tracing {
       String method, String uri, int status, String traceparent, Instant end, long nanos) {}
 
   @Override
-  public void answered(String method, String uri, int status, long nanos, String traceparent) {
+  public void onResponse(String method, String uri, int status, long nanos, String traceparent) {
     int flags = Integer.parseInt(traceparent, traceparent.length() - 2, traceparent.length(), HEX);
     if ((flags & 1) == 1) {
       overflown |= !waiting.offer(new Span(method, uri, status, traceparent, Instant.now(), nanos));

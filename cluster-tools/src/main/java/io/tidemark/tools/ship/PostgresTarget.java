@@ -65,7 +65,7 @@ final class PostgresTarget implements Target {
     session.inTransaction(
         connection -> {
           if (!shipped(connection, true).equals(new Cursor(before, scope))) {
-            throw new RivalException("another shipper writes to this database");
+            throw new ConcurrentShipperException("another shipper writes to this database");
           }
           createMonths(connection, events);
           insert(connection, events);

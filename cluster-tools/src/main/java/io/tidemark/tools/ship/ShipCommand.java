@@ -94,7 +94,7 @@ public final class ShipCommand implements Callable<Integer> {
             return fail(String.valueOf(e.getMessage()));
           }
           say(String.valueOf(e.getMessage()));
-          standingBy |= e instanceof RivalException;
+          standingBy |= e instanceof ConcurrentShipperException;
           TimeUnit.MILLISECONDS.sleep(pauseMillis);
           pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
         }
@@ -141,7 +141,7 @@ public final class ShipCommand implements Callable<Integer> {
   private boolean ship(Target target, ScopeCheck scopes)
       throws IOException, InterruptedException, ScopeCheck.RefusedException {
     if (standingBy) {
-      new Standby(client, SILENCE_MILLIS_MAX).awaitSilence(target);
+      new Standby(client, SILENCE_MILLIS_MAX).awaitTakeover(target);
       standingBy = false;
     }
     String kept = target.last();

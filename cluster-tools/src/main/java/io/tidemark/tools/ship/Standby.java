@@ -25,7 +25,7 @@ final class Standby {
   }
 
   /** Returns once there are pending events and the cursor has stopped advancing. */
-  void awaitSilence(Target target) throws IOException, InterruptedException {
+  void awaitTakeover(Target target) throws IOException, InterruptedException {
     String before = target.seen();
     while (true) {
       if (!new EventFeed(client, before).nextLines(true).lines().isEmpty()) {

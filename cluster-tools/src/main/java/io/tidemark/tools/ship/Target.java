@@ -47,7 +47,7 @@ public interface Target extends AutoCloseable {
    *
    * @param before the expected current cursor
    * @param last the new cursor: the last of these events, or a later one that this key can't read
-   * @throws RivalException if they were not stored because another shipper is active
+   * @throws ConcurrentShipperException if they were not stored because another shipper is active
    * @throws IOException if they were not stored for another reason
    */
   void put(String before, List<ShippedEvent> events, String last) throws IOException;

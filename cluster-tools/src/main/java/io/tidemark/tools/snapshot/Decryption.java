@@ -29,7 +29,7 @@ final class Decryption {
   SnapshotSource of(Path file) {
     boolean encrypted;
     try {
-      encrypted = Files.exists(file) && EncryptedBackup.isOne(file);
+      encrypted = Files.exists(file) && EncryptedBackup.isEncrypted(file);
     } catch (IOException e) {
       throw new UncheckedIOException("%s can't be read: %s".formatted(file, e.getMessage()), e);
     }

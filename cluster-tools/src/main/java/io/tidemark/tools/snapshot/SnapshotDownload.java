@@ -157,12 +157,12 @@ final class SnapshotDownload {
     }
   }
 
-  private static ApiResult.Answered problem(
+  private static ApiResult.Response problem(
       Endpoint endpoint, HttpURLConnection connection, int status) throws IOException {
     try (InputStream in =
         status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
       byte[] body = in == null ? new byte[0] : in.readNBytes(PROBLEM_BYTES_MAX);
-      return new ApiResult.Answered(endpoint, status, new String(body, StandardCharsets.UTF_8));
+      return new ApiResult.Response(endpoint, status, new String(body, StandardCharsets.UTF_8));
     }
   }
 }

@@ -2,7 +2,7 @@ package io.tidemark.tools.snapshot;
 
 import io.tidemark.access.KeyText;
 import io.tidemark.core.access.RootKey;
-import io.tidemark.node.access.KeyDraw;
+import io.tidemark.node.access.ApiKeyGenerator;
 import io.tidemark.node.config.LoadedConfig;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeConfigLoader;
@@ -213,7 +213,7 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
           "--restored-at is for the other nodes, and so is the --root-key-hash that the first run"
               + " printed; give both or neither");
     }
-    return KeyDraw.forNewCluster(new SecureRandom());
+    return ApiKeyGenerator.forNewCluster(new SecureRandom());
   }
 
   private @Nullable RootKey givenRootKey() {

@@ -47,7 +47,7 @@ final class SnapshotTakeCommand implements Callable<Integer> {
     String member = node;
     if (member == null) {
       ApiResult cluster = client.call(ApiCall.get("/v1/cluster"));
-      if (!(cluster instanceof ApiResult.Answered response) || !response.succeeded()) {
+      if (!(cluster instanceof ApiResult.Response response) || !response.succeeded()) {
         return CommandOutput.print(spec, cluster);
       }
       member = json(response).path("self").asText("");
@@ -58,9 +58,9 @@ final class SnapshotTakeCommand implements Callable<Integer> {
                 "/v1/cluster/members/%s/snapshot"
                     .formatted(URLEncoder.encode(member, StandardCharsets.UTF_8)),
                 "{}")
-            .answeredWithin(RESPONSE_MILLIS_MAX);
+            .withResponseTimeout(RESPONSE_MILLIS_MAX);
     ApiResult result = client.call(take);
-    if (!(result instanceof ApiResult.Answered response) || !response.succeeded()) {
+    if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
     }
     CommandOutput.print(
@@ -86,7 +86,7 @@ final class SnapshotTakeCommand implements Callable<Integer> {
         : "%s has applied nothing since its snapshot %s".formatted(name, which);
   }
 
-  private static JsonNode json(ApiResult.Answered response) {
+  private static JsonNode json(ApiResult.Response response) {
     try {
       return new JsonMapper().readTree(response.text());
     } catch (JsonProcessingException e) {

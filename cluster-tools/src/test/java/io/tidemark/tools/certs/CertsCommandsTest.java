@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.tidemark.node.config.Authorities;
 import io.tidemark.node.config.NodeUri;
 import io.tidemark.node.config.TlsFiles;
+import io.tidemark.node.config.TrustedCas;
 import io.tidemark.node.tls.HostNames;
 import io.tidemark.tools.CommandRun;
 import java.io.IOException;
@@ -120,8 +120,8 @@ final class CertsCommandsTest {
         new TlsFiles(folder().resolve("https-n1/https.crt"), folder().resolve("https-n1/https.key"))
             .identity()
             .chain();
-    Authorities.read(folder().resolve("https-n1/authority.crt"))
-        .requireVouched(chain, Instant.now());
+    TrustedCas.read(folder().resolve("https-n1/authority.crt"))
+        .requireTrusted(chain, Instant.now());
     assertEquals(
         List.of("n1.example.com", "10.0.0.1", "0:0:0:0:0:0:0:1"),
         HostNames.in(chain.getFirst()).values());

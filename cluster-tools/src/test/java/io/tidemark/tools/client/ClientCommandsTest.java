@@ -105,10 +105,10 @@ final class ClientCommandsTest {
     }
     assertEquals(
         "'tidemark cluster status -o json' tells it; GET /v1/clusters does not",
-        Advice.forCommands("GET /v1/cluster tells it; GET /v1/clusters does not"));
+        CommandHints.forCommands("GET /v1/cluster tells it; GET /v1/clusters does not"));
     assertEquals(
         "put the rule with --never-issued",
-        Advice.forCommands("put the rule with \"never_issued\": true"));
+        CommandHints.forCommands("put the rule with \"never_issued\": true"));
   }
 
   @Test

@@ -49,12 +49,12 @@ final class CredentialsTest {
 
   @Test
   void aRejectedKeyIsExplained() {
-    Endpoint endpoint = Endpoint.parse("node:8080").showing("wrong");
+    Endpoint endpoint = Endpoint.parse("node:8080").withApiKey("wrong");
     String body = "{\"code\":\"credentials_invalid\",\"detail\":\"the key has expired\"}";
     assertEquals(
         "the key has expired; check the key in --api-key-file, TIDEMARK_API_KEY_FILE or"
             + " TIDEMARK_API_KEY",
-        new ApiResult.Answered(endpoint, 401, body).why());
+        new ApiResult.Response(endpoint, 401, body).why());
   }
 
   @ParameterizedTest

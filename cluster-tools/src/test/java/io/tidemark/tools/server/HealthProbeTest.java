@@ -19,7 +19,7 @@ class HealthProbeTest {
   @Test
   void theWholeAnswerOfTheNodeIsRead() throws IOException {
     try (FakeNode node = FakeNode.answering(503, "{\"status\":\"down\"}")) {
-      String answer = HealthProbe.answer(new Socket(), addressOf(node), "/health/readiness");
+      String answer = HealthProbe.fetch(new Socket(), addressOf(node), "/health/readiness");
 
       assertTrue(answer.startsWith("HTTP/1.1 503 "), answer);
       assertTrue(answer.endsWith("{\"status\":\"down\"}"), answer);
@@ -34,7 +34,7 @@ class HealthProbeTest {
 
     assertThrows(
         IOException.class,
-        () -> HealthProbe.answer(new Socket(), addressOf(node), "/health/liveness"));
+        () -> HealthProbe.fetch(new Socket(), addressOf(node), "/health/liveness"));
   }
 
   @Test

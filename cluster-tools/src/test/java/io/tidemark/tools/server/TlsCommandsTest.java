@@ -93,7 +93,7 @@ final class TlsCommandsTest {
             "TIDEMARK_HTTP", endpoint.substring("https://".length()),
             "TIDEMARK_TLS_CERTIFICATE", files.certificate().toString());
     String answer =
-        HealthProbe.answer(
+        HealthProbe.fetch(
             HealthProbe.socket(environment), HealthProbe.address(environment), "/health/readiness");
     assertTrue(answer.startsWith("HTTP/1.1 200 "), answer);
   }

@@ -33,8 +33,8 @@ final class TraceExportTest {
     try (FakeNode collector = FakeNode.answering(200, "{}")) {
       TraceExport export =
           TraceExport.started(URI.create(collector.url()), "n1", new OutboundTrust(null));
-      export.answered("GET", "/v1/ids/1", 200, 7, "00-%s-%s-00".formatted(TRACE, PARENT));
-      export.answered(
+      export.onResponse("GET", "/v1/ids/1", 200, 7, "00-%s-%s-00".formatted(TRACE, PARENT));
+      export.onResponse(
           "POST", "/generate?count=2", 503, 1_500, "00-%s-%s-01".formatted(TRACE, PARENT));
       Awaitility.await().until(() -> !collector.calls().isEmpty());
 
@@ -80,7 +80,7 @@ final class TraceExportTest {
               URI.create("https://127.0.0.1:" + collector.getAddress().getPort()),
               "n1",
               new OutboundTrust(files.certificate()))
-          .answered("GET", "/v1/ids/1", 200, 7, "00-%s-%s-01".formatted(TRACE, PARENT));
+          .onResponse("GET", "/v1/ids/1", 200, 7, "00-%s-%s-01".formatted(TRACE, PARENT));
       Awaitility.await().untilTrue(received);
     } finally {
       collector.stop(0);

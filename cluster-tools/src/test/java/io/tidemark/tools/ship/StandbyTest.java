@@ -64,7 +64,7 @@ final class StandbyTest {
       node.first("");
       Options options = new Options();
       new CommandLine(options).parseArgs("--endpoints", node.url());
-      new Standby(options.client, 1).awaitSilence(target);
+      new Standby(options.client, 1).awaitTakeover(target);
       assertEquals(4, node.calls().size(), "one without an event, and one for each look");
     }
     assertEquals(1, target.places.size());

@@ -67,7 +67,7 @@ final class SnapshotRestoreCommandTest {
           new IncarnationCommand.RegisterIncarnation(
               "process", ClusterSecret.of(new byte[ClusterSecret.BYTES])));
       if (closed) {
-        apply(store, 2, new AccessCommand.FoundAccess(OLD_KEY.id(), OLD_KEY.hash()));
+        apply(store, 2, new AccessCommand.BootstrapAccess(OLD_KEY.id(), OLD_KEY.hash()));
       }
       store.read(view -> SnapshotFile.write(view, file));
     }

@@ -25,7 +25,7 @@ public final class AccessLog {
      * @param nanos the time from request to response
      * @param traceparent a well-formed header value
      */
-    void answered(String method, String uri, int status, long nanos, String traceparent);
+    void onResponse(String method, String uri, int status, long nanos, String traceparent);
   }
 
   /** Sets the tracer for this process; null turns tracing off. */
@@ -34,7 +34,7 @@ public final class AccessLog {
   }
 
   /** Returns whether access logging or tracing is enabled. */
-  public static boolean isOn() {
+  public static boolean isEnabled() {
     return LOG.isDebugEnabled() || tracing != null;
   }
 
@@ -51,13 +51,13 @@ public final class AccessLog {
       String requestId,
       @Nullable String traceparent) {
     if (LOG.isDebugEnabled()) {
-      try (var _ = new LoggedAs(requestId, traceparent)) {
+      try (var _ = new RequestLogScope(requestId, traceparent)) {
         LOG.debug("{} {} {} in {} us", method, uri, status, nanos / 1_000);
       }
     }
     Tracing tracer = tracing;
     if (tracer != null && traceparent != null) {
-      tracer.answered(method, uri.toString(), status, nanos, traceparent);
+      tracer.onResponse(method, uri.toString(), status, nanos, traceparent);
     }
   }
 }

@@ -22,7 +22,7 @@ public final class ContentCodings {
    * @param contentEncoding the values of that header
    * @param transferEncoding the values of that header
    */
-  public static @Nullable Refusal refusal(
+  public static @Nullable ApiError check(
       List<String> contentEncoding, List<String> transferEncoding) {
     String codings =
         Stream.concat(contentEncoding.stream(), transferEncoding.stream())
@@ -32,8 +32,8 @@ public final class ContentCodings {
             .collect(Collectors.joining(", "));
     return codings.isEmpty()
         ? null
-        : Refusal.of(
-            EdgeProblem.ENCODING_NOT_SUPPORTED,
+        : ApiError.of(
+            HttpProblem.ENCODING_NOT_SUPPORTED,
             "the body is encoded with %s; send it uncompressed".formatted(codings));
   }
 }

@@ -23,15 +23,15 @@ public record Exchange(
   }
 
   /** Returns a copy with the authenticated caller. */
-  Exchange by(RequestContext authenticated) {
+  Exchange withContext(RequestContext authenticated) {
     return new Exchange(request, authenticated, traceparent, startNanos);
   }
 
   /** Returns a query parameter, and rejects the request if it is repeated. */
-  public Optional<String> parameter(String name) throws RefusedException {
+  public Optional<String> parameter(String name) throws ApiErrorException {
     var values = request.getParameters().getAll(name);
     if (values.size() > 1) {
-      throw Refusal.invalid(name, "is given more than once").asException();
+      throw ApiError.invalid(name, "is given more than once").asException();
     }
     return values.stream().findFirst();
   }

@@ -71,7 +71,7 @@ public final class Http2Connections implements NettyServerCustomizer {
     Http2ConnectionHandler http2 = channel.pipeline().get(Http2ConnectionHandler.class);
     if (http2 != null && open.add(channel)) {
       // How long a close waits for pending responses. By default it does not wait.
-      http2.gracefulShutdownTimeoutMillis(ServerBounds.IDLE_MILLIS_MAX);
+      http2.gracefulShutdownTimeoutMillis(ServerLimits.IDLE_MILLIS_MAX);
     }
   }
 

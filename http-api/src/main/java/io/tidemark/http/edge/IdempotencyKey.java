@@ -1,7 +1,7 @@
 package io.tidemark.http.edge;
 
 import io.netty.util.AsciiString;
-import io.tidemark.node.service.Repetition;
+import io.tidemark.node.service.Idempotency;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ public final class IdempotencyKey {
    * @param values the values of the header
    * @return null if the header is absent
    */
-  public static Repetition.@Nullable ByKey of(List<String> values) throws RefusedException {
+  public static Idempotency.@Nullable ByKey of(List<String> values) throws ApiErrorException {
     if (values.isEmpty()) {
       return null;
     }
@@ -33,14 +33,14 @@ public final class IdempotencyKey {
     String key = quoted ? text.substring(1, text.length() - 1) : text;
     if (values.size() > 1
         || key.isEmpty()
-        || key.length() > Repetition.LENGTH_MAX
+        || key.length() > Idempotency.LENGTH_MAX
         || !key.chars().allMatch(c -> c > ' ' && c < 0x7F)) {
-      throw Refusal.invalid(
+      throw ApiError.invalid(
               NAME.toString(),
               "must be a single value of 1 to %d visible ASCII characters"
-                  .formatted(Repetition.LENGTH_MAX))
+                  .formatted(Idempotency.LENGTH_MAX))
           .asException();
     }
-    return new Repetition.ByKey(key);
+    return new Idempotency.ByKey(key);
   }
 }

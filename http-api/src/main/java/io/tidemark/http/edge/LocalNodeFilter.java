@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 @ServerFilter(Filter.MATCH_ALL_PATTERN)
 public class LocalNodeFilter extends CorsFilter {
 
-  private final CrossOrigin crossOrigin;
+  private final CorsPolicy crossOrigin;
 
   /** Takes the dependencies of the filter that it replaces, and the CORS policy. */
   @Inject
@@ -29,7 +29,7 @@ public class LocalNodeFilter extends CorsFilter {
       StaticResourceResolver staticResources,
       Router router,
       @Nullable HttpHostResolver hosts,
-      CrossOrigin crossOrigin) {
+      CorsPolicy crossOrigin) {
     super(configuration, staticResources, router, hosts);
     this.crossOrigin = crossOrigin;
   }

@@ -29,7 +29,7 @@ public sealed interface Preconditions {
 
   /** Parses the values of the two headers. */
   static Preconditions parse(List<String> ifMatch, List<String> ifNoneMatch)
-      throws RefusedException {
+      throws ApiErrorException {
     if (!ifNoneMatch.isEmpty()) {
       return absent(ifMatch, String.join(",", ifNoneMatch).strip());
     }
@@ -57,7 +57,7 @@ public sealed interface Preconditions {
    *
    * @param tag the response's entity tag, or null
    */
-  static boolean isKnown(HttpRequest<?> request, @Nullable String tag) {
+  static boolean isNotModified(HttpRequest<?> request, @Nullable String tag) {
     if (tag == null
         || (request.getMethod() != HttpMethod.GET && request.getMethod() != HttpMethod.HEAD)) {
       return false;
@@ -71,12 +71,12 @@ public sealed interface Preconditions {
   }
 
   /** Returns the exception for a failed precondition. */
-  static RefusedException unmet(String detail) {
-    return Refusal.of(Problem.refused(Problem.Code.PRECONDITION_FAILED, detail)).asException();
+  static ApiErrorException unmet(String detail) {
+    return ApiError.of(Problem.refused(Problem.Code.PRECONDITION_FAILED, detail)).asException();
   }
 
   private static Preconditions absent(List<String> ifMatch, String ifNoneMatch)
-      throws RefusedException {
+      throws ApiErrorException {
     if (!ifMatch.isEmpty()) {
       throw malformed("If-Match and If-None-Match can't be given together");
     }
@@ -89,7 +89,7 @@ public sealed interface Preconditions {
   }
 
   /** Returns the generations among the strong tags of a list. Other tags match nothing. */
-  private static NavigableSet<Long> generations(String header) throws RefusedException {
+  private static NavigableSet<Long> generations(String header) throws ApiErrorException {
     NavigableSet<Long> generations = new TreeSet<>();
     int tags = 0;
     int at = 0;
@@ -110,7 +110,7 @@ public sealed interface Preconditions {
     return generations;
   }
 
-  private static int afterComma(String header, int from) throws RefusedException {
+  private static int afterComma(String header, int from) throws ApiErrorException {
     int at = skipBlanks(header, from);
     if (at == header.length()) {
       return at;
@@ -133,7 +133,7 @@ public sealed interface Preconditions {
     return tag.matches("[1-9][0-9]{0,17}") ? Optional.of(Long.valueOf(tag)) : Optional.empty();
   }
 
-  private static RefusedException malformed(String detail) {
-    return Refusal.of(EdgeProblem.REQUEST_MALFORMED, detail).asException();
+  private static ApiErrorException malformed(String detail) {
+    return ApiError.of(HttpProblem.REQUEST_MALFORMED, detail).asException();
   }
 }

@@ -11,5 +11,5 @@ public interface QueryCheck {
    * @param route method and path template, such as {@code GET /v1/leases/{name}}
    * @param parameters the names in the query
    */
-  void check(String route, Set<String> parameters) throws RefusedException;
+  void check(String route, Set<String> parameters) throws ApiErrorException;
 }

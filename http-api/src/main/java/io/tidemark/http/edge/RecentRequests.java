@@ -49,7 +49,7 @@ public final class RecentRequests {
   }
 
   /** Records a request. */
-  public void note(Request request) {
+  public void add(Request request) {
     buffer.set((int) (count.getAndIncrement() % SIZE), request);
   }
 

@@ -4,11 +4,11 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.Admission;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Caller;
 import io.tidemark.node.service.Credential;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import jakarta.inject.Singleton;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -42,28 +42,29 @@ public final class RequestContexts {
   }
 
   /** Returns the context for acting on another tenant, which requires a root key. */
-  public RequestContext into(RequestContext context, TenantId tenant) throws RefusedException {
+  public RequestContext forTenant(RequestContext context, TenantId tenant)
+      throws ApiErrorException {
     Caller caller = context.caller();
     if (caller.pending() != null) {
       return new RequestContext(caller.in(tenant), context.requestId());
     }
-    return switch (admission.into(caller, tenant)) {
-      case Answer.Granted<Caller>(Caller switched) ->
+    return switch (admission.switchTenant(caller, tenant)) {
+      case Result.Success<Caller>(Caller switched) ->
           new RequestContext(switched, context.requestId());
-      case Answer.Denied<Caller>(Problem problem) -> throw Refusal.of(problem).asException();
+      case Result.Failure<Caller>(Problem problem) -> throw ApiError.of(problem).asException();
     };
   }
 
   /** Returns a new cache for one connection. */
-  public OfConnection connection() {
-    return new OfConnection(admission);
+  public ConnectionCache connection() {
+    return new ConnectionCache(admission);
   }
 
   /**
    * Caches the caller of one connection. Most connections present the same credential every time,
    * and then get the same context instance. Not thread-safe.
    */
-  public static final class OfConnection {
+  public static final class ConnectionCache {
 
     private static final long NEVER = Long.MIN_VALUE;
 
@@ -73,7 +74,7 @@ public final class RequestContexts {
     private long generation = NEVER;
     private RequestContext last = ANYONE;
 
-    private OfConnection(Admission admission) {
+    private ConnectionCache(Admission admission) {
       this.admission = admission;
     }
 
@@ -87,7 +88,7 @@ public final class RequestContexts {
           || !Objects.equals(presented, authorization)
           || !Objects.equals(presentedKey, apiKey)) {
         Credential credential = Credentials.of(presented, presentedKey, address(from));
-        Caller caller = admission.known(credential);
+        Caller caller = admission.authenticateCached(credential);
         last = new RequestContext(caller == null ? Caller.pending(credential) : caller, "");
         authorization = presented;
         apiKey = presentedKey;

@@ -23,7 +23,7 @@ final class DecodedRequests {
   }
 
   /** A request whose repeats can be served without decoding. */
-  record Repeatable(HttpRequest head, Ask ask) {}
+  record Repeatable(HttpRequest head, GenerateRequest request) {}
 
   private int heads;
   private int parts;
@@ -41,7 +41,7 @@ final class DecodedRequests {
   }
 
   /** Records a message from the codec. */
-  void note(Object message) {
+  void observe(Object message) {
     if (message instanceof HttpRequest request) {
       heads++;
       head = request;
@@ -60,7 +60,7 @@ final class DecodedRequests {
    * @param served ignored unless it is the latest decoded request, which a held one may not be
    */
   @SuppressWarnings("ReferenceEquality") // The same instance, not an equal one.
-  void markRepeatable(HttpRequest served, Ask ask) {
+  void markRepeatable(HttpRequest served, GenerateRequest ask) {
     if (served == head) {
       repeatable = new Repeatable(served, ask);
     }

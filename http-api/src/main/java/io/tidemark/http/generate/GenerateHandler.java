@@ -16,8 +16,8 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.util.ReferenceCountUtil;
-import io.tidemark.http.edge.Refusal;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.ApiError;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Ticker;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Responses are sent in request order, including Micronaut's. A request for this handler is
  *       held while Micronaut has requests in flight, and vice versa.
  *   <li>Nothing blocks. A request that can't be served from memory waits asynchronously, and later
- *       requests are processed meanwhile, up to the capacity of {@link AnswerLine}.
+ *       requests are processed meanwhile, up to the capacity of {@link ResponseQueue}.
  *   <li>Reading pauses while a request is held, the response queue is full or the client is not
  *       reading. Held messages therefore come from a single read.
  *   <li>The responses to one read are sent with one flush.
@@ -39,17 +39,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class GenerateHandler extends ChannelDuplexHandler {
 
-  private final Desk service;
-  private final AnswerLine responses;
+  private final GenerateService service;
+  private final ResponseQueue responses;
   private final DecodedRequests decoded;
-  private final HttpCalls calls;
-  private final AskReader requestReader = new AskReader();
+  private final RequestEnvelopes calls;
+  private final GenerateRequestReader requestReader = new GenerateRequestReader();
   private final ArrayDeque<Object> held = new ArrayDeque<>(0);
 
   /** What the next inbound message is part of. */
   private Reading reading = Reading.HEAD;
 
-  private @Nullable HttpCall call;
+  private @Nullable RequestEnvelope call;
 
   /** The number of requests in flight in Micronaut. */
   private int passed;
@@ -74,17 +74,18 @@ final class GenerateHandler extends ChannelDuplexHandler {
     PASSED_BODY
   }
 
-  GenerateHandler(Desk service, AnswerLine responses, DecodedRequests decoded, Ticker ticker) {
+  GenerateHandler(
+      GenerateService service, ResponseQueue responses, DecodedRequests decoded, Ticker ticker) {
     this.service = service;
     this.responses = responses;
     this.decoded = decoded;
-    this.calls = service.calls(ticker);
+    this.calls = service.requestFactory(ticker);
   }
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     inBatch = true;
-    decoded.note(message);
+    decoded.observe(message);
     if (held.isEmpty() && canTake(context, message)) {
       takeOrClose(context, message);
     } else {
@@ -207,7 +208,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
     if (reading != Reading.HEAD || lastRequestRead || !(message instanceof HttpRequest head)) {
       return true;
     }
-    return calls.isOwn(head)
+    return calls.handles(head)
         ? passed == 0 && !responses.isFull() && context.channel().isWritable()
         : responses.isEmpty();
   }
@@ -231,7 +232,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
       ReferenceCountUtil.release(message);
     } else if (!(message instanceof HttpRequest head)) {
       pass(context, message);
-    } else if (calls.isOwn(head)) {
+    } else if (calls.handles(head)) {
       begin(context, head);
       if (message instanceof HttpContent whole) {
         take(context, whole);
@@ -251,11 +252,11 @@ final class GenerateHandler extends ChannelDuplexHandler {
   }
 
   private void begin(ChannelHandlerContext context, HttpRequest head) {
-    HttpCall begun = calls.of(context.channel(), head);
+    RequestEnvelope begun = calls.of(context.channel(), head);
     call = begun;
     lastRequestRead = !begun.keepsConnection();
     boolean continues = HttpUtil.is100ContinueExpected(head);
-    HttpReply reply = begun.answeredUnread();
+    HttpReply reply = begun.earlyResponse();
     if (reply == null) {
       reading = Reading.OWN_BODY;
       continueWanted = continues;
@@ -268,14 +269,14 @@ final class GenerateHandler extends ChannelDuplexHandler {
   }
 
   private void takeBody(ChannelHandlerContext context, HttpContent part) {
-    HttpCall current = current();
+    RequestEnvelope current = current();
     try {
       boolean last = part instanceof LastHttpContent;
       if (part.decoderResult().isFailure()) {
         lastRequestRead = true;
-        refuse(context, current, Refusal.brokenBody(), last);
-      } else if (requestReader.isTooMuch(part.content())) {
-        refuse(context, current, Refusal.bodyTooLarge(), last);
+        refuse(context, current, ApiError.malformedBody(), last);
+      } else if (requestReader.exceedsLimit(part.content())) {
+        refuse(context, current, ApiError.bodyTooLarge(), last);
       } else if (last) {
         reading = Reading.HEAD;
         respond(context, current, part);
@@ -287,8 +288,8 @@ final class GenerateHandler extends ChannelDuplexHandler {
     }
   }
 
-  private HttpCall current() {
-    HttpCall current = call;
+  private RequestEnvelope current() {
+    RequestEnvelope current = call;
     if (current == null) {
       throw new IllegalStateException("a body came without its head");
     }
@@ -296,27 +297,27 @@ final class GenerateHandler extends ChannelDuplexHandler {
   }
 
   private void refuse(
-      ChannelHandlerContext context, HttpCall current, Refusal refusal, boolean last) {
+      ChannelHandlerContext context, RequestEnvelope current, ApiError refusal, boolean last) {
     reading = last ? Reading.HEAD : Reading.UNWANTED_BODY;
     requestReader.clear();
     respond(context, current, HttpReply.problem(current, refusal));
   }
 
-  private void respond(ChannelHandlerContext context, HttpCall begun, HttpContent lastPart) {
-    HttpCall current = calls.again(context.channel(), begun);
-    Ask request;
+  private void respond(ChannelHandlerContext context, RequestEnvelope begun, HttpContent lastPart) {
+    RequestEnvelope current = calls.reauthenticate(context.channel(), begun);
+    GenerateRequest request;
     try {
       request =
-          service.addressed(
+          service.resolve(
               current, requestReader.read(lastPart.content(), current, context.alloc()));
-    } catch (RefusedException e) {
+    } catch (ApiErrorException e) {
       requestReader.clear();
-      respond(context, current, HttpReply.problem(current, e.refusal()));
+      respond(context, current, HttpReply.problem(current, e.error()));
       return;
     }
     HttpReply reply = service.tryIssue(current, request, context.alloc());
     if (reply != null) {
-      if (reply.isOfIds() && current.isRepeatable()) {
+      if (reply.hasIds() && current.isRepeatable()) {
         decoded.markRepeatable(current.head(), request);
       }
       respond(context, current, reply);
@@ -325,7 +326,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
     }
   }
 
-  private void respond(ChannelHandlerContext context, HttpCall current, HttpReply reply) {
+  private void respond(ChannelHandlerContext context, RequestEnvelope current, HttpReply reply) {
     responses.add(context, current, reply, isLast());
   }
 
@@ -334,8 +335,9 @@ final class GenerateHandler extends ChannelDuplexHandler {
     return lastRequestRead || (closeWanted != null && responses.isEmpty() && held.isEmpty());
   }
 
-  private void await(ChannelHandlerContext context, HttpCall current, Ask request) {
-    AnswerLine.Turn slot = responses.keep(current, request.count(), lastRequestRead);
+  private void await(
+      ChannelHandlerContext context, RequestEnvelope current, GenerateRequest request) {
+    ResponseQueue.Slot slot = responses.reserve(current, request.count(), lastRequestRead);
     service.issue(
         context,
         current,
@@ -394,13 +396,13 @@ final class GenerateHandler extends ChannelDuplexHandler {
     if (continueWanted && reading == Reading.OWN_BODY && responses.isEmpty()) {
       continueWanted = false;
       if (!requestReader.hasBegun()) {
-        InterimAnswer.send(context);
+        ContinueResponse.send(context);
       }
     }
   }
 
   /** Returns whether the connection is idle, so that a new request could be served immediately. */
-  boolean isAtRest() {
+  boolean isIdle() {
     return reading == Reading.HEAD
         && passed == 0
         && held.isEmpty()

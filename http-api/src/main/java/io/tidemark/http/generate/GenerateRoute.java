@@ -6,21 +6,22 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
-import io.tidemark.http.edge.BrokenBodies;
-import io.tidemark.http.edge.BrokenHeads;
-import io.tidemark.http.edge.CrossOrigin;
+import io.tidemark.http.edge.BlockingExecutor;
+import io.tidemark.http.edge.CorsPolicy;
+import io.tidemark.http.edge.MalformedBodyHandler;
+import io.tidemark.http.edge.MalformedHeadHandler;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.Ticker;
-import io.tidemark.http.edge.WaitingCalls;
 import io.tidemark.node.service.IdIssuing;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Installs a {@link GenerateHandler} before Micronaut's handler on every HTTP/1 connection and
- * every HTTP/2 stream. With HTTP/1 it sits between {@link BrokenHeads} and {@link BrokenBodies},
- * and {@link GatheredWrites} and {@link RepeatedRequests} sit between the socket and the codec.
+ * every HTTP/2 stream. With HTTP/1 it sits between {@link MalformedHeadHandler} and {@link
+ * MalformedBodyHandler}, and {@link WriteCoalescer} and {@link RepeatedRequests} sit between the
+ * socket and the codec.
  */
 public final class GenerateRoute implements NettyServerCustomizer {
 
@@ -30,8 +31,8 @@ public final class GenerateRoute implements NettyServerCustomizer {
   private static final String GATHERING = "gathered-writes";
   private static final String REPEATED = "repeated-requests";
 
-  private final Desk service;
-  private final Dates dates;
+  private final GenerateService service;
+  private final DateHeader dates;
   private final Ticker ticker;
   private final @Nullable Channel channel;
   private final DecodedRequests decoded = new DecodedRequests();
@@ -48,23 +49,24 @@ public final class GenerateRoute implements NettyServerCustomizer {
       IdIssuing issuing,
       RequestContexts contexts,
       RequestIds requestIds,
-      WaitingCalls executor,
-      CrossOrigin crossOrigin,
+      BlockingExecutor executor,
+      CorsPolicy crossOrigin,
       InstantSource wall,
       Ticker ticker) {
     this(
-        new Desk(issuing, contexts, requestIds, executor, crossOrigin),
-        new Dates(wall),
+        new GenerateService(issuing, contexts, requestIds, executor, crossOrigin),
+        new DateHeader(wall),
         ticker,
         null);
   }
 
-  private GenerateRoute(Desk service, Dates dates, Ticker ticker, @Nullable Channel channel) {
+  private GenerateRoute(
+      GenerateService service, DateHeader dates, Ticker ticker, @Nullable Channel channel) {
     this.service = service;
     this.dates = dates;
     this.ticker = ticker;
     this.channel = channel;
-    this.handler = new GenerateHandler(service, new AnswerLine(dates, ticker), decoded, ticker);
+    this.handler = new GenerateHandler(service, new ResponseQueue(dates, ticker), decoded, ticker);
   }
 
   @Override
@@ -84,7 +86,7 @@ public final class GenerateRoute implements NettyServerCustomizer {
     if (channel == null || channel.pipeline().get(Http2ConnectionHandler.class) != null) {
       return;
     }
-    AnswerBytes encoder = new AnswerBytes(service.requestIds(), dates);
+    ResponseEncoder encoder = new ResponseEncoder(service.requestIds(), dates);
     channel
         .pipeline()
         .addAfter(
@@ -101,13 +103,13 @@ public final class GenerateRoute implements NettyServerCustomizer {
     ChannelPipeline pipeline = channel.pipeline();
     pipeline.addBefore(ChannelPipelineCustomizer.HANDLER_MICRONAUT_INBOUND, HANDLER, handler);
     if (pipeline.get(HttpServerCodec.class) != null) {
-      pipeline.addBefore(HANDLER, BROKEN_HEADS, new BrokenHeads());
-      pipeline.addAfter(HANDLER, BROKEN_BODIES, new BrokenBodies());
+      pipeline.addBefore(HANDLER, BROKEN_HEADS, new MalformedHeadHandler());
+      pipeline.addAfter(HANDLER, BROKEN_BODIES, new MalformedBodyHandler());
     }
     // HTTP/2 connections already coalesce their streams' writes. Responses that bypass the codec
     // must also pass through this handler, or they would overtake buffered ones.
     if (pipeline.get(REPEATED) != null) {
-      pipeline.addBefore(REPEATED, GATHERING, new GatheredWrites());
+      pipeline.addBefore(REPEATED, GATHERING, new WriteCoalescer());
     }
   }
 }

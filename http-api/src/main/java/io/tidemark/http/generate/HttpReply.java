@@ -14,12 +14,12 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.ReadOnlyHttpHeaders;
 import io.netty.util.AsciiString;
-import io.tidemark.http.edge.Answers;
+import io.tidemark.http.edge.ApiError;
 import io.tidemark.http.edge.ContentCodings;
 import io.tidemark.http.edge.Credentials;
 import io.tidemark.http.edge.RecentRequests;
-import io.tidemark.http.edge.Refusal;
-import io.tidemark.http.edge.RefusalLog;
+import io.tidemark.http.edge.ResponseFactory;
+import io.tidemark.http.edge.ServerErrorLog;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
@@ -35,11 +35,11 @@ record HttpReply(
     ByteBuf body,
     Map<AsciiString, CharSequence> extra) {
 
-  static final AsciiString JSON = AsciiString.cached(Answers.JSON);
-  static final AsciiString PLAIN = AsciiString.cached(Answers.PLAIN);
+  static final AsciiString JSON = AsciiString.cached(ResponseFactory.JSON);
+  static final AsciiString PLAIN = AsciiString.cached(ResponseFactory.PLAIN);
 
-  private static final AsciiString PROBLEM = AsciiString.cached(Refusal.MEDIA_TYPE);
-  static final AsciiString REQUEST_ID = AsciiString.cached(Answers.REQUEST_ID);
+  private static final AsciiString PROBLEM = AsciiString.cached(ApiError.MEDIA_TYPE);
+  static final AsciiString REQUEST_ID = AsciiString.cached(ResponseFactory.REQUEST_ID);
   static final AsciiString CONTENT_TYPE = AsciiString.cached("Content-Type");
   static final AsciiString CONTENT_LENGTH = AsciiString.cached("Content-Length");
   static final AsciiString DATE = AsciiString.cached("Date");
@@ -65,20 +65,20 @@ record HttpReply(
   }
 
   /** Returns whether the response contains IDs. */
-  boolean isOfIds() {
+  boolean hasIds() {
     return status.equals(HttpResponseStatus.OK);
   }
 
-  /** Returns a preflight response. Its CORS headers come from the {@link HttpCall}. */
+  /** Returns a preflight response. Its CORS headers come from the {@link RequestEnvelope}. */
   static HttpReply preflight() {
     return new HttpReply(HttpResponseStatus.NO_CONTENT, PLAIN, Unpooled.EMPTY_BUFFER, Map.of());
   }
 
   /** Logs an error and returns its response. */
-  static HttpReply problem(HttpCall call, Refusal refusal) {
-    RefusalLog.write(refusal, call.method(), call.path(), call.id(), call.traceparent());
+  static HttpReply problem(RequestEnvelope call, ApiError refusal) {
+    ServerErrorLog.write(refusal, call.method(), call.path(), call.id(), call.traceparent());
     int status = refusal.type().status();
-    RecentRequests.PROCESS.note(
+    RecentRequests.PROCESS.add(
         new RecentRequests.Request(
             Instant.now().truncatedTo(ChronoUnit.MILLIS),
             call.id(),
@@ -122,7 +122,7 @@ record HttpReply(
    *
    * @param last whether the connection closes after it
    */
-  FullHttpResponse message(HttpCall call, AsciiString date, boolean last) {
+  FullHttpResponse message(RequestEnvelope call, AsciiString date, boolean last) {
     boolean usual = extra.isEmpty() && !last && call.crossOrigin().isEmpty();
     HttpHeaders headers =
         usual
@@ -155,7 +155,7 @@ record HttpReply(
     return Unpooled.EMPTY_BUFFER;
   }
 
-  private HttpHeaders rareHeaders(HttpCall call, AsciiString date, boolean last) {
+  private HttpHeaders rareHeaders(RequestEnvelope call, AsciiString date, boolean last) {
     HttpHeaders headers = TRUSTED_NAMES.newHeaders();
     headers.set(REQUEST_ID, call.id());
     if (!status.equals(HttpResponseStatus.NO_CONTENT)) {

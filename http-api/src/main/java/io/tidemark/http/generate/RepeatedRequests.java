@@ -38,15 +38,15 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
 
   private final GenerateHandler handler;
   private final DecodedRequests decoded;
-  private final Desk service;
-  private final AnswerBytes encoder;
+  private final GenerateService service;
+  private final ResponseEncoder encoder;
 
   /**
    * The cached request.
    *
    * @param generation the access generation in which it was authorized
    */
-  private record Cached(RequestPattern pattern, Ask ask, long generation) {}
+  private record Cached(RequestPattern pattern, GenerateRequest ask, long generation) {}
 
   private @Nullable Cached last;
 
@@ -68,7 +68,10 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
   private boolean disabled;
 
   RepeatedRequests(
-      GenerateHandler handler, DecodedRequests decoded, Desk service, AnswerBytes encoder) {
+      GenerateHandler handler,
+      DecodedRequests decoded,
+      GenerateService service,
+      ResponseEncoder encoder) {
     this.handler = handler;
     this.decoded = decoded;
     this.service = service;
@@ -131,12 +134,12 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
     }
     RequestPattern.Match match = cached.pattern().match(bytes);
     if (match == null
-        || !handler.isAtRest()
+        || !handler.isIdle()
         || !context.channel().isWritable()
-        || AccessLog.isOn()) {
+        || AccessLog.isEnabled()) {
       return false;
     }
-    IdText text = service.tryIssueAgain(cached.ask());
+    IdText text = service.tryIssueRepeat(cached.ask());
     if (text == null) {
       return false;
     }
@@ -144,7 +147,7 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
     misses = 0;
     ByteBuf sent = responses;
     if (sent == null) {
-      sent = context.alloc().directBuffer(AnswerBytes.HEAD_BYTES_MAX + text.length());
+      sent = context.alloc().directBuffer(ResponseEncoder.HEAD_BYTES_MAX + text.length());
       responses = sent;
     }
     encoder.write(sent, cached.ask(), match.requestId(), text);
@@ -238,7 +241,7 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
     } else if (request != null && whole && length <= CACHED_BYTES_MAX) {
       RequestPattern pattern =
           RequestPattern.of(ByteBufUtil.getBytes(bytes, begin, length), request.head());
-      last = pattern == null ? null : new Cached(pattern, request.ask(), generation);
+      last = pattern == null ? null : new Cached(pattern, request.request(), generation);
     }
   }
 

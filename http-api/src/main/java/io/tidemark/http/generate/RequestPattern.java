@@ -6,8 +6,8 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.util.AsciiString;
-import io.tidemark.http.edge.Answers;
 import io.tidemark.http.edge.RequestIds;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.edge.TraceContext;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class RequestPattern {
   private static final List<AsciiString> CORRELATION_HEADERS =
       Stream.of(
-              Answers.REQUEST_ID,
+              ResponseFactory.REQUEST_ID,
               TraceContext.HEADER,
               "X-Correlation-Id",
               "b3",

@@ -12,7 +12,7 @@ final class Route {
   private Route() {}
 
   /** Returns whether a request target is this route, ignoring the query. */
-  static boolean isNamedBy(String target) {
+  static boolean matches(String target) {
     if (target.equals(SHORT) || target.equals(LONG)) {
       return true;
     }

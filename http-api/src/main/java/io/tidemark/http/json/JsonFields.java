@@ -49,12 +49,12 @@ public final class JsonFields {
   private final String prefix;
   private final Map<String, JsonValue> unconsumed = new LinkedHashMap<>();
   private final List<JsonFields> nested = new ArrayList<>();
-  private final List<FieldFault> faults;
+  private final List<FieldFault> errors;
 
   /** Creates fields whose errors are recorded with {@code prefix} before the field name. */
   private JsonFields(String prefix, List<FieldFault> faults) {
     this.prefix = prefix;
-    this.faults = faults;
+    this.errors = faults;
   }
 
   /**
@@ -68,7 +68,7 @@ public final class JsonFields {
       case null -> {}
       case Members members -> fields.addAll("", members, fields.unconsumed);
       case JsonValue other ->
-          fields.fault("body", "must be a JSON object, not " + described(other));
+          fields.addError("body", "must be a JSON object, not " + described(other));
     }
     return fields;
   }
@@ -79,7 +79,7 @@ public final class JsonFields {
       case null -> Optional.empty();
       case Text(String value) -> Optional.of(value);
       case JsonValue other -> {
-        fault(name, "must be a string, not " + described(other));
+        addError(name, "must be a string, not " + described(other));
         yield Optional.empty();
       }
     };
@@ -106,7 +106,8 @@ public final class JsonFields {
         return number;
       }
     }
-    fault(name, "must be an integer from %d to %d, not %s".formatted(min, max, described(value)));
+    addError(
+        name, "must be an integer from %d to %d, not %s".formatted(min, max, described(value)));
     return OptionalLong.empty();
   }
 
@@ -116,7 +117,7 @@ public final class JsonFields {
       case null -> false;
       case Bool(boolean value) -> value;
       case JsonValue other -> {
-        fault(name, "must be true or false, not " + described(other));
+        addError(name, "must be true or false, not " + described(other));
         yield false;
       }
     };
@@ -140,11 +141,11 @@ public final class JsonFields {
         };
     OptionalLong number = asLong(digits);
     if (!INTEGER.matcher(digits).matches()) {
-      fault(name, "must be an integer, as a string or as a number, not " + described(value));
+      addError(name, "must be an integer, as a string or as a number, not " + described(value));
     } else if (number.isEmpty()) {
-      fault(name, quoted(digits) + " does not fit in 63 bits");
+      addError(name, quoted(digits) + " does not fit in 63 bits");
     } else if (value instanceof Numeral && Math.abs(number.getAsLong()) > EXACT_MAX) {
-      fault(
+      addError(
           name,
           digits + " is beyond 2^53, where JSON numbers are no longer exact; write it as a string");
     } else {
@@ -168,7 +169,7 @@ public final class JsonFields {
     try {
       return Optional.of(Instant.parse(text));
     } catch (DateTimeException e) {
-      fault(
+      addError(
           name,
           "must be a time of RFC 3339, such as \"%s\", not %s"
               .formatted(exampleTime(text), described(value)));
@@ -205,7 +206,7 @@ public final class JsonFields {
     }
     JsonValue inBody = unconsumed.get(name);
     if (inBody != null && !inBody.equals(inQuery)) {
-      fault(
+      addError(
           name,
           "is %s in the query, but %s in the body; give one of them"
               .formatted(described(inQuery), described(inBody)));
@@ -217,13 +218,13 @@ public final class JsonFields {
     return switch (take(name)) {
       case null -> Optional.empty();
       case Members members -> {
-        JsonFields fields = new JsonFields(prefix + name + ".", faults);
+        JsonFields fields = new JsonFields(prefix + name + ".", errors);
         fields.addAll("", members, fields.unconsumed);
         nested.add(fields);
         yield Optional.of(fields);
       }
       case JsonValue other -> {
-        fault(name, "must be an object, not " + described(other));
+        addError(name, "must be an object, not " + described(other));
         yield Optional.empty();
       }
     };
@@ -235,12 +236,12 @@ public final class JsonFields {
     for (JsonValue item : items(name, "must be an array of objects")) {
       if (item instanceof Members members) {
         JsonFields fields =
-            new JsonFields("%s%s[%d].".formatted(prefix, name, objects.size()), faults);
+            new JsonFields("%s%s[%d].".formatted(prefix, name, objects.size()), errors);
         fields.addAll("", members, fields.unconsumed);
         nested.add(fields);
         objects.add(fields);
       } else {
-        fault(name, "must be an array of objects, not of " + described(item));
+        addError(name, "must be an array of objects, not of " + described(item));
       }
     }
     return objects;
@@ -253,7 +254,7 @@ public final class JsonFields {
       if (item instanceof Text(String text)) {
         strings.add(text);
       } else {
-        fault(name, "must be an array of strings, not of " + described(item));
+        addError(name, "must be an array of strings, not of " + described(item));
       }
     }
     return strings;
@@ -264,7 +265,7 @@ public final class JsonFields {
       case null -> List.of();
       case Items(List<JsonValue> values) -> values;
       case JsonValue other -> {
-        fault(name, wanted + ", not " + described(other));
+        addError(name, wanted + ", not " + described(other));
         yield List.of();
       }
     };
@@ -283,18 +284,19 @@ public final class JsonFields {
               if (value instanceof Text(String text)) {
                 texts.put(key, text);
               } else {
-                fault(name + "." + quoted(key), "must be a string, not " + described(value));
+                addError(name + "." + quoted(key), "must be a string, not " + described(value));
               }
             });
       }
-      case JsonValue other -> fault(name, "must be an object of strings, not " + described(other));
+      case JsonValue other ->
+          addError(name, "must be an object of strings, not " + described(other));
     }
     return texts;
   }
 
   /** Returns whether there are no unconsumed fields and no errors. */
   public boolean isEmpty() {
-    return unconsumed.isEmpty() && faults.isEmpty();
+    return unconsumed.isEmpty() && errors.isEmpty();
   }
 
   /** Returns whether a field is present and not {@code null}, without consuming it. */
@@ -306,9 +308,9 @@ public final class JsonFields {
   /**
    * Consumes a field that must be omitted or {@code null}, and otherwise records the given error.
    */
-  public void nothing(String name, String why) {
+  public void forbid(String name, String why) {
     if (take(name) != null) {
-      fault(name, why);
+      addError(name, why);
     }
   }
 
@@ -316,21 +318,21 @@ public final class JsonFields {
    * Records an error for a field. Only the first error per field is kept, so that a value of the
    * wrong type is not also reported as missing.
    */
-  public void fault(String name, String detail) {
+  public void addError(String name, String detail) {
     String field = prefix + name;
-    if (faults.size() < FAULTS_MAX
-        && faults.stream().noneMatch(noted -> noted.field().equals(field))) {
-      faults.add(new FieldFault(field, detail));
+    if (errors.size() < FAULTS_MAX
+        && errors.stream().noneMatch(noted -> noted.field().equals(field))) {
+      errors.add(new FieldFault(field, detail));
     }
   }
 
   /** Returns all errors, including unknown fields. Call it after consuming every known field. */
-  public List<FieldFault> faults() {
-    unconsumed.keySet().forEach(name -> fault(quoted(name), "is not a field of this request"));
+  public List<FieldFault> errors() {
+    unconsumed.keySet().forEach(name -> addError(quoted(name), "is not a field of this request"));
     unconsumed.clear();
-    nested.forEach(JsonFields::faults);
+    nested.forEach(JsonFields::errors);
     nested.clear();
-    return List.copyOf(faults);
+    return List.copyOf(errors);
   }
 
   private @Nullable JsonValue take(String name) {
@@ -341,7 +343,7 @@ public final class JsonFields {
   private void addAll(String prefix, Members members, Map<String, JsonValue> into) {
     for (Field field : members.fields()) {
       if (into.putIfAbsent(field.name(), field.value()) != null) {
-        fault(prefix + quoted(field.name()), "is given more than once");
+        addError(prefix + quoted(field.name()), "is given more than once");
       }
     }
   }

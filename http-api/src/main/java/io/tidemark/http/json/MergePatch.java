@@ -45,7 +45,7 @@ public final class MergePatch {
       case Members members -> written(merged(kept, members, true));
       case JsonValue _ -> {
         JsonFields fields = written(new Members(kept));
-        fields.fault("body", "must be a JSON object with the fields to change");
+        fields.addError("body", "must be a JSON object with the fields to change");
         yield fields;
       }
     };

@@ -36,7 +36,7 @@ record Field(String name, ObjectNode schema, Presence presence, List<Model> mode
 
   /** Returns a string field whose description lists the constants of an enum. */
   static <E extends Enum<E>> Field word(String name, Class<E> type, String description) {
-    return word(name, Requests.words(type), description);
+    return word(name, Requests.apiNames(type), description);
   }
 
   /** Returns a string field whose description lists the given values. */
@@ -115,7 +115,7 @@ record Field(String name, ObjectNode schema, Presence presence, List<Model> mode
   }
 
   /** Returns a nullable copy. */
-  Field orNull() {
+  Field nullable() {
     ObjectNode nullable = schema.deepCopy();
     if (schema.has(TYPE)) {
       nullable.putArray(TYPE).add(schema.path(TYPE)).add("null");
@@ -130,12 +130,12 @@ record Field(String name, ObjectNode schema, Presence presence, List<Model> mode
   }
 
   /** Returns a copy that responses may omit. */
-  Field atTimes() {
+  Field optional() {
     return new Field(name, schema, Presence.AT_TIMES, models);
   }
 
   /** Returns a copy that requests must include. */
-  Field needed() {
+  Field required() {
     return new Field(name, schema, Presence.NEEDED, models);
   }
 

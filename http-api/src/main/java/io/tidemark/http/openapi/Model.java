@@ -21,13 +21,13 @@ record Model(String name, ObjectNode schema, List<Model> parts) {
   }
 
   /** Returns the schema of a response or a part of one. It allows additional fields. */
-  static Model answer(String name, Field... fields) {
-    return answer(name, List.of(fields));
+  static Model response(String name, Field... fields) {
+    return response(name, List.of(fields));
   }
 
   /** Returns a response schema made of several groups of fields. */
   @SafeVarargs
-  static Model answer(String name, List<Field>... groups) {
+  static Model response(String name, List<Field>... groups) {
     List<Field> fields = new ArrayList<>();
     for (List<Field> group : groups) {
       fields.addAll(group);

@@ -9,10 +9,10 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.web.router.Router;
 import io.micronaut.web.router.UriRouteInfo;
 import io.tidemark.access.Permission;
-import io.tidemark.http.edge.Answers;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.ForAnyone;
-import io.tidemark.http.edge.Needs;
+import io.tidemark.http.edge.PublicRoute;
+import io.tidemark.http.edge.RequestRunner;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,17 +22,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves {@code GET /openapi.json} and {@code GET /docs}. Both are built on first use. */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
-@ForAnyone
+@PublicRoute
 final class OpenApiResource {
 
   private final Router router;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
   private @Nullable Rendered rendered;
 
   private record Rendered(String json, String page) {}
 
-  OpenApiResource(Router router, Exchanges exchanges, Answers responses) {
+  OpenApiResource(Router router, RequestRunner exchanges, ResponseFactory responses) {
     this.router = router;
     this.exchanges = exchanges;
     this.responses = responses;
@@ -43,8 +43,8 @@ final class OpenApiResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, List.of(Answers.JSON));
-          return responses.text(exchange, Answers.JSON, rendered().json());
+          responses.negotiate(exchange, List.of(ResponseFactory.JSON));
+          return responses.text(exchange, ResponseFactory.JSON, rendered().json());
         });
   }
 
@@ -53,7 +53,7 @@ final class OpenApiResource {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, List.of(MediaType.TEXT_HTML));
+          responses.negotiate(exchange, List.of(MediaType.TEXT_HTML));
           return responses
               .text(exchange, "text/html; charset=utf-8", rendered().page())
               .header("Content-Security-Policy", ReferencePage.POLICY);
@@ -63,7 +63,7 @@ final class OpenApiResource {
   private synchronized Rendered rendered() {
     Rendered cached = rendered;
     if (cached == null) {
-      ObjectNode document = Document.of(permissions());
+      ObjectNode document = OpenApiDocument.of(permissions());
       cached = new Rendered(document.toString(), ReferencePage.of(document));
       rendered = cached;
     }
@@ -78,7 +78,10 @@ final class OpenApiResource {
             .collect(
                 Collectors.toMap(
                     OpenApiResource::name,
-                    route -> route.getAnnotationMetadata().enumValue(Needs.class, Permission.class),
+                    route ->
+                        route
+                            .getAnnotationMetadata()
+                            .enumValue(RequiresPermission.class, Permission.class),
                     // The router lists some routes twice.
                     (one, _) -> one));
     // These routes are handled before the router.

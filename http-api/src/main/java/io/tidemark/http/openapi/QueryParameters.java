@@ -1,9 +1,9 @@
 package io.tidemark.http.openapi;
 
 import io.tidemark.core.value.FieldFault;
+import io.tidemark.http.edge.ApiError;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.QueryCheck;
-import io.tidemark.http.edge.Refusal;
-import io.tidemark.http.edge.RefusedException;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class QueryParameters implements QueryCheck {
       Set.of("GET /v1/tenants", "GET /v1/token-issuers", "GET /v1/destinations");
 
   @Override
-  public void check(String route, Set<String> parameters) throws RefusedException {
+  public void check(String route, Set<String> parameters) throws ApiErrorException {
     Map<String, String> refused = Table.REFUSED.getOrDefault(route, Map.of());
     List<FieldFault> faults =
         refused.entrySet().stream()
@@ -44,7 +44,7 @@ public final class QueryParameters implements QueryCheck {
             .map(entry -> new FieldFault(entry.getKey(), entry.getValue()))
             .toList();
     if (!faults.isEmpty()) {
-      throw Refusal.invalid(faults).asException();
+      throw ApiError.invalid(faults).asException();
     }
   }
 
@@ -55,19 +55,19 @@ public final class QueryParameters implements QueryCheck {
     static final Map<String, Map<String, String>> REFUSED = build();
 
     private static Map<String, Map<String, String>> build() {
-      List<List<Call>> groups =
+      List<List<ApiOperation>> groups =
           List.of(
-              Stream.of(IdCalls.ALL, NamespaceCalls.ALL, TransactionCalls.ALL)
+              Stream.of(IdRoutes.ALL, NamespaceRoutes.ALL, TransactionRoutes.ALL)
                   .flatMap(List::stream)
                   .toList(),
-              LeaseCalls.ALL,
-              EventCalls.ALL,
-              AccessCalls.ALL,
-              ClusterCalls.ALL,
-              NodeCalls.ALL);
+              LeaseRoutes.ALL,
+              EventRoutes.ALL,
+              AccessRoutes.ALL,
+              ClusterRoutes.ALL,
+              NodeRoutes.ALL);
       Map<String, Map<String, String>> table = new HashMap<>();
-      for (List<Call> related : groups) {
-        for (Call call : related) {
+      for (List<ApiOperation> related : groups) {
+        for (ApiOperation call : related) {
           String route = call.route();
           if (route.contains(" /v1/") || route.equals(GENERATE) || route.equals("GET /logs")) {
             table.put(route, refusedBy(call, related));
@@ -77,13 +77,13 @@ public final class QueryParameters implements QueryCheck {
       return Map.copyOf(table);
     }
 
-    private static Map<String, String> refusedBy(Call call, List<Call> related) {
+    private static Map<String, String> refusedBy(ApiOperation call, List<ApiOperation> related) {
       String unsupported = "is not supported by %s; remove it".formatted(call.route());
       Map<String, String> refused = new HashMap<>();
       for (String name : call.bodyFields()) {
         refused.put(name, "must be sent in the JSON body, not in the query");
       }
-      for (Call other : related) {
+      for (ApiOperation other : related) {
         String reason = "%s (it belongs to %s)".formatted(unsupported, other.route());
         other.queryParameters().forEach(name -> refused.putIfAbsent(name, reason));
         other.bodyFields().forEach(name -> refused.putIfAbsent(name, reason));

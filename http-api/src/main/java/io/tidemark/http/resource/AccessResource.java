@@ -12,18 +12,18 @@ import io.tidemark.access.AccessMode;
 import io.tidemark.access.KeyId;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.http.edge.Answers;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.ForAnyone;
-import io.tidemark.http.edge.Needs;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.PublicRoute;
+import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.json.JsonFields;
+import io.tidemark.node.service.AccessControl.AccessStatus;
 import io.tidemark.node.service.AccessControl.Changed;
 import io.tidemark.node.service.AccessControl.Denial;
 import io.tidemark.node.service.AccessControl.Issued;
-import io.tidemark.node.service.AccessControl.Standing;
 import io.tidemark.node.service.AccessControl.Verdict;
 import java.util.List;
 import java.util.Optional;
@@ -33,26 +33,27 @@ import java.util.concurrent.CompletionStage;
 @Controller(value = "/v1/access", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class AccessResource {
 
-  private static final List<String> OFFERS = List.of(Answers.JSON);
+  private static final List<String> OFFERS = List.of(ResponseFactory.JSON);
 
   private final Services services;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  AccessResource(Services services, Exchanges exchanges, Answers responses) {
+  AccessResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
     this.services = services;
     this.exchanges = exchanges;
     this.responses = responses;
   }
 
   @Get
-  @Needs(Permission.ROOT)
+  @RequiresPermission(Permission.ROOT)
   CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
-          Standing status = responses.granted(services.open().access().access(exchange.context()));
+          responses.negotiate(exchange, OFFERS);
+          AccessStatus status =
+              responses.valueOrThrow(services.open().access().access(exchange.context()));
           return responses.json(
               exchange,
               json -> {
@@ -61,7 +62,7 @@ final class AccessResource {
                 json.writeArrayFieldStart("denials");
                 for (Denial denial : status.denials()) {
                   json.writeStartObject();
-                  AccessWriting.write(json, denial);
+                  AccessJson.write(json, denial);
                   json.writeEndObject();
                 }
                 json.writeEndArray();
@@ -70,90 +71,90 @@ final class AccessResource {
   }
 
   @Put
-  @Needs(Permission.ROOT)
+  @RequiresPermission(Permission.ROOT)
   CompletionStage<HttpResponse<byte[]>> put(HttpRequest<?> request) {
     return exchanges.withBody(request, this::put);
   }
 
-  private HttpResponse<byte[]> put(Exchange exchange, byte[] body) throws RefusedException {
-    responses.negotiated(exchange, OFFERS);
+  private HttpResponse<byte[]> put(Exchange exchange, byte[] body) throws ApiErrorException {
+    responses.negotiate(exchange, OFFERS);
     JsonFields fields = Requests.fields(body);
     if (!fields.has("mode")) {
-      fields.fault("mode", "is required: " + Requests.words(AccessMode.class));
+      fields.addError("mode", "is required: " + Requests.apiNames(AccessMode.class));
     }
-    AccessMode mode = RuleReading.constant(fields, "mode", AccessMode.class, AccessMode.OFF);
+    AccessMode mode = RuleParser.constant(fields, "mode", AccessMode.class, AccessMode.OFF);
     Requests.check(fields);
     Changed<AccessMode> changed =
-        responses.granted(services.open().access().setMode(exchange.context(), mode));
+        responses.valueOrThrow(services.open().access().setMode(exchange.context(), mode));
     return responses.json(
         exchange,
         json -> {
           json.writeStringField("mode", changed.value().word());
-          AccessWriting.writeForce(json, changed.inForce());
+          AccessJson.writePropagation(json, changed.inForce());
         });
   }
 
   /** Starts root key recovery, in which the caller proves that it can read the node's disk. */
   @Get("/proof")
-  @ForAnyone
+  @PublicRoute
   CompletionStage<HttpResponse<byte[]>> proof(HttpRequest<?> request) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           String file = services.open().access().proofFile().toString();
           return responses.json(exchange, json -> json.writeStringField("file", file));
         });
   }
 
   @Post("/root-key")
-  @ForAnyone
+  @PublicRoute
   CompletionStage<HttpResponse<byte[]>> resetRootKey(HttpRequest<?> request) {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           JsonFields fields = Requests.fields(body);
           Optional<String> proof = fields.text("proof");
           if (proof.isEmpty()) {
-            fields.fault(
+            fields.addError(
                 "proof", "is required: the content of the file that /v1/access/proof names");
           }
           Requests.check(fields);
           Issued issued =
-              responses.granted(
+              responses.valueOrThrow(
                   services.open().access().resetRootKey(exchange.context(), proof.orElse("")));
           return responses.json(
-              exchange, HttpStatus.CREATED, json -> AccessWriting.write(json, issued));
+              exchange, HttpStatus.CREATED, json -> AccessJson.write(json, issued));
         });
   }
 
   @Post("/check")
-  @Needs(Permission.AUDIT)
+  @RequiresPermission(Permission.AUDIT)
   CompletionStage<HttpResponse<byte[]>> check(HttpRequest<?> request) {
     return exchanges.withBody(request, this::check);
   }
 
-  private HttpResponse<byte[]> check(Exchange exchange, byte[] body) throws RefusedException {
-    responses.negotiated(exchange, OFFERS);
+  private HttpResponse<byte[]> check(Exchange exchange, byte[] body) throws ApiErrorException {
+    responses.negotiate(exchange, OFFERS);
     JsonFields fields = Requests.fields(body);
     Optional<KeyId> key = fields.text("key").filter(KeyId::isValid).map(KeyId::new);
     if (key.isEmpty()) {
-      fields.fault("key", "is required: the id of a key, not the key itself");
+      fields.addError("key", "is required: the id of a key, not the key itself");
     }
     if (!fields.has("permission")) {
-      fields.fault("permission", "is required: " + Requests.words(Permission.class));
+      fields.addError("permission", "is required: " + Requests.apiNames(Permission.class));
     }
     Permission permission =
-        RuleReading.constant(fields, "permission", Permission.class, Permission.ISSUE);
+        RuleParser.constant(fields, "permission", Permission.class, Permission.ISSUE);
     Optional<NamespaceName> namespace = Requests.namespaceField(fields);
     Requests.check(fields);
     Verdict verdict =
-        responses.granted(
+        responses.valueOrThrow(
             services
                 .open()
                 .access()
                 .check(exchange.context(), key.orElseThrow(), permission, namespace));
-    return responses.json(exchange, json -> AccessWriting.write(json, verdict));
+    return responses.json(exchange, json -> AccessJson.write(json, verdict));
   }
 }

@@ -10,10 +10,10 @@ import io.tidemark.access.AccessMode;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.http.edge.Answers;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.Needs;
+import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.PendingMember;
 import io.tidemark.node.peer.TlsState;
@@ -35,22 +35,22 @@ final class ClusterResource {
   private static final Vitals UNKNOWN = new Vitals(false, 0, 0, -1, 0);
 
   private final NodeServices node;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  ClusterResource(NodeServices node, Exchanges exchanges, Answers responses) {
+  ClusterResource(NodeServices node, RequestRunner exchanges, ResponseFactory responses) {
     this.node = node;
     this.exchanges = exchanges;
     this.responses = responses;
   }
 
   @Get("/v1/cluster")
-  @Needs(Permission.MONITOR)
+  @RequiresPermission(Permission.MONITOR)
   CompletionStage<HttpResponse<byte[]>> cluster(HttpRequest<?> request) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, List.of(Answers.JSON));
+          responses.negotiate(exchange, List.of(ResponseFactory.JSON));
           Overview overview = node.overview(exchange.context());
           return responses.json(exchange, json -> write(json, overview));
         });
@@ -67,7 +67,7 @@ final class ClusterResource {
     json.writeStringField("access", overview.access().map(AccessMode::word).orElse(null));
     writeKnown(json, "rows", overview.rows());
     writeKnown(json, "rows_max", overview.rowsMax());
-    OptionalLong median = overview.middleClockMillis();
+    OptionalLong median = overview.medianClockMillis();
     long commit = overview.members().stream().mapToLong(MemberStatus::commitIndex).max().orElse(-1);
     json.writeArrayFieldStart("members");
     for (MemberStatus member : overview.members()) {
@@ -96,7 +96,7 @@ final class ClusterResource {
     NodeName leaving = member.inPlaceOf();
     json.writeObjectFieldStart("pending");
     json.writeStringField("name", member.name().value());
-    json.writeStringField("role", Requests.word(member.role()));
+    json.writeStringField("role", Requests.apiName(member.role()));
     json.writeStringField("raft_address", member.raftAddress());
     json.writeStringField("in_place_of", leaving == null ? null : leaving.value());
     writeKnown(json, "lag", member.lagEntries());
@@ -111,8 +111,8 @@ final class ClusterResource {
   private static void write(JsonGenerator json, MemberStatus member, long commit)
       throws IOException {
     json.writeStringField("name", member.name().value());
-    json.writeStringField("role", Requests.word(member.role()));
-    json.writeStringField("state", Requests.word(member.state()));
+    json.writeStringField("role", Requests.apiName(member.role()));
+    json.writeStringField("state", Requests.apiName(member.state()));
     json.writeStringField("raft_address", member.raftAddress());
     json.writeStringField("http_address", member.httpAddress());
     json.writeStringField("raft_role", member.raftRole());

@@ -20,9 +20,10 @@ final class CompensationBody {
     List<Compensation> calls =
         fields.objects("compensations").stream().map(CompensationBody::read).toList();
     if (calls.size() > Compensation.COUNT_MAX) {
-      fields.fault("compensations", "must have at most %d items".formatted(Compensation.COUNT_MAX));
+      fields.addError(
+          "compensations", "must have at most %d items".formatted(Compensation.COUNT_MAX));
     } else if (new HashSet<>(calls).size() < calls.size()) {
-      fields.fault("compensations", "has two identical items; give them different bodies");
+      fields.addError("compensations", "has two identical items; give them different bodies");
     }
     return calls;
   }
@@ -32,7 +33,7 @@ final class CompensationBody {
     checkUrl(fields, url);
     String body = fields.document("body").orElse(EMPTY);
     if (body.getBytes(StandardCharsets.UTF_8).length > Compensation.BODY_BYTES_MAX) {
-      fields.fault(
+      fields.addError(
           "body",
           "has more than %d bytes; send what the receiver needs to find the rest"
               .formatted(Compensation.BODY_BYTES_MAX));
@@ -42,7 +43,7 @@ final class CompensationBody {
 
   static void checkUrl(JsonFields fields, String url) {
     if (CallAddress.parse(url).isEmpty()) {
-      fields.fault(
+      fields.addError(
           "url",
           ("must be http:// or https:// with a host and a path, such as"
                   + " https://shop.example.com/undo, up to %d characters, without user info or a"

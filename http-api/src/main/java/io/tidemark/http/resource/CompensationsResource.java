@@ -8,17 +8,17 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Post;
 import io.tidemark.access.Permission;
-import io.tidemark.http.edge.Answers;
+import io.tidemark.http.edge.ApiError;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.Needs;
-import io.tidemark.http.edge.Refusal;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.node.service.Compensations;
+import io.tidemark.node.service.Compensations.CompensationStatus;
 import io.tidemark.node.service.Compensations.Page;
 import io.tidemark.node.service.Compensations.Phase;
-import io.tidemark.node.service.Compensations.Standing;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -28,28 +28,28 @@ import java.util.concurrent.CompletionStage;
 final class CompensationsResource {
 
   private static final int LIMIT_DEFAULT = 100;
-  private static final List<String> OFFERS = List.of(Answers.JSON);
+  private static final List<String> OFFERS = List.of(ResponseFactory.JSON);
 
   private final Services services;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  CompensationsResource(Services services, Exchanges exchanges, Answers responses) {
+  CompensationsResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
     this.services = services;
     this.exchanges = exchanges;
     this.responses = responses;
   }
 
   @Get
-  @Needs(Permission.READ)
+  @RequiresPermission(Permission.READ)
   CompletionStage<HttpResponse<byte[]>> list(HttpRequest<?> request) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           int limit = Requests.pageSize(exchange, LIMIT_DEFAULT, Compensations.PAGE_MAX);
           Page page =
-              responses.granted(
+              responses.valueOrThrow(
                   compensations()
                       .list(
                           exchange.context(),
@@ -61,9 +61,9 @@ final class CompensationsResource {
               exchange,
               json -> {
                 json.writeArrayFieldStart("compensations");
-                for (Standing compensation : page.compensations()) {
+                for (CompensationStatus compensation : page.compensations()) {
                   json.writeStartObject();
-                  CompensationWriting.write(json, compensation);
+                  CompensationJson.write(json, compensation);
                   json.writeEndObject();
                 }
                 json.writeEndArray();
@@ -72,55 +72,58 @@ final class CompensationsResource {
         });
   }
 
-  private static Optional<Phase> phase(Exchange exchange) throws RefusedException {
+  private static Optional<Phase> phase(Exchange exchange) throws ApiErrorException {
     Optional<String> word = exchange.parameter("state");
     Optional<Phase> phase = word.flatMap(text -> Requests.constant(Phase.class, text));
     if (word.isPresent() && phase.isEmpty()) {
-      throw Refusal.invalid("state", "must be one of " + Requests.words(Phase.class)).asException();
+      throw ApiError.invalid("state", "must be one of " + Requests.apiNames(Phase.class))
+          .asException();
     }
     return phase;
   }
 
   @Get("/{id}")
-  @Needs(value = Permission.READ, or = Permission.ISSUE)
+  @RequiresPermission(value = Permission.READ, or = Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request, @PathVariable String id) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
-          Standing compensation = responses.granted(compensations().get(exchange.context(), id));
-          return responses.json(exchange, json -> CompensationWriting.write(json, compensation));
+          responses.negotiate(exchange, OFFERS);
+          CompensationStatus compensation =
+              responses.valueOrThrow(compensations().get(exchange.context(), id));
+          return responses.json(exchange, json -> CompensationJson.write(json, compensation));
         });
   }
 
   @Post("/{id}/retry")
-  @Needs(Permission.MANAGE)
+  @RequiresPermission(Permission.MANAGE)
   CompletionStage<HttpResponse<byte[]>> retry(HttpRequest<?> request, @PathVariable String id) {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           Requests.check(Requests.fields(body));
-          Standing compensation = responses.granted(compensations().retry(exchange.context(), id));
-          return responses.json(exchange, json -> CompensationWriting.write(json, compensation));
+          CompensationStatus compensation =
+              responses.valueOrThrow(compensations().retry(exchange.context(), id));
+          return responses.json(exchange, json -> CompensationJson.write(json, compensation));
         });
   }
 
   @Post("/{id}/dismiss")
-  @Needs(Permission.MANAGE)
+  @RequiresPermission(Permission.MANAGE)
   CompletionStage<HttpResponse<byte[]>> dismiss(HttpRequest<?> request, @PathVariable String id) {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           String reason = TransactionBody.reason(body);
-          Standing compensation =
-              responses.granted(compensations().dismiss(exchange.context(), id, reason));
-          return responses.json(exchange, json -> CompensationWriting.write(json, compensation));
+          CompensationStatus compensation =
+              responses.valueOrThrow(compensations().dismiss(exchange.context(), id, reason));
+          return responses.json(exchange, json -> CompensationJson.write(json, compensation));
         });
   }
 
-  private Compensations compensations() throws RefusedException {
+  private Compensations compensations() throws ApiErrorException {
     return services.open().compensations();
   }
 }

@@ -6,9 +6,9 @@ import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.tidemark.access.Permission;
-import io.tidemark.http.edge.Answers;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.Needs;
+import io.tidemark.http.edge.RequestRunner;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -20,22 +20,22 @@ final class DebugResource {
   private static final String TEXT = "text/plain; charset=utf-8";
 
   private final Diagnostics diagnostics;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  DebugResource(Diagnostics diagnostics, Exchanges exchanges, Answers responses) {
+  DebugResource(Diagnostics diagnostics, RequestRunner exchanges, ResponseFactory responses) {
     this.diagnostics = diagnostics;
     this.exchanges = exchanges;
     this.responses = responses;
   }
 
   @Get("/config")
-  @Needs(Permission.OPERATE)
+  @RequiresPermission(Permission.OPERATE)
   CompletionStage<HttpResponse<byte[]>> configuration(HttpRequest<?> request) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, List.of(Answers.JSON));
+          responses.negotiate(exchange, List.of(ResponseFactory.JSON));
           return responses.json(
               exchange,
               json -> {
@@ -48,23 +48,23 @@ final class DebugResource {
 
   /** A thread dump pauses all threads briefly, so it runs off the event loop. */
   @Get("/threads")
-  @Needs(Permission.OPERATE)
+  @RequiresPermission(Permission.OPERATE)
   CompletionStage<HttpResponse<byte[]>> threads(HttpRequest<?> request) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, List.of(Answers.PLAIN));
+          responses.negotiate(exchange, List.of(ResponseFactory.PLAIN));
           return responses.text(exchange, TEXT, diagnostics.threads());
         });
   }
 
   @Get("/log")
-  @Needs(Permission.OPERATE)
+  @RequiresPermission(Permission.OPERATE)
   CompletionStage<HttpResponse<byte[]>> log(HttpRequest<?> request) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, List.of(Answers.PLAIN));
+          responses.negotiate(exchange, List.of(ResponseFactory.PLAIN));
           return responses.text(exchange, TEXT, diagnostics.log());
         });
   }

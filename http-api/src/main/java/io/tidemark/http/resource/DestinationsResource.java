@@ -14,16 +14,16 @@ import io.micronaut.http.annotation.Put;
 import io.tidemark.access.Permission;
 import io.tidemark.core.compensation.WebhookSecret;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.http.edge.Answers;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.Needs;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.json.JsonFields;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Destinations;
 import io.tidemark.node.service.Destinations.Destination;
+import io.tidemark.node.service.Result;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -34,26 +34,26 @@ import java.util.concurrent.CompletionStage;
 @Controller(value = "/v1/destinations", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class DestinationsResource {
 
-  private static final List<String> OFFERS = List.of(Answers.JSON);
+  private static final List<String> OFFERS = List.of(ResponseFactory.JSON);
 
   private final Services services;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  DestinationsResource(Services services, Exchanges exchanges, Answers responses) {
+  DestinationsResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
     this.services = services;
     this.exchanges = exchanges;
     this.responses = responses;
   }
 
   @Get
-  @Needs(Permission.AUDIT)
+  @RequiresPermission(Permission.AUDIT)
   CompletionStage<HttpResponse<byte[]>> list(HttpRequest<?> request) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
-          List<Destination> all = responses.granted(destinations().all(exchange.context()));
+          responses.negotiate(exchange, OFFERS);
+          List<Destination> all = responses.valueOrThrow(destinations().all(exchange.context()));
           return responses.json(
               exchange,
               json -> {
@@ -72,23 +72,23 @@ final class DestinationsResource {
    * Creates or updates a destination. An existing signing secret is kept unless the body has one.
    */
   @Put("/{destination}")
-  @Needs(Permission.ROOT)
+  @RequiresPermission(Permission.ROOT)
   CompletionStage<HttpResponse<byte[]>> put(
       HttpRequest<?> request, @PathVariable String destination) {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           JsonFields fields = Requests.fields(body);
           String url = fields.text("url").orElse("");
           CompensationBody.checkUrl(fields, url);
           if (url.indexOf('?') >= 0) {
-            fields.fault(
+            fields.addError(
                 "url", "must not have a query; a destination allows every URL" + " below its path");
           }
           Optional<String> secret = fields.text("secret");
           if (secret.filter(text -> !WebhookSecret.isSecret(text)).isPresent()) {
-            fields.fault(
+            fields.addError(
                 "secret",
                 "must be whsec_ and %d to %d bytes in Base64; omit it to have one generated"
                     .formatted(WebhookSecret.BYTES_MIN, WebhookSecret.BYTES_MAX));
@@ -106,13 +106,13 @@ final class DestinationsResource {
   }
 
   @Post("/{destination}/rotate")
-  @Needs(Permission.ROOT)
+  @RequiresPermission(Permission.ROOT)
   CompletionStage<HttpResponse<byte[]>> rotate(
       HttpRequest<?> request, @PathVariable String destination) {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           Requests.check(Requests.fields(body));
           return respond(
               exchange, destinations().rotate(exchange.context(), Requests.namespace(destination)));
@@ -120,15 +120,15 @@ final class DestinationsResource {
   }
 
   @Delete("/{destination}")
-  @Needs(Permission.ROOT)
+  @RequiresPermission(Permission.ROOT)
   CompletionStage<HttpResponse<byte[]>> delete(
       HttpRequest<?> request, @PathVariable String destination) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           NamespaceName deleted =
-              responses.granted(
+              responses.valueOrThrow(
                   destinations().delete(exchange.context(), Requests.namespace(destination)));
           return responses.json(
               exchange,
@@ -139,9 +139,9 @@ final class DestinationsResource {
         });
   }
 
-  private HttpResponse<byte[]> respond(Exchange exchange, Answer<Destinations.Put> result)
-      throws RefusedException {
-    Destinations.Put put = responses.granted(result);
+  private HttpResponse<byte[]> respond(Exchange exchange, Result<Destinations.Put> result)
+      throws ApiErrorException {
+    Destinations.Put put = responses.valueOrThrow(result);
     return responses.json(
         exchange,
         put.created() ? HttpStatus.CREATED : HttpStatus.OK,
@@ -161,7 +161,7 @@ final class DestinationsResource {
         "former_secret_until", destination.formerSignsUntil().map(Instant::toString).orElse(null));
   }
 
-  private Destinations destinations() throws RefusedException {
+  private Destinations destinations() throws ApiErrorException {
     return services.open().destinations();
   }
 }

@@ -8,12 +8,12 @@ import io.micronaut.http.annotation.Delete;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
 import io.tidemark.access.Permission;
-import io.tidemark.http.edge.Answers;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.Needs;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.node.service.EventScope;
 import io.tidemark.node.service.Events;
 import io.tidemark.node.service.Events.Checkpoint;
@@ -45,23 +45,23 @@ final class EventsResource {
   private static final String RETRY_FIELD = "retry: 100\n\n";
 
   private final Services services;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  EventsResource(Services services, Exchanges exchanges, Answers responses) {
+  EventsResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
     this.services = services;
     this.exchanges = exchanges;
     this.responses = responses;
   }
 
   @Get
-  @Needs(Permission.AUDIT)
+  @RequiresPermission(Permission.AUDIT)
   CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request) {
     return exchanges.blocking(request, this::get);
   }
 
-  private HttpResponse<byte[]> get(Exchange exchange) throws RefusedException {
-    boolean stream = responses.negotiated(exchange, List.of(LINES, STREAM)).equals(STREAM);
+  private HttpResponse<byte[]> get(Exchange exchange) throws ApiErrorException {
+    boolean stream = responses.negotiate(exchange, List.of(LINES, STREAM)).equals(STREAM);
     Optional<String> after = exchange.parameter("after");
     Optional<String> cursor =
         Optional.ofNullable(exchange.request().getHeaders().get(LAST_EVENT))
@@ -71,7 +71,8 @@ final class EventsResource {
         Requests.wait(exchange, Events.WAIT_MAX).orElse(stream ? STREAM_WAIT : Duration.ZERO);
     int limit = Requests.pageSize(exchange, LIMIT_DEFAULT, Events.PAGE_MAX);
     Page page =
-        responses.granted(services.open().events().after(exchange.context(), cursor, limit, wait));
+        responses.valueOrThrow(
+            services.open().events().after(exchange.context(), cursor, limit, wait));
     return responses
         .text(
             exchange,
@@ -117,14 +118,14 @@ final class EventsResource {
   }
 
   @Get("/persons/{name}")
-  @Needs(Permission.AUDIT)
+  @RequiresPermission(Permission.AUDIT)
   CompletionStage<HttpResponse<byte[]>> person(HttpRequest<?> request, @PathVariable String name) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, List.of(Answers.JSON));
+          responses.negotiate(exchange, List.of(ResponseFactory.JSON));
           String principal =
-              responses.granted(services.open().events().person(exchange.context(), name));
+              responses.valueOrThrow(services.open().events().person(exchange.context(), name));
           return responses.json(
               exchange,
               json -> {
@@ -135,28 +136,28 @@ final class EventsResource {
   }
 
   @Delete("/persons/{name}")
-  @Needs(Permission.ROOT)
+  @RequiresPermission(Permission.ROOT)
   CompletionStage<HttpResponse<byte[]>> erase(HttpRequest<?> request, @PathVariable String name) {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          responses.negotiated(exchange, List.of(Answers.JSON));
+          responses.negotiate(exchange, List.of(ResponseFactory.JSON));
           Requests.check(Requests.fields(body));
           boolean erased =
-              responses.granted(services.open().events().erase(exchange.context(), name));
+              responses.valueOrThrow(services.open().events().erase(exchange.context(), name));
           return responses.json(exchange, json -> json.writeBooleanField("erased", erased));
         });
   }
 
   @Get("/checkpoint")
-  @Needs(Permission.AUDIT)
+  @RequiresPermission(Permission.AUDIT)
   CompletionStage<HttpResponse<byte[]>> checkpoint(HttpRequest<?> request) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, List.of(Answers.JSON));
+          responses.negotiate(exchange, List.of(ResponseFactory.JSON));
           Checkpoint checkpoint =
-              responses.granted(
+              responses.valueOrThrow(
                   services
                       .open()
                       .events()

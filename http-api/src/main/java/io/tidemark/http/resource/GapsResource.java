@@ -9,14 +9,14 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.http.edge.Answers;
-import io.tidemark.http.edge.EdgeProblem;
+import io.tidemark.http.edge.ApiError;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.Needs;
-import io.tidemark.http.edge.Refusal;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.HttpProblem;
+import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.node.service.Gaps;
 import io.tidemark.node.service.Gaps.Gap;
 import io.tidemark.node.service.Gaps.Report;
@@ -39,22 +39,23 @@ final class GapsResource {
   private static final String CSV = "text/csv";
 
   private final Services services;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  GapsResource(Services services, Exchanges exchanges, Answers responses) {
+  GapsResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
     this.services = services;
     this.exchanges = exchanges;
     this.responses = responses;
   }
 
   @Get("/{name}/gaps")
-  @Needs(Permission.READ)
+  @RequiresPermission(Permission.READ)
   CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request, @PathVariable String name) {
     return exchanges.blocking(
         request,
         exchange -> {
-          boolean csv = responses.negotiated(exchange, List.of(Answers.JSON, CSV)).equals(CSV);
+          boolean csv =
+              responses.negotiate(exchange, List.of(ResponseFactory.JSON, CSV)).equals(CSV);
           NamespaceName namespace = Requests.namespace(name);
           Optional<String> period = exchange.parameter("period").filter(text -> !text.isEmpty());
           return csv ? csv(exchange, namespace, period) : json(exchange, namespace, period);
@@ -62,7 +63,7 @@ final class GapsResource {
   }
 
   private HttpResponse<byte[]> json(Exchange exchange, NamespaceName name, Optional<String> period)
-      throws RefusedException {
+      throws ApiErrorException {
     int limit = Requests.pageSize(exchange, LIMIT_DEFAULT, LIMIT_DEFAULT);
     Report report = report(exchange, name, period, limit, exchange.parameter("page_token"));
     return responses.json(
@@ -70,8 +71,8 @@ final class GapsResource {
         json -> {
           json.writeStringField("name", name.value());
           json.writeStringField("period", report.period().orElse(null));
-          NamespaceWriting.writeValue(json, "issued", report.issued());
-          NamespaceWriting.writeValue(json, "explained", report.explained());
+          NamespaceJson.writeValue(json, "issued", report.issued());
+          NamespaceJson.writeValue(json, "explained", report.explained());
           json.writeBooleanField("complete", report.complete());
           json.writeArrayFieldStart("gaps");
           for (Gap gap : report.gaps()) {
@@ -86,7 +87,7 @@ final class GapsResource {
     json.writeStartObject();
     json.writeStringField("first", gap.first());
     json.writeStringField("last", gap.last());
-    NamespaceWriting.writeValue(json, "count", gap.count());
+    NamespaceJson.writeValue(json, "count", gap.count());
     json.writeStringField("cause", gap.cause());
     json.writeStringField("reason", gap.reason().isEmpty() ? null : gap.reason());
     json.writeStringField("time", gap.time().toString());
@@ -97,10 +98,10 @@ final class GapsResource {
 
   /** Returns all gaps or fails, because a partial file is easily mistaken for a complete one. */
   private HttpResponse<byte[]> csv(Exchange exchange, NamespaceName name, Optional<String> period)
-      throws RefusedException {
+      throws ApiErrorException {
     for (String paging : List.of("limit", "page_token")) {
       if (exchange.parameter(paging).isPresent()) {
-        throw Refusal.invalid(paging, "is not supported for CSV, which lists all gaps; remove it")
+        throw ApiError.invalid(paging, "is not supported for CSV, which lists all gaps; remove it")
             .asException();
       }
     }
@@ -110,8 +111,8 @@ final class GapsResource {
     int pages = 0;
     do {
       if (++pages > CSV_PAGES_MAX) {
-        throw Refusal.of(
-                EdgeProblem.NOT_ACCEPTABLE,
+        throw ApiError.of(
+                HttpProblem.NOT_ACCEPTABLE,
                 "there are more than %d gaps, too many for one file; request JSON pages instead"
                     .formatted(CSV_PAGES_MAX * Gaps.PAGE_MAX))
             .asException();
@@ -139,8 +140,8 @@ final class GapsResource {
       Optional<String> period,
       int limit,
       Optional<String> pageToken)
-      throws RefusedException {
-    return responses.granted(
+      throws ApiErrorException {
+    return responses.valueOrThrow(
         services.open().gaps().report(exchange.context(), name, period, limit, pageToken));
   }
 }

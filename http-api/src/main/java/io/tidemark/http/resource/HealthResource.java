@@ -6,9 +6,9 @@ import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
-import io.tidemark.http.edge.Answers;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.ForAnyone;
+import io.tidemark.http.edge.PublicRoute;
+import io.tidemark.http.edge.RequestRunner;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.node.service.ClusterObservation.Check;
 import io.tidemark.node.service.ClusterObservation.Health;
 import io.tidemark.node.service.NodeServices;
@@ -19,14 +19,14 @@ import java.util.function.Predicate;
  * status.
  */
 @Controller(value = "/health", consumes = MediaType.ALL, produces = MediaType.ALL)
-@ForAnyone
+@PublicRoute
 final class HealthResource {
 
   private final NodeServices node;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  HealthResource(NodeServices node, Exchanges exchanges, Answers responses) {
+  HealthResource(NodeServices node, RequestRunner exchanges, ResponseFactory responses) {
     this.node = node;
     this.exchanges = exchanges;
     this.responses = responses;
@@ -48,7 +48,7 @@ final class HealthResource {
   }
 
   private HttpResponse<byte[]> respond(HttpRequest<?> request, Predicate<Health> isUp) {
-    return exchanges.now(
+    return exchanges.inline(
         request,
         exchange -> {
           Health health = node.health();

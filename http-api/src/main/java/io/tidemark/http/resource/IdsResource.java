@@ -10,13 +10,13 @@ import io.micronaut.http.annotation.Post;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.http.edge.Answers;
+import io.tidemark.http.edge.ApiError;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.Needs;
-import io.tidemark.http.edge.Refusal;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.node.service.Decoding.Origin;
 import io.tidemark.node.service.Decoding.Printed;
@@ -37,13 +37,13 @@ final class IdsResource {
   /** An upper bound on the length of IDs of every kind. */
   private static final int ID_LENGTH_MAX = 256;
 
-  private static final List<String> OFFERS = List.of(Answers.JSON);
+  private static final List<String> OFFERS = List.of(ResponseFactory.JSON);
 
   private final Services services;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  IdsResource(Services services, Exchanges exchanges, Answers responses) {
+  IdsResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
     this.services = services;
     this.exchanges = exchanges;
     this.responses = responses;
@@ -51,7 +51,7 @@ final class IdsResource {
 
   /** Takes the rest of the path, because an ID may have slashes. */
   @Get("/{+id}")
-  @Needs(Permission.READ)
+  @RequiresPermission(Permission.READ)
   CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request) {
     // Read the raw path, because Micronaut decodes a plus as a space, as in form data.
     String id = request.getUri().getPath().substring(PATH.length() + 1);
@@ -60,7 +60,7 @@ final class IdsResource {
   }
 
   @Post("/decode")
-  @Needs(Permission.READ)
+  @RequiresPermission(Permission.READ)
   CompletionStage<HttpResponse<byte[]>> decode(HttpRequest<?> request) {
     return exchanges.withBody(
         request,
@@ -68,7 +68,7 @@ final class IdsResource {
           JsonFields fields = Requests.fields(body);
           String id = fields.text("id").orElse("");
           if (id.isEmpty()) {
-            fields.fault("id", "is required: the ID to decode");
+            fields.addError("id", "is required: the ID to decode");
           }
           Optional<NamespaceName> namespace = Requests.namespaceField(fields);
           Requests.check(fields);
@@ -77,18 +77,19 @@ final class IdsResource {
   }
 
   private HttpResponse<byte[]> decoded(
-      Exchange exchange, String id, Optional<NamespaceName> namespace) throws RefusedException {
-    responses.negotiated(exchange, OFFERS);
+      Exchange exchange, String id, Optional<NamespaceName> namespace) throws ApiErrorException {
+    responses.negotiate(exchange, OFFERS);
     if (id.length() > ID_LENGTH_MAX) {
       String detail =
           "the ID has more than %d characters, so it is not valid".formatted(ID_LENGTH_MAX);
-      throw Refusal.of(Problem.refused(Problem.Code.ID_INVALID, detail)).asException();
+      throw ApiError.of(Problem.refused(Problem.Code.ID_INVALID, detail)).asException();
     }
     if (namespace.isPresent()) {
       services.require(exchange, Permission.READ, namespace.get());
     }
     List<Reading> readings =
-        responses.granted(services.open().decoding().decode(exchange.context(), id, namespace));
+        responses.valueOrThrow(
+            services.open().decoding().decode(exchange.context(), id, namespace));
     return responses.json(
         exchange,
         json -> {
@@ -110,7 +111,7 @@ final class IdsResource {
 
   /** Writes one interpretation, omitting fields that neither the ID nor the registry provides. */
   private static void write(JsonGenerator json, Reading reading) throws IOException {
-    json.writeStringField("kind", Requests.word(reading.kind()));
+    json.writeStringField("kind", Requests.apiName(reading.kind()));
     writeFindings(json, reading);
   }
 
@@ -144,7 +145,7 @@ final class IdsResource {
   }
 
   private static void write(JsonGenerator json, Reading.Value value) throws IOException {
-    NamespaceWriting.writeValue(json, "value", value.value());
+    NamespaceJson.writeValue(json, "value", value.value());
     if (value.origin().isPresent()) {
       write(json, value.origin().get());
     }
@@ -157,7 +158,7 @@ final class IdsResource {
     if (value.transaction().isPresent()) {
       json.writeObjectFieldStart("transaction");
       json.writeStringField("id", value.transaction().get().id());
-      json.writeStringField("state", Requests.word(value.transaction().get().state()));
+      json.writeStringField("state", Requests.apiName(value.transaction().get().state()));
       json.writeEndObject();
     }
   }
@@ -165,9 +166,9 @@ final class IdsResource {
   private static void write(JsonGenerator json, Origin origin) throws IOException {
     IdRange range = origin.range();
     json.writeObjectFieldStart("range");
-    NamespaceWriting.writeValue(json, "first", range.first());
-    NamespaceWriting.writeValue(json, "end", range.end());
-    NamespaceWriting.writeValue(json, "step", range.step());
+    NamespaceJson.writeValue(json, "first", range.first());
+    NamespaceJson.writeValue(json, "end", range.end());
+    NamespaceJson.writeValue(json, "step", range.step());
     json.writeEndObject();
     json.writeStringField("reserved_at", origin.reserved().toString());
     json.writeNumberField("incarnation", origin.incarnation().value());
@@ -183,7 +184,7 @@ final class IdsResource {
       json.writeStringField("period", id.period().get().label());
     }
     if (id.check() != PrintedId.Check.ABSENT) {
-      json.writeStringField("check", Requests.word(id.check()));
+      json.writeStringField("check", Requests.apiName(id.check()));
     }
     if (id.node().isPresent()) {
       json.writeStringField("printed_node", id.node().get());

@@ -6,7 +6,7 @@ import io.tidemark.access.NamePattern;
 import io.tidemark.access.Role;
 import io.tidemark.core.access.KeyRecord;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.node.access.Network;
@@ -30,12 +30,12 @@ record KeyBody(
     long idsPerSecond,
     Optional<Duration> life) {
 
-  static KeyBody read(byte[] body) throws RefusedException {
+  static KeyBody read(byte[] body) throws ApiErrorException {
     JsonFields fields = Requests.fields(body);
     Optional<TenantId> tenant = Requests.tenantField(fields);
     String description = fields.text("description").orElse("");
     if (description.length() > KeyRecord.DESCRIPTION_LENGTH_MAX) {
-      fields.fault(
+      fields.addError(
           "description", "has more than %d characters".formatted(KeyRecord.DESCRIPTION_LENGTH_MAX));
     }
     Grants grants = grants(fields);
@@ -51,12 +51,12 @@ record KeyBody(
   static Grants grants(JsonFields fields) {
     List<JsonFields> given = fields.objects("grants");
     if (given.isEmpty()) {
-      fields.fault(
+      fields.addError(
           "grants",
           "is required, such as [{\"role\":\"issuer\",\"namespaces\":[\"orders*\"]}]; roles are "
-              + Requests.words(Role.class));
+              + Requests.apiNames(Role.class));
     } else if (given.size() > Grants.COUNT_MAX) {
-      fields.fault("grants", "has more than %d items".formatted(Grants.COUNT_MAX));
+      fields.addError("grants", "has more than %d items".formatted(Grants.COUNT_MAX));
       return Grants.NONE;
     }
     return new Grants(given.stream().flatMap(grant -> grant(grant).stream()).toList());
@@ -64,27 +64,27 @@ record KeyBody(
 
   private static Optional<Grant> grant(JsonFields fields) {
     if (!fields.has("role")) {
-      fields.fault("role", "is required: one of " + Requests.words(Role.class));
+      fields.addError("role", "is required: one of " + Requests.apiNames(Role.class));
     }
-    Role role = RuleReading.constant(fields, "role", Role.class, Role.READER);
+    Role role = RuleParser.constant(fields, "role", Role.class, Role.READER);
     List<String> names = fields.strings("namespaces");
     List<NamePattern> patterns = new ArrayList<>();
     for (String name : names) {
       if (NamePattern.isValid(name)) {
         patterns.add(new NamePattern(name));
       } else {
-        fields.fault("namespaces", "must be namespace names, or name prefixes followed by *");
+        fields.addError("namespaces", "must be namespace names, or name prefixes followed by *");
       }
     }
     if (patterns.isEmpty()) {
       patterns.add(NamePattern.ANY);
     }
     if (patterns.size() > Grant.NAMESPACES_MAX) {
-      fields.fault("namespaces", "has more than %d items".formatted(Grant.NAMESPACES_MAX));
+      fields.addError("namespaces", "has more than %d items".formatted(Grant.NAMESPACES_MAX));
       return Optional.empty();
     }
-    if (role.isWhole() && !patterns.equals(List.of(NamePattern.ANY))) {
-      fields.fault(
+    if (role.isClusterWide() && !patterns.equals(List.of(NamePattern.ANY))) {
+      fields.addError(
           "namespaces",
           "can't be given with role %s, which applies to the whole cluster".formatted(role.word()));
       return Optional.empty();
@@ -97,14 +97,14 @@ record KeyBody(
     for (String text : fields.strings("networks")) {
       Optional<Network> network = Network.parse(text);
       if (network.isEmpty()) {
-        fields.fault(
+        fields.addError(
             "networks",
             "must be addresses or networks, such as 10.1.2.3, 10.1.0.0/16 or 2001:db8::/32");
       }
       network.ifPresent(read -> networks.add(read.toString()));
     }
     if (networks.size() > KeyRecord.NETWORKS_MAX) {
-      fields.fault("networks", "has more than %d items".formatted(KeyRecord.NETWORKS_MAX));
+      fields.addError("networks", "has more than %d items".formatted(KeyRecord.NETWORKS_MAX));
     }
     return networks;
   }

@@ -12,13 +12,13 @@ import io.micronaut.http.annotation.Post;
 import io.tidemark.access.KeyId;
 import io.tidemark.access.Permission;
 import io.tidemark.core.access.KeyRecord;
-import io.tidemark.http.edge.Answers;
+import io.tidemark.http.edge.ApiError;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.Needs;
-import io.tidemark.http.edge.Refusal;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.node.service.AccessControl;
 import io.tidemark.node.service.AccessControl.Changed;
@@ -34,30 +34,30 @@ final class KeysResource {
 
   private static final int PAGE_DEFAULT = 100;
   private static final int PAGE_MAX = 1_000;
-  private static final List<String> OFFERS = List.of(Answers.JSON);
+  private static final List<String> OFFERS = List.of(ResponseFactory.JSON);
 
   private final Services services;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  KeysResource(Services services, Exchanges exchanges, Answers responses) {
+  KeysResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
     this.services = services;
     this.exchanges = exchanges;
     this.responses = responses;
   }
 
   @Get
-  @Needs(Permission.AUDIT)
+  @RequiresPermission(Permission.AUDIT)
   CompletionStage<HttpResponse<byte[]>> list(HttpRequest<?> request) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           int limit = Requests.pageSize(exchange, PAGE_DEFAULT, PAGE_MAX);
           Optional<String> token = exchange.parameter("page_token");
           KeyId after = token.isEmpty() ? null : id(token.get());
           List<KeyRecord> keys =
-              responses.granted(
+              responses.valueOrThrow(
                   services.open().access().keys(exchange.context(), after, limit + 1));
           boolean more = keys.size() > limit;
           return responses.json(
@@ -66,7 +66,7 @@ final class KeysResource {
                 json.writeArrayFieldStart("keys");
                 for (KeyRecord key : keys.subList(0, Math.min(limit, keys.size()))) {
                   json.writeStartObject();
-                  AccessWriting.write(json, key);
+                  AccessJson.write(json, key);
                   json.writeEndObject();
                 }
                 json.writeEndArray();
@@ -77,82 +77,82 @@ final class KeysResource {
   }
 
   @Post
-  @Needs(Permission.KEYS)
+  @RequiresPermission(Permission.KEYS)
   CompletionStage<HttpResponse<byte[]>> create(HttpRequest<?> request) {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           KeyBody parsed = KeyBody.read(body);
           Issued issued =
-              responses.granted(
+              responses.valueOrThrow(
                   access()
                       .createKey(
-                          services.into(exchange, parsed.tenant()),
+                          services.forTenant(exchange, parsed.tenant()),
                           parsed.description(),
                           parsed.grants(),
                           parsed.networks(),
                           parsed.idsPerSecond(),
                           parsed.life()));
           return responses.json(
-              exchange, HttpStatus.CREATED, json -> AccessWriting.write(json, issued));
+              exchange, HttpStatus.CREATED, json -> AccessJson.write(json, issued));
         });
   }
 
   @Get("/{id}")
-  @Needs(Permission.AUDIT)
+  @RequiresPermission(Permission.AUDIT)
   CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request, @PathVariable String id) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
-          KeyRecord key = responses.granted(access().key(exchange.context(), id(id)));
-          return responses.json(exchange, json -> AccessWriting.write(json, key));
+          responses.negotiate(exchange, OFFERS);
+          KeyRecord key = responses.valueOrThrow(access().key(exchange.context(), id(id)));
+          return responses.json(exchange, json -> AccessJson.write(json, key));
         });
   }
 
   @Delete("/{id}")
-  @Needs(Permission.KEYS)
+  @RequiresPermission(Permission.KEYS)
   CompletionStage<HttpResponse<byte[]>> revoke(HttpRequest<?> request, @PathVariable String id) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           Changed<KeyId> revoked =
-              responses.granted(access().revokeKey(exchange.context(), id(id)));
+              responses.valueOrThrow(access().revokeKey(exchange.context(), id(id)));
           return responses.json(
               exchange,
               json -> {
                 json.writeStringField("id", revoked.value().value());
                 json.writeBooleanField("revoked", true);
-                AccessWriting.writeForce(json, revoked.inForce());
+                AccessJson.writePropagation(json, revoked.inForce());
               });
         });
   }
 
   @Post("/{id}/rotate")
-  @Needs(Permission.KEYS)
+  @RequiresPermission(Permission.KEYS)
   CompletionStage<HttpResponse<byte[]>> rotate(HttpRequest<?> request, @PathVariable String id) {
     return exchanges.withBody(request, (exchange, body) -> rotate(exchange, id, body));
   }
 
   private HttpResponse<byte[]> rotate(Exchange exchange, String id, byte[] body)
-      throws RefusedException {
-    responses.negotiated(exchange, OFFERS);
+      throws ApiErrorException {
+    responses.negotiate(exchange, OFFERS);
     JsonFields fields = Requests.fields(body);
     Duration overlap = Requests.duration(fields, "overlap").orElse(Duration.ZERO);
     Requests.check(fields);
-    Issued issued = responses.granted(access().rotateKey(exchange.context(), id(id), overlap));
-    return responses.json(exchange, json -> AccessWriting.write(json, issued));
+    Issued issued = responses.valueOrThrow(access().rotateKey(exchange.context(), id(id), overlap));
+    return responses.json(exchange, json -> AccessJson.write(json, issued));
   }
 
-  private AccessControl access() throws RefusedException {
+  private AccessControl access() throws ApiErrorException {
     return services.open().access();
   }
 
-  private static KeyId id(String text) throws RefusedException {
+  private static KeyId id(String text) throws ApiErrorException {
     if (!KeyId.isValid(text)) {
-      throw Refusal.invalid(
+      throw ApiError.invalid(
               "id",
               "is not the id of a key: %d characters of a-z and 0-9, the ones between tmk_ and _"
                   .formatted(KeyId.LENGTH))

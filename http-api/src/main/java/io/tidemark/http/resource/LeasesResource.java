@@ -13,13 +13,13 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.lease.PoolRecord;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.http.edge.Answers;
+import io.tidemark.http.edge.ApiError;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.Needs;
-import io.tidemark.http.edge.Refusal;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.node.service.Leases;
 import io.tidemark.node.service.Leases.Held;
@@ -40,13 +40,13 @@ final class LeasesResource {
   private static final int BITS_DEFAULT = 10;
   private static final String POOLS = "/v1/worker-pools/";
   private static final String OF_POOL = "/leases/";
-  private static final List<String> OFFERS = List.of(Answers.JSON);
+  private static final List<String> OFFERS = List.of(ResponseFactory.JSON);
 
   private final Services services;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  LeasesResource(Services services, Exchanges exchanges, Answers responses) {
+  LeasesResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
     this.services = services;
     this.exchanges = exchanges;
     this.responses = responses;
@@ -57,23 +57,23 @@ final class LeasesResource {
    * lease.
    */
   @Get("/v1/leases/{name}")
-  @Needs(Permission.ISSUE)
+  @RequiresPermission(Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request, @PathVariable String name) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           NamespaceName lease = Requests.namespace(name);
           Optional<Duration> wait = Requests.wait(exchange, Leases.WAIT_MAX);
           Held held =
               responses
-                  .granted(
+                  .valueOrThrow(
                       wait.isPresent()
                           ? leases().watch(exchange.context(), lease, token(exchange), wait.get())
                           : leases().holder(exchange.context(), lease))
                   .orElseThrow(
                       () ->
-                          Refusal.of(
+                          ApiError.of(
                                   Problem.refused(
                                       Problem.Code.LEASE_NOT_FOUND,
                                       "nobody holds lease %s".formatted(name)))
@@ -83,48 +83,48 @@ final class LeasesResource {
   }
 
   @Put("/v1/leases/{name}")
-  @Needs(Permission.ISSUE)
+  @RequiresPermission(Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> acquire(HttpRequest<?> request, @PathVariable String name) {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           JsonFields fields = Requests.fields(body);
           String holder = fields.text("holder").orElse("");
           checkHolder(fields, "holder", holder);
           Duration ttl = ttl(fields, TTL_DEFAULT);
           Requests.check(fields);
           Held held =
-              responses.granted(
+              responses.valueOrThrow(
                   leases().acquire(exchange.context(), Requests.namespace(name), holder, ttl));
           return responses.json(exchange, json -> write(json, held));
         });
   }
 
   @Delete("/v1/leases/{name}")
-  @Needs(Permission.ISSUE)
+  @RequiresPermission(Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> release(HttpRequest<?> request, @PathVariable String name) {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           JsonFields fields = Requests.fields(body);
           Optional<String> inQuery = exchange.parameter("token");
           inQuery.ifPresent(text -> fields.addText("token", text));
           if (!fields.has("token")) {
-            fields.fault("token", "is required: the holder's fencing token");
+            fields.addError("token", "is required: the holder's fencing token");
           }
           long token = fields.wideInteger("token", 0);
           Requests.check(fields);
           boolean released =
-              responses.granted(
+              responses.valueOrThrow(
                   leases().release(exchange.context(), Requests.namespace(name), token));
           return responses.json(exchange, json -> json.writeBooleanField("released", released));
         });
   }
 
   @Put(POOLS + "{name}" + OF_POOL + "{holder}")
-  @Needs(Permission.ISSUE)
+  @RequiresPermission(Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> claim(HttpRequest<?> request, @PathVariable String name) {
     // Read the raw path, because Micronaut decodes a plus as a space, as in form data.
     String path = request.getUri().getPath();
@@ -132,14 +132,14 @@ final class LeasesResource {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           JsonFields fields = Requests.fields(body);
           int bits = (int) fields.integer("bits", 1, PoolRecord.BITS_MAX).orElse(BITS_DEFAULT);
           Duration ttl = ttl(fields, POOL_TTL_DEFAULT);
           checkHolder(fields, "holder", holder);
           Requests.check(fields);
           WorkerNumber number =
-              responses.granted(
+              responses.valueOrThrow(
                   leases()
                       .claimNumber(
                           exchange.context(), Requests.namespace(name), holder, bits, ttl));
@@ -163,31 +163,32 @@ final class LeasesResource {
   private static Duration ttl(JsonFields fields, Duration defaultValue) {
     Duration ttl = Requests.duration(fields, "ttl").orElse(defaultValue);
     if (ttl.toMillis() > LeaseCommand.TTL_MILLIS_MAX) {
-      fields.fault("ttl", "must not be longer than a day");
+      fields.addError("ttl", "must not be longer than a day");
     }
     return ttl;
   }
 
   private static void checkHolder(JsonFields fields, String field, String holder) {
     if (holder.isEmpty() || holder.length() > LeaseCommand.HOLDER_LENGTH_MAX) {
-      fields.fault(field, "must have 1 to %d characters".formatted(LeaseCommand.HOLDER_LENGTH_MAX));
+      fields.addError(
+          field, "must have 1 to %d characters".formatted(LeaseCommand.HOLDER_LENGTH_MAX));
     }
     if (holder.codePoints().anyMatch(Character::isISOControl)) {
-      fields.fault(field, "must not have control characters, such as tabs and line breaks");
+      fields.addError(field, "must not have control characters, such as tabs and line breaks");
     }
   }
 
-  private static long token(Exchange exchange) throws RefusedException {
+  private static long token(Exchange exchange) throws ApiErrorException {
     String text = exchange.parameter("token").orElse("");
     if (!text.matches("[0-9]{1,18}")) {
-      throw Refusal.invalid(
+      throw ApiError.invalid(
               "token", "is required with wait: the fencing token of the holder" + " to watch")
           .asException();
     }
     return Long.parseLong(text);
   }
 
-  private Leases leases() throws RefusedException {
+  private Leases leases() throws ApiErrorException {
     return services.open().leases();
   }
 }

@@ -9,15 +9,15 @@ import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.tidemark.access.Permission;
-import io.tidemark.http.edge.Answers;
+import io.tidemark.http.edge.ApiError;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.Needs;
 import io.tidemark.http.edge.RecentRequests;
 import io.tidemark.http.edge.RecentRequests.Request;
-import io.tidemark.http.edge.Refusal;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.json.DurationText;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -59,21 +59,21 @@ final class LogsResource {
       <tr><th>Time<th>Status<th>Took<th>Method<th>Path<th>Principal<th>Request id
       """;
 
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  LogsResource(Exchanges exchanges, Answers responses) {
+  LogsResource(RequestRunner exchanges, ResponseFactory responses) {
     this.exchanges = exchanges;
     this.responses = responses;
   }
 
   @Get("/logs")
-  @Needs(Permission.OPERATE)
+  @RequiresPermission(Permission.OPERATE)
   CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request) {
     return exchanges.blocking(
         request,
         exchange -> {
-          boolean page = responses.negotiated(exchange, List.of(LINES, PAGE)).equals(PAGE);
+          boolean page = responses.negotiate(exchange, List.of(LINES, PAGE)).equals(PAGE);
           int limit = Requests.pageSize(exchange, LIMIT_DEFAULT, 9_999);
           List<Request> latest = RecentRequests.PROCESS.latest(filter(exchange), limit);
           StringBuilder text = new StringBuilder(page ? HEAD : "");
@@ -83,12 +83,12 @@ final class LogsResource {
         });
   }
 
-  private static Predicate<Request> filter(Exchange exchange) throws RefusedException {
+  private static Predicate<Request> filter(Exchange exchange) throws ApiErrorException {
     String id = exchange.parameter("request_id").orElse("");
     String path = exchange.parameter("path").orElse("");
     String status = exchange.parameter("status").orElse("");
     if (!status.matches("([1-5][0-9]{2}|[1-5]xx)?")) {
-      throw Refusal.invalid("status", "must be a status such as 503, or 5xx").asException();
+      throw ApiError.invalid("status", "must be a status such as 503, or 5xx").asException();
     }
     Instant since = since(exchange.parameter("since").orElse(""));
     return request ->
@@ -99,7 +99,7 @@ final class LogsResource {
   }
 
   /** Parses a timestamp, or a duration before now. */
-  private static Instant since(String text) throws RefusedException {
+  private static Instant since(String text) throws ApiErrorException {
     OptionalLong ago = DurationText.parse(text);
     if (text.isEmpty() || ago.isPresent()) {
       return text.isEmpty() ? Instant.EPOCH : Instant.now().minusMillis(ago.getAsLong());
@@ -107,7 +107,7 @@ final class LogsResource {
     try {
       return Instant.parse(text);
     } catch (DateTimeException e) {
-      throw Refusal.invalid("since", "must be a time such as 2026-12-22T10:00:00Z, or 15m")
+      throw ApiError.invalid("since", "must be a time such as 2026-12-22T10:00:00Z, or 15m")
           .asException();
     }
   }

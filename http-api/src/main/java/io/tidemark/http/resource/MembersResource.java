@@ -9,13 +9,13 @@ import io.micronaut.http.annotation.Delete;
 import io.micronaut.http.annotation.Post;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.http.edge.Answers;
+import io.tidemark.http.edge.ApiError;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.Needs;
-import io.tidemark.http.edge.Refusal;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.peer.MemberChange;
@@ -30,23 +30,23 @@ import org.jspecify.annotations.Nullable;
 @Controller(value = "/v1/cluster/members", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class MembersResource {
 
-  private static final List<String> OFFERS = List.of(Answers.JSON);
+  private static final List<String> OFFERS = List.of(ResponseFactory.JSON);
   private static final String EXPECTED = "configuration_index";
   private static final String ADDRESS = "raft_address";
   private static final String NOT_A_NAME = "is not the name of a node";
 
   private final Services services;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  MembersResource(Services services, Exchanges exchanges, Answers responses) {
+  MembersResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
     this.services = services;
     this.exchanges = exchanges;
     this.responses = responses;
   }
 
   @Post
-  @Needs(Permission.OPERATE)
+  @RequiresPermission(Permission.OPERATE)
   CompletionStage<HttpResponse<byte[]>> add(HttpRequest<?> request) {
     return exchanges.withBody(
         request,
@@ -55,7 +55,7 @@ final class MembersResource {
           Optional<NodeName> name = name(fields, "name");
           Optional<HostPort> address = address(fields);
           if (address.isEmpty()) {
-            fields.fault(ADDRESS, "is missing or not HOST:PORT");
+            fields.addError(ADDRESS, "is missing or not HOST:PORT");
           }
           Action action = action(fields);
           Requests.check(fields);
@@ -64,7 +64,7 @@ final class MembersResource {
   }
 
   @Post("/{name}/promote")
-  @Needs(Permission.OPERATE)
+  @RequiresPermission(Permission.OPERATE)
   CompletionStage<HttpResponse<byte[]>> promote(HttpRequest<?> request, String name) {
     return exchanges.withBody(
         request,
@@ -75,7 +75,7 @@ final class MembersResource {
   }
 
   @Post("/{name}/replace")
-  @Needs(Permission.OPERATE)
+  @RequiresPermission(Permission.OPERATE)
   CompletionStage<HttpResponse<byte[]>> replace(HttpRequest<?> request, String name) {
     return exchanges.withBody(
         request,
@@ -90,7 +90,7 @@ final class MembersResource {
   }
 
   @Delete("/{name}")
-  @Needs(Permission.OPERATE)
+  @RequiresPermission(Permission.OPERATE)
   CompletionStage<HttpResponse<byte[]>> remove(HttpRequest<?> request, String name) {
     return exchanges.blocking(
         request, exchange -> change(exchange, Action.REMOVE, named(name), null, null));
@@ -102,10 +102,10 @@ final class MembersResource {
       NodeName name,
       @Nullable HostPort address,
       @Nullable NodeName by)
-      throws RefusedException {
-    responses.negotiated(exchange, OFFERS);
+      throws ApiErrorException {
+    responses.negotiate(exchange, OFFERS);
     Changed changed =
-        responses.granted(
+        responses.valueOrThrow(
             services
                 .open()
                 .membership()
@@ -127,7 +127,7 @@ final class MembersResource {
   }
 
   /** Parses the configuration index that the change is conditional on. */
-  private static long expected(Exchange exchange) throws RefusedException {
+  private static long expected(Exchange exchange) throws ApiErrorException {
     Optional<String> text = exchange.parameter(EXPECTED);
     if (text.isEmpty()) {
       return MemberChange.ANY_INDEX;
@@ -140,13 +140,13 @@ final class MembersResource {
     } catch (NumberFormatException e) {
       // Reported below.
     }
-    throw Refusal.invalid(EXPECTED, "is not a log index; GET /v1/cluster returns the current one")
+    throw ApiError.invalid(EXPECTED, "is not a log index; GET /v1/cluster returns the current one")
         .asException();
   }
 
-  private static NodeName named(String name) throws RefusedException {
+  private static NodeName named(String name) throws ApiErrorException {
     if (!NodeName.isValid(name)) {
-      throw Refusal.invalid("name", NOT_A_NAME).asException();
+      throw ApiError.invalid("name", NOT_A_NAME).asException();
     }
     return new NodeName(name);
   }
@@ -154,7 +154,7 @@ final class MembersResource {
   private static Optional<NodeName> name(JsonFields fields, String field) {
     Optional<String> text = fields.text(field);
     if (text.isEmpty() || !NodeName.isValid(text.get())) {
-      fields.fault(field, text.isEmpty() ? "is missing" : NOT_A_NAME);
+      fields.addError(field, text.isEmpty() ? "is missing" : NOT_A_NAME);
       return Optional.empty();
     }
     return text.map(NodeName::new);
@@ -164,7 +164,7 @@ final class MembersResource {
   private static Action action(JsonFields fields) {
     String role = fields.text("role").orElse("voter");
     if (!role.equals("voter") && !role.equals("listener")) {
-      fields.fault("role", "must be one of voter, listener");
+      fields.addError("role", "must be one of voter, listener");
     }
     return role.equals("listener") ? Action.ADD_LISTENER : Action.ADD;
   }
@@ -174,7 +174,7 @@ final class MembersResource {
     try {
       return text.map(HostPort::parse);
     } catch (IllegalArgumentException e) {
-      fields.fault(ADDRESS, String.valueOf(e.getMessage()));
+      fields.addError(ADDRESS, String.valueOf(e.getMessage()));
       return Optional.empty();
     }
   }

@@ -6,9 +6,9 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.http.edge.EdgeProblem;
-import io.tidemark.http.edge.Refusal;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.ApiError;
+import io.tidemark.http.edge.ApiErrorException;
+import io.tidemark.http.edge.HttpProblem;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.json.JsonWriting;
@@ -30,12 +30,12 @@ record NamespaceBody(NamespaceRule rule, boolean neverIssued) {
   private static final int LENGTH_GUESS = 512;
 
   /** Parses a complete rule. Omitted fields take their defaults. */
-  static NamespaceBody whole(NamespaceName name, JsonFields fields) throws RefusedException {
+  static NamespaceBody whole(NamespaceName name, JsonFields fields) throws ApiErrorException {
     boolean neverIssued = fields.flag("never_issued");
-    NamespaceRule rule = RuleReading.rule(name, fields);
+    NamespaceRule rule = RuleParser.rule(name, fields);
     if (neverIssued && rule.kind() != Kind.SEQUENCE) {
       throw invalid(
-          name, "never_issued", "is only for kind sequence, not " + Requests.word(rule.kind()));
+          name, "never_issued", "is only for kind sequence, not " + Requests.apiName(rule.kind()));
     }
     return new NamespaceBody(rule, neverIssued);
   }
@@ -46,22 +46,22 @@ record NamespaceBody(NamespaceRule rule, boolean neverIssued) {
    */
   static NamespaceBody withoutKind(
       NamespaceName name, Optional<NamespaceRecord> stored, JsonFields fields)
-      throws RefusedException {
+      throws ApiErrorException {
     Kind kind = stored.map(namespace -> namespace.rule().kind()).orElse(Kind.UUID7);
     if (kind != Kind.UUID7) {
       throw invalid(
           name,
           "kind",
           "is missing, and %s is of kind %s; PUT replaces the whole rule, so give all of it, or change single fields with PATCH (tidemark namespace set)"
-              .formatted(name, Requests.word(kind)));
+              .formatted(name, Requests.apiName(kind)));
     }
     return whole(name, fields);
   }
 
   /** Applies a JSON merge patch to the stored rule. */
-  static NamespaceBody patched(NamespaceRecord stored, byte[] patch) throws RefusedException {
+  static NamespaceBody patched(NamespaceRecord stored, byte[] patch) throws ApiErrorException {
     NamespaceName name = stored.name();
-    String kind = Requests.word(stored.rule().kind());
+    String kind = Requests.apiName(stored.rule().kind());
     JsonFields requested = Requests.fields(patch);
     JsonFields merged = merged(stored.rule(), requested, patch);
     if (!merged.has("kind")
@@ -76,13 +76,12 @@ record NamespaceBody(NamespaceRule rule, boolean neverIssued) {
   }
 
   private static JsonFields merged(NamespaceRule rule, JsonFields requested, byte[] patch)
-      throws RefusedException {
-    byte[] before =
-        JsonWriting.object(LENGTH_GUESS, json -> NamespaceWriting.writeRule(json, rule));
+      throws ApiErrorException {
+    byte[] before = JsonWriting.object(LENGTH_GUESS, json -> NamespaceJson.writeRule(json, rule));
     try {
       return MergePatch.merged(before, droppedFields(rule, requested), patch);
     } catch (MalformedJsonException e) {
-      throw Refusal.of(EdgeProblem.REQUEST_MALFORMED, e.reason()).asException();
+      throw ApiError.of(HttpProblem.REQUEST_MALFORMED, e.reason()).asException();
     }
   }
 
@@ -106,13 +105,13 @@ record NamespaceBody(NamespaceRule rule, boolean neverIssued) {
     return without;
   }
 
-  private static RefusedException invalid(NamespaceName name, String field, String detail) {
+  private static ApiErrorException invalid(NamespaceName name, String field, String detail) {
     List<FieldFault> faults = List.of(new FieldFault(field, detail));
-    return Refusal.of(
+    return ApiError.of(
             Problem.refused(
                 Problem.Code.RULE_INVALID,
                 "the rule of namespace %s is not valid: %s"
-                    .formatted(name, Refusal.sentence(faults)),
+                    .formatted(name, ApiError.describe(faults)),
                 faults))
         .asException();
   }

@@ -4,16 +4,16 @@ import io.micronaut.http.HttpHeaders;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.edge.ApiError;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Preconditions;
-import io.tidemark.http.edge.Refusal;
-import io.tidemark.http.edge.RefusedException;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Namespaces;
 import io.tidemark.node.service.Namespaces.Change;
 import io.tidemark.node.service.Namespaces.Consistency;
 import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
 import java.util.Optional;
 
 /** Applies conditional and read-modify-write changes to namespaces. */
@@ -36,12 +36,12 @@ final class NamespaceChanges {
      *
      * @param stored the namespace, if it exists
      */
-    NamespaceBody of(Optional<NamespaceRecord> stored) throws RefusedException;
+    NamespaceBody of(Optional<NamespaceRecord> stored) throws ApiErrorException;
   }
 
   /** Updates a namespace with compare-and-set, so that no concurrent change is lost. */
-  Answer<Change> revise(Exchange exchange, NamespaceName name, Revision revision)
-      throws RefusedException {
+  Result<Change> revise(Exchange exchange, NamespaceName name, Revision revision)
+      throws ApiErrorException {
     Preconditions conditions = conditions(exchange);
     for (int attempt = 1; ; attempt++) {
       Optional<NamespaceRecord> stored = stored(exchange, name);
@@ -51,7 +51,7 @@ final class NamespaceChanges {
           stored.isPresent()
               ? new Precondition.AtGeneration(stored.get().generation())
               : new Precondition.Absent();
-      Answer<Change> result =
+      Result<Change> result =
           node.put(exchange.context(), name, body.rule(), unchanged, body.neverIssued());
       if (!isConflict(result) || attempt == ATTEMPTS_MAX) {
         return result;
@@ -64,7 +64,7 @@ final class NamespaceChanges {
    * the current one, so that the change remains a compare-and-set and fails if the namespace
    * changes after this read.
    */
-  Precondition precondition(Exchange exchange, NamespaceName name) throws RefusedException {
+  Precondition precondition(Exchange exchange, NamespaceName name) throws ApiErrorException {
     Preconditions conditions = conditions(exchange);
     return switch (conditions) {
       case Preconditions.One(Precondition precondition) -> precondition;
@@ -76,7 +76,7 @@ final class NamespaceChanges {
     };
   }
 
-  private static Preconditions conditions(Exchange exchange) throws RefusedException {
+  private static Preconditions conditions(Exchange exchange) throws ApiErrorException {
     HttpHeaders headers = exchange.request().getHeaders();
     return Preconditions.parse(
         headers.getAll(HttpHeaders.IF_MATCH), headers.getAll(HttpHeaders.IF_NONE_MATCH));
@@ -84,7 +84,7 @@ final class NamespaceChanges {
 
   private static void requireMet(
       Preconditions conditions, NamespaceName name, Optional<NamespaceRecord> stored)
-      throws RefusedException {
+      throws ApiErrorException {
     long generation = stored.map(NamespaceRecord::generation).orElse(0L);
     boolean met =
         switch (conditions) {
@@ -103,19 +103,19 @@ final class NamespaceChanges {
   }
 
   private Optional<NamespaceRecord> stored(Exchange exchange, NamespaceName name)
-      throws RefusedException {
-    Answer<Listed> result = node.get(exchange.context(), name, Consistency.LINEARIZABLE);
+      throws ApiErrorException {
+    Result<Listed> result = node.get(exchange.context(), name, Consistency.LINEARIZABLE);
     return switch (result) {
-      case Answer.Granted<Listed>(Listed listed) -> Optional.of(listed.namespace());
-      case Answer.Denied<Listed>(Problem problem)
+      case Result.Success<Listed>(Listed listed) -> Optional.of(listed.namespace());
+      case Result.Failure<Listed>(Problem problem)
           when problem.code() == Problem.Code.NAMESPACE_NOT_FOUND ->
           Optional.empty();
-      case Answer.Denied<Listed>(Problem problem) -> throw Refusal.of(problem).asException();
+      case Result.Failure<Listed>(Problem problem) -> throw ApiError.of(problem).asException();
     };
   }
 
-  private static boolean isConflict(Answer<Change> result) {
-    return result instanceof Answer.Denied<Change>(Problem problem)
+  private static boolean isConflict(Result<Change> result) {
+    return result instanceof Result.Failure<Change>(Problem problem)
         && problem.code() == Problem.Code.PRECONDITION_FAILED
         && problem.effect() == Problem.Effect.REFUSED;
   }

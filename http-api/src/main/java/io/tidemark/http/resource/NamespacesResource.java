@@ -16,16 +16,16 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.http.edge.Answers;
+import io.tidemark.http.edge.ApiError;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.Exchanges;
 import io.tidemark.http.edge.IdempotencyKey;
-import io.tidemark.http.edge.Needs;
-import io.tidemark.http.edge.Refusal;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.json.JsonFields;
-import io.tidemark.node.service.Answer;
+import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.Namespaces;
 import io.tidemark.node.service.Namespaces.Change;
 import io.tidemark.node.service.Namespaces.Consistency;
@@ -34,7 +34,7 @@ import io.tidemark.node.service.Namespaces.Page;
 import io.tidemark.node.service.Namespaces.Preview;
 import io.tidemark.node.service.Namespaces.Raised;
 import io.tidemark.node.service.Problem;
-import io.tidemark.node.service.Repetition;
+import io.tidemark.node.service.Result;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -44,29 +44,29 @@ import java.util.concurrent.CompletionStage;
 final class NamespacesResource {
 
   private static final int LIMIT_DEFAULT = 100;
-  private static final List<String> OFFERS = List.of(Answers.JSON);
+  private static final List<String> OFFERS = List.of(ResponseFactory.JSON);
 
   private final Services services;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  NamespacesResource(Services services, Exchanges exchanges, Answers responses) {
+  NamespacesResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
     this.services = services;
     this.exchanges = exchanges;
     this.responses = responses;
   }
 
   @Get
-  @Needs(Permission.READ)
+  @RequiresPermission(Permission.READ)
   CompletionStage<HttpResponse<byte[]>> list(HttpRequest<?> request) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           Consistency consistency = Requests.consistency(exchange);
           int limit = Requests.pageSize(exchange, LIMIT_DEFAULT, Namespaces.PAGE_MAX);
           Page page =
-              responses.granted(
+              responses.valueOrThrow(
                   namespaces()
                       .list(
                           exchange.context(),
@@ -79,7 +79,7 @@ final class NamespacesResource {
                 json.writeArrayFieldStart("namespaces");
                 for (Listed listed : page.namespaces()) {
                   json.writeStartObject();
-                  NamespaceWriting.write(json, listed);
+                  NamespaceJson.write(json, listed);
                   json.writeEndObject();
                 }
                 json.writeEndArray();
@@ -89,31 +89,31 @@ final class NamespacesResource {
   }
 
   @Get("/{name}")
-  @Needs(Permission.READ)
+  @RequiresPermission(Permission.READ)
   CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request, String name) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           Consistency consistency = Requests.consistency(exchange);
           Listed listed =
-              responses.granted(
+              responses.valueOrThrow(
                   namespaces().get(exchange.context(), Requests.namespace(name), consistency));
           return tagged(
               listed.namespace(),
-              responses.json(exchange, json -> NamespaceWriting.write(json, listed)));
+              responses.json(exchange, json -> NamespaceJson.write(json, listed)));
         });
   }
 
   @Put("/{name}")
-  @Needs(Permission.MANAGE)
+  @RequiresPermission(Permission.MANAGE)
   CompletionStage<HttpResponse<byte[]>> put(HttpRequest<?> request, String name) {
     return exchanges.withBody(request, (exchange, body) -> put(exchange, name, body));
   }
 
   private HttpResponse<byte[]> put(Exchange exchange, String path, byte[] body)
-      throws RefusedException {
-    responses.negotiated(exchange, OFFERS);
+      throws ApiErrorException {
+    responses.negotiate(exchange, OFFERS);
     NamespaceName name = Requests.namespace(path);
     JsonFields fields = Requests.fields(body);
     if (!fields.has("kind")) {
@@ -135,14 +135,14 @@ final class NamespacesResource {
 
   /** Applies a JSON merge patch (RFC 7396) to the rule. */
   @Patch("/{name}")
-  @Needs(Permission.MANAGE)
+  @RequiresPermission(Permission.MANAGE)
   CompletionStage<HttpResponse<byte[]>> patch(HttpRequest<?> request, String name) {
     return exchanges.withBody(request, (exchange, body) -> patch(exchange, name, body));
   }
 
   private HttpResponse<byte[]> patch(Exchange exchange, String path, byte[] body)
-      throws RefusedException {
-    responses.negotiated(exchange, OFFERS);
+      throws ApiErrorException {
+    responses.negotiate(exchange, OFFERS);
     NamespaceName name = Requests.namespace(path);
     return changed(
         exchange,
@@ -152,7 +152,7 @@ final class NamespacesResource {
                 name,
                 stored -> {
                   if (stored.isEmpty()) {
-                    throw Refusal.of(
+                    throw ApiError.of(
                             Problem.refused(
                                 Problem.Code.NAMESPACE_NOT_FOUND,
                                 "namespace %s does not exist; PUT creates it".formatted(name)))
@@ -162,65 +162,66 @@ final class NamespacesResource {
                 }));
   }
 
-  private HttpResponse<byte[]> changed(Exchange exchange, Answer<Change> result)
-      throws RefusedException {
-    Change change = responses.granted(result);
+  private HttpResponse<byte[]> changed(Exchange exchange, Result<Change> result)
+      throws ApiErrorException {
+    Change change = responses.valueOrThrow(result);
     return tagged(
         change.namespace(),
         responses.json(
             exchange,
             change.created() ? HttpStatus.CREATED : HttpStatus.OK,
             json -> {
-              NamespaceWriting.write(json, change.namespace());
-              NamespaceWriting.writeForce(json, change);
+              NamespaceJson.write(json, change.namespace());
+              NamespaceJson.writePropagation(json, change);
             }));
   }
 
   @Delete("/{name}")
-  @Needs(Permission.MANAGE)
+  @RequiresPermission(Permission.MANAGE)
   CompletionStage<HttpResponse<byte[]>> delete(HttpRequest<?> request, String name) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           NamespaceName namespace = Requests.namespace(name);
           Precondition precondition = changes().precondition(exchange, namespace);
           Change change =
-              responses.granted(namespaces().delete(exchange.context(), namespace, precondition));
+              responses.valueOrThrow(
+                  namespaces().delete(exchange.context(), namespace, precondition));
           return responses.json(
               exchange,
               json -> {
                 json.writeStringField("name", namespace.value());
                 json.writeBooleanField("deleted", true);
-                NamespaceWriting.writeForce(json, change);
+                NamespaceJson.writePropagation(json, change);
               });
         });
   }
 
   @Post("/{name}/raise")
-  @Needs(Permission.MANAGE)
+  @RequiresPermission(Permission.MANAGE)
   CompletionStage<HttpResponse<byte[]>> raise(HttpRequest<?> request, String name) {
     return exchanges.withBody(request, (exchange, body) -> raise(exchange, name, body));
   }
 
   private HttpResponse<byte[]> raise(Exchange exchange, String path, byte[] body)
-      throws RefusedException {
-    responses.negotiated(exchange, OFFERS);
+      throws ApiErrorException {
+    responses.negotiate(exchange, OFFERS);
     NamespaceName name = Requests.namespace(path);
     JsonFields fields = Requests.fields(body);
     if (!fields.has("to")) {
-      fields.fault("to", "is required: the new high-water mark");
+      fields.addError("to", "is required: the new high-water mark");
     }
     long to = fields.wideInteger("to", 0);
     if (to < 0) {
-      fields.fault("to", "must not be negative");
+      fields.addError("to", "must not be negative");
     }
     Optional<String> period = fields.text("period");
     Requests.check(fields);
-    Repetition.ByKey key =
+    Idempotency.ByKey key =
         IdempotencyKey.of(exchange.request().getHeaders().getAll(IdempotencyKey.NAME));
     Raised raised =
-        responses.granted(
+        responses.valueOrThrow(
             namespaces()
                 .raise(exchange.context(), name, period, to, key == null ? null : key.key()));
     MutableHttpResponse<byte[]> response =
@@ -231,29 +232,31 @@ final class NamespacesResource {
               if (period.isPresent()) {
                 json.writeStringField("period", period.get());
               }
-              NamespaceWriting.writeValue(json, "from", raised.from());
-              NamespaceWriting.writeValue(json, "to", raised.to());
+              NamespaceJson.writeValue(json, "from", raised.from());
+              NamespaceJson.writeValue(json, "to", raised.to());
             });
-    return raised.again() ? response.header(IdempotencyKey.REPLAYED.toString(), "true") : response;
+    return raised.replayed()
+        ? response.header(IdempotencyKey.REPLAYED.toString(), "true")
+        : response;
   }
 
   /** Previews the rule in the body, or the namespace's own rule if the body has no fields. */
   @Post("/{name}/preview")
-  @Needs(Permission.READ)
+  @RequiresPermission(Permission.READ)
   CompletionStage<HttpResponse<byte[]>> preview(HttpRequest<?> request, String name) {
     return exchanges.withBody(request, (exchange, body) -> preview(exchange, name, body));
   }
 
   private HttpResponse<byte[]> preview(Exchange exchange, String path, byte[] body)
-      throws RefusedException {
-    responses.negotiated(exchange, OFFERS);
+      throws ApiErrorException {
+    responses.negotiate(exchange, OFFERS);
     NamespaceName name = Requests.namespace(path);
     JsonFields fields = Requests.fields(body);
     Optional<NamespaceBody> parsed =
         fields.isEmpty() ? Optional.empty() : Optional.of(NamespaceBody.whole(name, fields));
     Requests.check(fields);
     Preview preview =
-        responses.granted(
+        responses.valueOrThrow(
             namespaces()
                 .preview(
                     exchange.context(),
@@ -278,11 +281,11 @@ final class NamespacesResource {
         });
   }
 
-  private Namespaces namespaces() throws RefusedException {
+  private Namespaces namespaces() throws ApiErrorException {
     return services.open().namespaces();
   }
 
-  private NamespaceChanges changes() throws RefusedException {
+  private NamespaceChanges changes() throws ApiErrorException {
     return new NamespaceChanges(namespaces());
   }
 

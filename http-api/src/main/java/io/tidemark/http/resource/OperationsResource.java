@@ -7,12 +7,12 @@ import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Post;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.http.edge.Answers;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.Needs;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.node.service.ClusterOperations.Commit;
 import io.tidemark.node.service.ClusterOperations.Transfer;
@@ -27,28 +27,28 @@ import org.jspecify.annotations.Nullable;
 @Controller(value = "/v1/cluster", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class OperationsResource {
 
-  private static final List<String> OFFERS = List.of(Answers.JSON);
+  private static final List<String> OFFERS = List.of(ResponseFactory.JSON);
 
   private final Services services;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  OperationsResource(Services services, Exchanges exchanges, Answers responses) {
+  OperationsResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
     this.services = services;
     this.exchanges = exchanges;
     this.responses = responses;
   }
 
   @Post("/commit")
-  @Needs(Permission.MONITOR)
+  @RequiresPermission(Permission.MONITOR)
   CompletionStage<HttpResponse<byte[]>> commit(HttpRequest<?> request) {
     return exchanges.withBody(request, (exchange, body) -> commit(exchange, body));
   }
 
-  private HttpResponse<byte[]> commit(Exchange exchange, byte[] body) throws RefusedException {
-    responses.negotiated(exchange, OFFERS);
+  private HttpResponse<byte[]> commit(Exchange exchange, byte[] body) throws ApiErrorException {
+    responses.negotiate(exchange, OFFERS);
     Requests.check(Requests.fields(body));
-    Commit commit = responses.granted(services.open().operations().commit(exchange.context()));
+    Commit commit = responses.valueOrThrow(services.open().operations().commit(exchange.context()));
     return responses.json(
         exchange,
         json -> {
@@ -61,22 +61,22 @@ final class OperationsResource {
   }
 
   @Post("/transfer-leader")
-  @Needs(Permission.OPERATE)
+  @RequiresPermission(Permission.OPERATE)
   CompletionStage<HttpResponse<byte[]>> transferLeader(HttpRequest<?> request) {
     return exchanges.withBody(request, (exchange, body) -> transferLeader(exchange, body));
   }
 
   private HttpResponse<byte[]> transferLeader(Exchange exchange, byte[] body)
-      throws RefusedException {
-    responses.negotiated(exchange, OFFERS);
+      throws ApiErrorException {
+    responses.negotiate(exchange, OFFERS);
     JsonFields fields = Requests.fields(body);
     Optional<String> to = fields.text("to");
     if (to.isPresent() && !NodeName.isValid(to.get())) {
-      fields.fault("to", "is not the name of a node");
+      fields.addError("to", "is not the name of a node");
     }
     Requests.check(fields);
     Transfer transfer =
-        responses.granted(
+        responses.valueOrThrow(
             services
                 .open()
                 .operations()

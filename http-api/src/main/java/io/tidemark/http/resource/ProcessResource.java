@@ -7,9 +7,9 @@ import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.tidemark.access.Permission;
-import io.tidemark.http.edge.Answers;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.Needs;
+import io.tidemark.http.edge.RequestRunner;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -22,11 +22,14 @@ final class ProcessResource {
 
   private final PrometheusMeterRegistry registry;
   private final Release release;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
   ProcessResource(
-      PrometheusMeterRegistry registry, Release release, Exchanges exchanges, Answers responses) {
+      PrometheusMeterRegistry registry,
+      Release release,
+      RequestRunner exchanges,
+      ResponseFactory responses) {
     this.registry = registry;
     this.release = release;
     this.exchanges = exchanges;
@@ -35,19 +38,19 @@ final class ProcessResource {
 
   /** Gauges can be slow to read, so this runs off the event loop. */
   @Get("/metrics")
-  @Needs(Permission.MONITOR)
+  @RequiresPermission(Permission.MONITOR)
   CompletionStage<HttpResponse<byte[]>> metrics(HttpRequest<?> request) {
     return exchanges.blocking(
         request, exchange -> responses.text(exchange, EXPOSITION, registry.scrape(EXPOSITION)));
   }
 
   @Get("/version")
-  @Needs(Permission.MONITOR)
+  @RequiresPermission(Permission.MONITOR)
   CompletionStage<HttpResponse<byte[]>> version(HttpRequest<?> request) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, List.of(Answers.JSON));
+          responses.negotiate(exchange, List.of(ResponseFactory.JSON));
           return responses.json(
               exchange,
               json -> {

@@ -8,10 +8,10 @@ import io.micronaut.http.annotation.Delete;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
 import io.tidemark.access.Permission;
-import io.tidemark.http.edge.Answers;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.Needs;
+import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.node.service.Documents.Document;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -23,10 +23,10 @@ final class RefsResource {
   private static final String REFS = "/refs/";
 
   private final Services services;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  RefsResource(Services services, Exchanges exchanges, Answers responses) {
+  RefsResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
     this.services = services;
     this.exchanges = exchanges;
     this.responses = responses;
@@ -34,15 +34,15 @@ final class RefsResource {
 
   /** A reference may have slashes. */
   @Get("/{name}/refs/{+ref}")
-  @Needs(Permission.ISSUE)
+  @RequiresPermission(Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request, @PathVariable String name) {
     String ref = refOf(request);
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, List.of(Answers.JSON));
+          responses.negotiate(exchange, List.of(ResponseFactory.JSON));
           Document document =
-              responses.granted(
+              responses.valueOrThrow(
                   services
                       .open()
                       .documents()
@@ -52,7 +52,7 @@ final class RefsResource {
               json -> {
                 json.writeStringField("ref", document.ref());
                 json.writeStringField("id", document.id());
-                NamespaceWriting.writeValue(json, "value", document.value());
+                NamespaceJson.writeValue(json, "value", document.value());
                 json.writeStringField("period", document.period().orElse(null));
                 json.writeStringField("bound_at", document.bound().toString());
               });
@@ -60,16 +60,16 @@ final class RefsResource {
   }
 
   @Delete("/{name}/refs/{+ref}")
-  @Needs(Permission.MANAGE)
+  @RequiresPermission(Permission.MANAGE)
   CompletionStage<HttpResponse<byte[]>> erase(HttpRequest<?> request, @PathVariable String name) {
     String ref = refOf(request);
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          responses.negotiated(exchange, List.of(Answers.JSON));
+          responses.negotiate(exchange, List.of(ResponseFactory.JSON));
           Requests.check(Requests.fields(body));
           boolean erased =
-              responses.granted(
+              responses.valueOrThrow(
                   services
                       .open()
                       .documents()

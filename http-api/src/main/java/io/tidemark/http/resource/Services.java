@@ -3,10 +3,10 @@ package io.tidemark.http.resource;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.http.edge.Answers;
+import io.tidemark.http.edge.ApiError;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.Refusal;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.node.service.NodeServices;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
@@ -19,34 +19,34 @@ import java.util.Optional;
 final class Services {
 
   private final NodeServices node;
-  private final Answers responses;
+  private final ResponseFactory responses;
 
-  Services(NodeServices node, Answers responses) {
+  Services(NodeServices node, ResponseFactory responses) {
     this.node = node;
     this.responses = responses;
   }
 
   /** Returns the request's context, switched to {@code tenant} if one is given. */
-  RequestContext into(Exchange exchange, Optional<TenantId> tenant) throws RefusedException {
+  RequestContext forTenant(Exchange exchange, Optional<TenantId> tenant) throws ApiErrorException {
     RequestContext context = exchange.context();
     return tenant.isEmpty()
         ? context
         : new RequestContext(
-            responses.granted(node.admission().into(context.caller(), tenant.get())),
+            responses.valueOrThrow(node.admission().switchTenant(context.caller(), tenant.get())),
             context.requestId());
   }
 
   /** Rejects the request unless the caller has the permission on the namespace. */
   void require(Exchange exchange, Permission permission, NamespaceName namespace)
-      throws RefusedException {
+      throws ApiErrorException {
     Problem refusal = node.admission().refusal(exchange.context().caller(), permission, namespace);
     if (refusal != null) {
-      throw Refusal.of(refusal).asException();
+      throw ApiError.of(refusal).asException();
     }
   }
 
   /** Returns the node's services, or rejects the request while the node is starting or stopping. */
-  ServingNode open() throws RefusedException {
-    return responses.granted(node.serving());
+  ServingNode open() throws ApiErrorException {
+    return responses.valueOrThrow(node.serving());
   }
 }

@@ -9,12 +9,12 @@ import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Post;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.http.edge.Answers;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.Needs;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.node.service.Backups.Backup;
 import io.tidemark.node.service.ClusterOperations.Snapshot;
 import java.util.List;
@@ -28,41 +28,43 @@ import java.util.concurrent.CompletionStage;
 final class SnapshotResource {
 
   private final Services services;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  SnapshotResource(Services services, Exchanges exchanges, Answers responses) {
+  SnapshotResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
     this.services = services;
     this.exchanges = exchanges;
     this.responses = responses;
   }
 
   @Get(uri = "/v1/cluster/snapshot", headRoute = false)
-  @Needs(Permission.BACKUP)
+  @RequiresPermission(Permission.BACKUP)
   CompletionStage<HttpResponse<?>> snapshot(HttpRequest<?> request) {
     return exchanges.streamed(
         request,
         exchange -> {
-          responses.negotiated(exchange, List.of(MediaType.APPLICATION_OCTET_STREAM));
-          Backup backup = responses.granted(services.open().backups().backup(exchange.context()));
+          responses.negotiate(exchange, List.of(MediaType.APPLICATION_OCTET_STREAM));
+          Backup backup =
+              responses.valueOrThrow(services.open().backups().backup(exchange.context()));
           return responses.file(
               exchange, backup.name(), backup.summary().sizeBytes(), backup.content());
         });
   }
 
   @Post("/v1/cluster/members/{name}/snapshot")
-  @Needs(Permission.OPERATE)
+  @RequiresPermission(Permission.OPERATE)
   CompletionStage<HttpResponse<byte[]>> take(HttpRequest<?> request, @PathVariable String name) {
     return exchanges.withBody(request, (exchange, body) -> take(exchange, name, body));
   }
 
   private HttpResponse<byte[]> take(Exchange exchange, String name, byte[] body)
-      throws RefusedException {
-    responses.negotiated(exchange, List.of(Answers.JSON));
+      throws ApiErrorException {
+    responses.negotiate(exchange, List.of(ResponseFactory.JSON));
     NodeName member = Requests.member(name);
     Requests.check(Requests.fields(body));
     Snapshot snapshot =
-        responses.granted(services.open().operations().takeSnapshot(exchange.context(), member));
+        responses.valueOrThrow(
+            services.open().operations().takeSnapshot(exchange.context(), member));
     return responses.json(
         exchange,
         json -> {

@@ -13,12 +13,12 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.http.edge.Answers;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.Needs;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.node.service.AccessControl.Changed;
 import io.tidemark.node.service.AccessControl.TenantChange;
@@ -30,34 +30,34 @@ import java.util.concurrent.CompletionStage;
 @Controller(value = "/v1/tenants", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class TenantsResource {
 
-  private static final List<String> OFFERS = List.of(Answers.JSON);
+  private static final List<String> OFFERS = List.of(ResponseFactory.JSON);
 
   private final Services services;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  TenantsResource(Services services, Exchanges exchanges, Answers responses) {
+  TenantsResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
     this.services = services;
     this.exchanges = exchanges;
     this.responses = responses;
   }
 
   @Get
-  @Needs(Permission.ROOT)
+  @RequiresPermission(Permission.ROOT)
   CompletionStage<HttpResponse<byte[]>> list(HttpRequest<?> request) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           List<TenantRecord> tenants =
-              responses.granted(services.open().access().tenants(exchange.context()));
+              responses.valueOrThrow(services.open().access().tenants(exchange.context()));
           return responses.json(
               exchange,
               json -> {
                 json.writeArrayFieldStart("tenants");
                 for (TenantRecord tenant : tenants) {
                   json.writeStartObject();
-                  AccessWriting.write(json, tenant);
+                  AccessJson.write(json, tenant);
                   json.writeEndObject();
                 }
                 json.writeEndArray();
@@ -66,57 +66,58 @@ final class TenantsResource {
   }
 
   @Get("/{tenant}")
-  @Needs(Permission.ROOT)
+  @RequiresPermission(Permission.ROOT)
   CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request, @PathVariable String tenant) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           TenantRecord record =
-              responses.granted(
+              responses.valueOrThrow(
                   services
                       .open()
                       .access()
                       .tenant(exchange.context(), Requests.tenant("tenant", tenant)));
-          return responses.json(exchange, json -> AccessWriting.write(json, record));
+          return responses.json(exchange, json -> AccessJson.write(json, record));
         });
   }
 
   @Put("/{tenant}")
-  @Needs(Permission.ROOT)
+  @RequiresPermission(Permission.ROOT)
   CompletionStage<HttpResponse<byte[]>> put(HttpRequest<?> request, @PathVariable String tenant) {
     return exchanges.withBody(request, (exchange, body) -> put(exchange, tenant, body));
   }
 
   private HttpResponse<byte[]> put(Exchange exchange, String path, byte[] body)
-      throws RefusedException {
-    responses.negotiated(exchange, OFFERS);
+      throws ApiErrorException {
+    responses.negotiate(exchange, OFFERS);
     TenantId name = Requests.tenant("tenant", path);
     JsonFields fields = Requests.fields(body);
     Optional<JsonFields> given = fields.object("limits");
     TenantLimits limits = given.map(TenantsResource::limits).orElse(TenantLimits.NONE);
     Requests.check(fields);
     TenantChange change =
-        responses.granted(services.open().access().putTenant(exchange.context(), name, limits));
+        responses.valueOrThrow(
+            services.open().access().putTenant(exchange.context(), name, limits));
     return responses.json(
         exchange,
         change.created() ? HttpStatus.CREATED : HttpStatus.OK,
         json -> {
-          AccessWriting.write(json, change.tenant());
-          AccessWriting.writeForce(json, change.inForce());
+          AccessJson.write(json, change.tenant());
+          AccessJson.writePropagation(json, change.inForce());
         });
   }
 
   @Delete("/{tenant}")
-  @Needs(Permission.ROOT)
+  @RequiresPermission(Permission.ROOT)
   CompletionStage<HttpResponse<byte[]>> delete(
       HttpRequest<?> request, @PathVariable String tenant) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           Changed<TenantId> deleted =
-              responses.granted(
+              responses.valueOrThrow(
                   services
                       .open()
                       .access()
@@ -126,7 +127,7 @@ final class TenantsResource {
               json -> {
                 json.writeStringField("name", deleted.value().value());
                 json.writeBooleanField("deleted", true);
-                AccessWriting.writeForce(json, deleted.inForce());
+                AccessJson.writePropagation(json, deleted.inForce());
               });
         });
   }
@@ -134,7 +135,7 @@ final class TenantsResource {
   private static TenantLimits limits(JsonFields fields) {
     long namespaces = Requests.limit(fields, "namespaces");
     if (namespaces > TenantLimits.NAMESPACES_MAX) {
-      fields.fault("namespaces", "must not be above %d".formatted(TenantLimits.NAMESPACES_MAX));
+      fields.addError("namespaces", "must not be above %d".formatted(TenantLimits.NAMESPACES_MAX));
     }
     return new TenantLimits(
         Requests.limit(fields, "ids_per_second"),

@@ -3,7 +3,7 @@ package io.tidemark.http.resource;
 import io.tidemark.access.Grants;
 import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.json.JsonWriting;
@@ -33,7 +33,7 @@ record TokenIssuerBody(Optional<TenantId> tenant, TokenIssuer trusted, String ke
 
   private static final List<String> UNUSED_LISTS = List.of("x5c", "key_ops");
 
-  static TokenIssuerBody read(byte[] body) throws RefusedException {
+  static TokenIssuerBody read(byte[] body) throws ApiErrorException {
     JsonFields fields = Requests.fields(body);
     Optional<TenantId> tenant = Requests.tenantField(fields);
     String issuer =
@@ -41,7 +41,7 @@ record TokenIssuerBody(Optional<TenantId> tenant, TokenIssuer trusted, String ke
     String audience = required(fields, "audience", "the aud of tokens for this cluster");
     List<String> algorithms = fields.strings("algorithms");
     if (algorithms.isEmpty() || !TokenIssuer.ALGORITHMS.containsAll(algorithms)) {
-      fields.fault(
+      fields.addError(
           "algorithms",
           "is required: one or more of "
               + String.join(", ", TokenIssuer.ALGORITHMS.stream().sorted().toList()));
@@ -49,7 +49,7 @@ record TokenIssuerBody(Optional<TenantId> tenant, TokenIssuer trusted, String ke
     List<String> subjects = fields.strings("subjects");
     if (subjects.size() > TokenIssuer.SUBJECTS_MAX
         || subjects.stream().anyMatch(subject -> subject.length() > TokenIssuer.LENGTH_MAX)) {
-      fields.fault(
+      fields.addError(
           "subjects",
           "must have at most %d items of up to %d characters"
               .formatted(TokenIssuer.SUBJECTS_MAX, TokenIssuer.LENGTH_MAX));
@@ -57,12 +57,12 @@ record TokenIssuerBody(Optional<TenantId> tenant, TokenIssuer trusted, String ke
     Optional<String> from = fields.text("jwks_uri");
     Optional<JsonFields> given = fields.object("jwks");
     if (from.isPresent() == given.isPresent()) {
-      fields.fault("jwks_uri", "or jwks is required, and not both");
+      fields.addError("jwks_uri", "or jwks is required, and not both");
     }
     String keys = given.map(TokenIssuerBody::keys).orElse("");
     Grants grants = KeyBody.grants(fields);
     if (grants.isRoot()) {
-      fields.fault("grants", "can't have role root, which needs a key");
+      fields.addError("grants", "can't have role root, which needs a key");
     }
     Requests.check(fields);
     return new TokenIssuerBody(
@@ -74,7 +74,7 @@ record TokenIssuerBody(Optional<TenantId> tenant, TokenIssuer trusted, String ke
   private static String required(JsonFields fields, String name, String meaning) {
     String text = fields.text(name).orElse("");
     if (text.isEmpty() || text.length() > TokenIssuer.LENGTH_MAX) {
-      fields.fault(
+      fields.addError(
           name, "is required: %s, up to %d characters".formatted(meaning, TokenIssuer.LENGTH_MAX));
     }
     return text;

@@ -12,15 +12,15 @@ import io.micronaut.http.annotation.Put;
 import io.tidemark.access.Permission;
 import io.tidemark.core.access.IssuerName;
 import io.tidemark.core.access.TokenIssuerRecord;
-import io.tidemark.http.edge.Answers;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.Exchanges;
-import io.tidemark.http.edge.Needs;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.node.service.AccessControl.Changed;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
 import io.tidemark.node.service.TokenIssuers;
 import io.tidemark.node.service.TokenIssuers.Entry;
 import java.io.IOException;
@@ -31,26 +31,26 @@ import java.util.concurrent.CompletionStage;
 @Controller(value = "/v1/token-issuers", consumes = MediaType.ALL, produces = MediaType.ALL)
 final class TokenIssuersResource {
 
-  private static final List<String> OFFERS = List.of(Answers.JSON);
+  private static final List<String> OFFERS = List.of(ResponseFactory.JSON);
 
   private final Services services;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  TokenIssuersResource(Services services, Exchanges exchanges, Answers responses) {
+  TokenIssuersResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
     this.services = services;
     this.exchanges = exchanges;
     this.responses = responses;
   }
 
   @Get
-  @Needs(Permission.ROOT)
+  @RequiresPermission(Permission.ROOT)
   CompletionStage<HttpResponse<byte[]>> list(HttpRequest<?> request) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
-          List<Entry> all = responses.granted(issuers().all(exchange.context()));
+          responses.negotiate(exchange, OFFERS);
+          List<Entry> all = responses.valueOrThrow(issuers().all(exchange.context()));
           return responses.json(
               exchange,
               json -> {
@@ -66,40 +66,40 @@ final class TokenIssuersResource {
   }
 
   @Get("/{issuer}")
-  @Needs(Permission.ROOT)
+  @RequiresPermission(Permission.ROOT)
   CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request, @PathVariable String issuer) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           IssuerName name = name(issuer);
-          List<Entry> all = responses.granted(issuers().all(exchange.context()));
+          List<Entry> all = responses.valueOrThrow(issuers().all(exchange.context()));
           Entry found =
-              responses.granted(
+              responses.valueOrThrow(
                   all.stream()
                       .filter(known -> known.issuer().name().equals(name))
                       .findFirst()
-                      .map(Answer::of)
-                      .orElseGet(() -> Answer.denied(unknown(name))));
+                      .map(Result::of)
+                      .orElseGet(() -> Result.failure(unknown(name))));
           return responses.json(exchange, json -> write(json, found));
         });
   }
 
   @Put("/{issuer}")
-  @Needs(Permission.ROOT)
+  @RequiresPermission(Permission.ROOT)
   CompletionStage<HttpResponse<byte[]>> put(HttpRequest<?> request, @PathVariable String issuer) {
     return exchanges.withBody(request, (exchange, body) -> put(exchange, name(issuer), body));
   }
 
   private HttpResponse<byte[]> put(Exchange exchange, IssuerName name, byte[] body)
-      throws RefusedException {
-    responses.negotiated(exchange, OFFERS);
+      throws ApiErrorException {
+    responses.negotiate(exchange, OFFERS);
     TokenIssuerBody parsed = TokenIssuerBody.read(body);
     Changed<Entry> changed =
-        responses.granted(
+        responses.valueOrThrow(
             issuers()
                 .put(
-                    services.into(exchange, parsed.tenant()),
+                    services.forTenant(exchange, parsed.tenant()),
                     name,
                     parsed.trusted(),
                     parsed.keys()));
@@ -107,26 +107,26 @@ final class TokenIssuersResource {
         exchange,
         json -> {
           write(json, changed.value());
-          AccessWriting.writeForce(json, changed.inForce());
+          AccessJson.writePropagation(json, changed.inForce());
         });
   }
 
   @Delete("/{issuer}")
-  @Needs(Permission.ROOT)
+  @RequiresPermission(Permission.ROOT)
   CompletionStage<HttpResponse<byte[]>> delete(
       HttpRequest<?> request, @PathVariable String issuer) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           Changed<IssuerName> deleted =
-              responses.granted(issuers().delete(exchange.context(), name(issuer)));
+              responses.valueOrThrow(issuers().delete(exchange.context(), name(issuer)));
           return responses.json(
               exchange,
               json -> {
                 json.writeStringField("name", deleted.value().value());
                 json.writeBooleanField("deleted", true);
-                AccessWriting.writeForce(json, deleted.inForce());
+                AccessJson.writePropagation(json, deleted.inForce());
               });
         });
   }
@@ -148,9 +148,9 @@ final class TokenIssuersResource {
     }
     json.writeEndArray();
     json.writeEndObject();
-    AccessWriting.write(json, issuer.trusted().grants());
-    AccessWriting.writeTime(json, "keys_changed_at", issuer.keysMillis());
-    AccessWriting.writeWarnings(json, entry.warnings());
+    AccessJson.write(json, issuer.trusted().grants());
+    AccessJson.writeTime(json, "keys_changed_at", issuer.keysMillis());
+    AccessJson.writeWarnings(json, entry.warnings());
   }
 
   private static void writeTexts(JsonGenerator json, String field, List<String> texts)
@@ -162,12 +162,12 @@ final class TokenIssuersResource {
     json.writeEndArray();
   }
 
-  private TokenIssuers issuers() throws RefusedException {
+  private TokenIssuers issuers() throws ApiErrorException {
     return services.open().tokenIssuers();
   }
 
   /** Parses an issuer name, which has the same syntax as a tenant name. */
-  private static IssuerName name(String text) throws RefusedException {
+  private static IssuerName name(String text) throws ApiErrorException {
     return new IssuerName(Requests.tenant("issuer", text).value());
   }
 

@@ -1,12 +1,12 @@
 package io.tidemark.http.resource;
 
 import io.tidemark.core.compensation.Compensation;
-import io.tidemark.core.document.OnceCommand;
+import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.node.service.Transactions.Item;
@@ -31,16 +31,16 @@ record TransactionBody(
   private static final Duration LIFE_MAX = Duration.ofMillis(TransactionRecord.OPEN_MILLIS_MAX);
 
   /** When the numbers are assigned. */
-  enum Moment {
+  enum NumberAt {
     COMMIT,
     RESERVE
   }
 
-  static TransactionBody read(byte[] body) throws RefusedException {
+  static TransactionBody read(byte[] body) throws ApiErrorException {
     JsonFields fields = Requests.fields(body);
     List<JsonFields> given = fields.objects("reserve");
     if (given.isEmpty() || given.size() > TransactionCommand.ITEMS_MAX) {
-      fields.fault(
+      fields.addError(
           "reserve",
           "must have 1 to %d items, such as [{\"namespace\":\"invoices\",\"count\":1}]"
               .formatted(TransactionCommand.ITEMS_MAX));
@@ -48,13 +48,13 @@ record TransactionBody(
     List<Item> items = new ArrayList<>();
     given.forEach(item -> item(item).ifPresent(items::add));
     String ref = fields.text("ref").orElse("");
-    if (ref.length() > OnceCommand.BindRef.REF_LENGTH_MAX) {
-      fields.fault(
-          "ref", "has more than %d characters".formatted(OnceCommand.BindRef.REF_LENGTH_MAX));
+    if (ref.length() > IdempotentCommand.BindRef.REF_LENGTH_MAX) {
+      fields.addError(
+          "ref", "has more than %d characters".formatted(IdempotentCommand.BindRef.REF_LENGTH_MAX));
     }
     Duration life = Requests.duration(fields, "ttl").orElse(LIFE_DEFAULT);
     if (life.compareTo(LIFE_MAX) > 0) {
-      fields.fault("ttl", "must not be longer than %d days".formatted(LIFE_MAX.toDays()));
+      fields.addError("ttl", "must not be longer than %d days".formatted(LIFE_MAX.toDays()));
     }
     List<Compensation> compensations = CompensationBody.list(fields);
     Requests.check(fields);
@@ -64,11 +64,11 @@ record TransactionBody(
   private static Optional<Item> item(JsonFields fields) {
     Optional<NamespaceName> namespace = Requests.namespaceField(fields);
     if (namespace.isEmpty()) {
-      fields.fault("namespace", "is required");
+      fields.addError("namespace", "is required");
     }
     int count = (int) fields.integer("count", 1, TransactionCommand.COUNT_MAX).orElse(1);
-    Moment moment = RuleReading.constant(fields, "number_at", Moment.class, Moment.COMMIT);
-    return namespace.map(name -> new Item(name, count, moment == Moment.RESERVE));
+    NumberAt moment = RuleParser.constant(fields, "number_at", NumberAt.class, NumberAt.COMMIT);
+    return namespace.map(name -> new Item(name, count, moment == NumberAt.RESERVE));
   }
 
   /** Parses the optional field {@code attempt}. */
@@ -78,14 +78,15 @@ record TransactionBody(
       return TransactionAttempts.NONE;
     }
     if (!ATTEMPT.matcher(text.get()).matches()) {
-      fields.fault("attempt", "must be the attempt from the response that opened the transaction");
+      fields.addError(
+          "attempt", "must be the attempt from the response that opened the transaction");
       return TransactionAttempts.NONE;
     }
     return Long.parseLong(text.get());
   }
 
   /** Parses a body whose only field is the optional {@code reason}. */
-  static String reason(byte[] body) throws RefusedException {
+  static String reason(byte[] body) throws ApiErrorException {
     JsonFields fields = Requests.fields(body);
     String reason = reason(fields);
     Requests.check(fields);
@@ -96,7 +97,7 @@ record TransactionBody(
   static String reason(JsonFields fields) {
     String reason = fields.text("reason").orElse("");
     if (reason.length() > TransactionRecord.REASON_LENGTH_MAX) {
-      fields.fault(
+      fields.addError(
           "reason", "has more than %d characters".formatted(TransactionRecord.REASON_LENGTH_MAX));
     }
     return reason;

@@ -15,23 +15,23 @@ import io.tidemark.core.compensation.Compensation;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.http.edge.Answers;
+import io.tidemark.http.edge.ApiError;
+import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.Exchanges;
 import io.tidemark.http.edge.IdempotencyKey;
-import io.tidemark.http.edge.Needs;
-import io.tidemark.http.edge.Refusal;
-import io.tidemark.http.edge.RefusedException;
+import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.json.JsonFields;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Compensations;
-import io.tidemark.node.service.Repetition;
+import io.tidemark.node.service.Idempotency;
+import io.tidemark.node.service.Result;
 import io.tidemark.node.service.Transactions;
 import io.tidemark.node.service.Transactions.Name;
-import io.tidemark.node.service.Transactions.Opening;
+import io.tidemark.node.service.Transactions.OpenRequest;
 import io.tidemark.node.service.Transactions.Page;
-import io.tidemark.node.service.Transactions.Standing;
+import io.tidemark.node.service.Transactions.TransactionStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -41,29 +41,29 @@ import java.util.concurrent.CompletionStage;
 final class TransactionsResource {
 
   private static final int LIMIT_DEFAULT = 100;
-  private static final List<String> OFFERS = List.of(Answers.JSON);
+  private static final List<String> OFFERS = List.of(ResponseFactory.JSON);
 
   private final Services services;
-  private final Exchanges exchanges;
-  private final Answers responses;
+  private final RequestRunner exchanges;
+  private final ResponseFactory responses;
 
-  TransactionsResource(Services services, Exchanges exchanges, Answers responses) {
+  TransactionsResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
     this.services = services;
     this.exchanges = exchanges;
     this.responses = responses;
   }
 
   @Get
-  @Needs(Permission.READ)
+  @RequiresPermission(Permission.READ)
   CompletionStage<HttpResponse<byte[]>> list(HttpRequest<?> request) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           int limit = Requests.pageSize(exchange, LIMIT_DEFAULT, Transactions.PAGE_MAX);
           Optional<NamespaceName> namespace = Requests.namespaceParameter(exchange);
           Page page =
-              responses.granted(
+              responses.valueOrThrow(
                   transactions()
                       .list(
                           exchange.context(),
@@ -75,9 +75,9 @@ final class TransactionsResource {
               exchange,
               json -> {
                 json.writeArrayFieldStart("transactions");
-                for (Standing transaction : page.transactions()) {
+                for (TransactionStatus transaction : page.transactions()) {
                   json.writeStartObject();
-                  TransactionWriting.write(json, transaction);
+                  TransactionJson.write(json, transaction);
                   json.writeEndObject();
                 }
                 json.writeEndArray();
@@ -86,12 +86,12 @@ final class TransactionsResource {
         });
   }
 
-  private static Optional<TransactionState> state(Exchange exchange) throws RefusedException {
+  private static Optional<TransactionState> state(Exchange exchange) throws ApiErrorException {
     Optional<String> word = exchange.parameter("state");
     Optional<TransactionState> state =
         word.flatMap(text -> Requests.constant(TransactionState.class, text));
     if (word.isPresent() && state.isEmpty()) {
-      throw Refusal.invalid("state", "must be one of " + Requests.words(TransactionState.class))
+      throw ApiError.invalid("state", "must be one of " + Requests.apiNames(TransactionState.class))
           .asException();
     }
     return state;
@@ -99,27 +99,28 @@ final class TransactionsResource {
 
   /** Opens a transaction with a generated id, or one derived from the {@code Idempotency-Key}. */
   @Post
-  @Needs(Permission.ISSUE)
+  @RequiresPermission(Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> open(HttpRequest<?> request) {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          Repetition.ByKey key =
+          Idempotency.ByKey key =
               IdempotencyKey.of(exchange.request().getHeaders().getAll(IdempotencyKey.NAME));
-          return open(exchange, key == null ? new Name.Drawn() : new Name.ByKey(key.key()), body);
+          return open(
+              exchange, key == null ? new Name.Generated() : new Name.ByKey(key.key()), body);
         });
   }
 
   @Put("/{id}")
-  @Needs(Permission.ISSUE)
+  @RequiresPermission(Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> open(HttpRequest<?> request, @PathVariable String id) {
     return exchanges.withBody(
         request, (exchange, body) -> open(exchange, new Name.Given(id(id)), body));
   }
 
   private HttpResponse<byte[]> open(Exchange exchange, Name name, byte[] body)
-      throws RefusedException {
-    responses.negotiated(exchange, OFFERS);
+      throws ApiErrorException {
+    responses.negotiate(exchange, OFFERS);
     TransactionBody parsed = TransactionBody.read(body);
     return respond(
         exchange,
@@ -127,24 +128,25 @@ final class TransactionsResource {
         transactions()
             .reserve(
                 exchange.context(),
-                new Opening(
+                new OpenRequest(
                     name, parsed.items(), parsed.ref(), parsed.life(), parsed.compensations())));
   }
 
   @Get("/{id}")
-  @Needs(value = Permission.READ, or = Permission.ISSUE)
+  @RequiresPermission(value = Permission.READ, or = Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request, @PathVariable String id) {
     return exchanges.blocking(
         request,
         exchange -> {
-          responses.negotiated(exchange, OFFERS);
-          Standing transaction = responses.granted(transactions().get(exchange.context(), id(id)));
-          return responses.json(exchange, json -> TransactionWriting.write(json, transaction));
+          responses.negotiate(exchange, OFFERS);
+          TransactionStatus transaction =
+              responses.valueOrThrow(transactions().get(exchange.context(), id(id)));
+          return responses.json(exchange, json -> TransactionJson.write(json, transaction));
         });
   }
 
   @Post("/{id}/commit")
-  @Needs(Permission.ISSUE)
+  @RequiresPermission(Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> commit(HttpRequest<?> request, @PathVariable String id) {
     return exchanges.withBody(
         request,
@@ -161,7 +163,7 @@ final class TransactionsResource {
   }
 
   @Post("/{id}/void")
-  @Needs(Permission.ISSUE)
+  @RequiresPermission(Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> annul(HttpRequest<?> request, @PathVariable String id) {
     return exchanges.withBody(
         request,
@@ -178,7 +180,7 @@ final class TransactionsResource {
   }
 
   @Post("/{id}/cancel")
-  @Needs(Permission.ISSUE)
+  @RequiresPermission(Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> cancel(HttpRequest<?> request, @PathVariable String id) {
     return exchanges.withBody(
         request,
@@ -191,27 +193,27 @@ final class TransactionsResource {
 
   /** Registers the webhook that undoes a step, before the step is performed. */
   @Post("/{id}/compensations")
-  @Needs(Permission.ISSUE)
+  @RequiresPermission(Permission.ISSUE)
   CompletionStage<HttpResponse<byte[]>> compensate(
       HttpRequest<?> request, @PathVariable String id) {
     return exchanges.withBody(
         request,
         (exchange, body) -> {
-          responses.negotiated(exchange, OFFERS);
+          responses.negotiate(exchange, OFFERS);
           JsonFields fields = Requests.fields(body);
           Compensation call = CompensationBody.read(fields);
           long attempt = TransactionBody.attempt(fields);
           Requests.check(fields);
-          Compensations.Standing added =
-              responses.granted(
+          Compensations.CompensationStatus added =
+              responses.valueOrThrow(
                   services
                       .open()
                       .compensations()
                       .register(exchange.context(), id(id), call, attempt));
           return responses.json(
               exchange,
-              added.again() ? HttpStatus.OK : HttpStatus.CREATED,
-              json -> CompensationWriting.write(json, added));
+              added.replayed() ? HttpStatus.OK : HttpStatus.CREATED,
+              json -> CompensationJson.write(json, added));
         });
   }
 
@@ -221,26 +223,27 @@ final class TransactionsResource {
    * @param status the HTTP status; a replayed request gets 200 instead
    */
   private HttpResponse<byte[]> respond(
-      Exchange exchange, HttpStatus status, Answer<Standing> result) throws RefusedException {
-    responses.negotiated(exchange, OFFERS);
-    Standing transaction = responses.granted(result);
+      Exchange exchange, HttpStatus status, Result<TransactionStatus> result)
+      throws ApiErrorException {
+    responses.negotiate(exchange, OFFERS);
+    TransactionStatus transaction = responses.valueOrThrow(result);
     MutableHttpResponse<byte[]> response =
         responses.json(
             exchange,
-            transaction.again() ? HttpStatus.OK : status,
-            json -> TransactionWriting.write(json, transaction));
-    return transaction.again()
+            transaction.replayed() ? HttpStatus.OK : status,
+            json -> TransactionJson.write(json, transaction));
+    return transaction.replayed()
         ? response.header(IdempotencyKey.REPLAYED.toString(), "true")
         : response;
   }
 
-  private Transactions transactions() throws RefusedException {
+  private Transactions transactions() throws ApiErrorException {
     return services.open().transactions();
   }
 
-  private static String id(String text) throws RefusedException {
+  private static String id(String text) throws ApiErrorException {
     if (!TransactionKey.isId(text)) {
-      throw Refusal.invalid(
+      throw ApiError.invalid(
               "id",
               ("is not a valid transaction id: use 1 to %d letters, digits, dots, dashes or"
                       + " underscores")

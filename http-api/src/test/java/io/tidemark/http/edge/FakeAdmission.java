@@ -6,11 +6,11 @@ import io.tidemark.access.Principal;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.Admission;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Caller;
 import io.tidemark.node.service.Credential;
-import io.tidemark.node.service.IdAllowance;
+import io.tidemark.node.service.IdQuota;
 import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,8 +26,7 @@ public final class FakeAdmission implements Admission {
   public void make(String key, TenantId tenant, Grants grants) {
     callers.put(
         key,
-        new Caller(
-            new Principal("key:" + key), tenant, grants, false, "", "", IdAllowance.UNLIMITED));
+        new Caller(new Principal("key:" + key), tenant, grants, false, "", "", IdQuota.UNLIMITED));
     renew();
   }
 
@@ -49,7 +48,7 @@ public final class FakeAdmission implements Admission {
   }
 
   @Override
-  public Caller known(Credential credential) {
+  public Caller authenticateCached(Credential credential) {
     String text = credential.text();
     if (callers.isEmpty()) {
       return Caller.ANYONE;
@@ -60,15 +59,15 @@ public final class FakeAdmission implements Admission {
   }
 
   @Override
-  public Answer<Caller> identify(Credential credential) {
-    return Answer.of(known(credential));
+  public Result<Caller> authenticate(Credential credential) {
+    return Result.of(authenticateCached(credential));
   }
 
   @Override
-  public Answer<Caller> into(Caller caller, TenantId tenant) {
+  public Result<Caller> switchTenant(Caller caller, TenantId tenant) {
     return caller.grants().isRoot()
-        ? Answer.of(caller.in(tenant))
-        : Answer.denied(Problem.refused(Problem.Code.NOT_ALLOWED, "only a root key may"));
+        ? Result.of(caller.in(tenant))
+        : Result.failure(Problem.refused(Problem.Code.NOT_ALLOWED, "only a root key may"));
   }
 
   @Override

@@ -30,7 +30,7 @@ final class ReferenceTest {
     Map<String, Integer> existing =
         Stream.concat(
                 Arrays.stream(Problem.Code.values()).map(ProblemType::of),
-                Arrays.stream(EdgeProblem.values()).map(EdgeProblem::type))
+                Arrays.stream(HttpProblem.values()).map(HttpProblem::type))
             .collect(Collectors.toMap(ProblemType::code, ProblemType::status));
     Map<String, Integer> documented = new TreeMap<>();
     for (MatchResult row : ROW.matcher(Files.readString(ERRORS)).results().toList()) {

@@ -29,19 +29,19 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.ReferenceCountUtil;
-import io.tidemark.http.edge.BrokenBodies;
-import io.tidemark.http.edge.BrokenHeads;
-import io.tidemark.http.edge.CrossOrigin;
+import io.tidemark.http.edge.BlockingExecutor;
+import io.tidemark.http.edge.BlockingLimit;
+import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.FakeAdmission;
+import io.tidemark.http.edge.MalformedBodyHandler;
+import io.tidemark.http.edge.MalformedHeadHandler;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
-import io.tidemark.http.edge.WaitingBound;
-import io.tidemark.http.edge.WaitingCalls;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.IdempotentIds;
 import io.tidemark.node.service.IssueRequest;
-import io.tidemark.node.service.OnceIds;
+import io.tidemark.node.service.Result;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -66,13 +66,13 @@ final class GenerateHandlerTest {
       new EmbeddedChannel(
           socket,
           new GenerateHandler(
-              new Desk(
+              new GenerateService(
                   issuing,
                   new RequestContexts(new FakeAdmission()),
                   new RequestIds(RandomGenerator.of("L64X128MixRandom")),
-                  new WaitingCalls(new WaitingBound(1)),
-                  CrossOrigin.NONE),
-              new AnswerLine(new Dates(InstantSource.system()), () -> 0),
+                  new BlockingExecutor(new BlockingLimit(1)),
+                  CorsPolicy.NONE),
+              new ResponseQueue(new DateHeader(InstantSource.system()), () -> 0),
               new DecodedRequests(),
               () -> 0),
           router);
@@ -138,31 +138,31 @@ final class GenerateHandlerTest {
     int issued;
 
     @Override
-    public Answer<OnceIds> issueOnce(IssueRequest request) {
+    public Result<IdempotentIds> issueIdempotent(IssueRequest request) {
       throw new AssertionError("no request has a name");
     }
 
     /** What is not issued from memory, if anything. */
-    final Queue<CompletableFuture<Answer<Consumer<IdText>>>> later = new ArrayDeque<>();
+    final Queue<CompletableFuture<Result<Consumer<IdText>>>> later = new ArrayDeque<>();
 
     @Override
-    public @Nullable Answer<IdText> tryIssue(IssueRequest request, IdText text) {
+    public @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text) {
       if (!later.isEmpty()) {
         return null;
       }
       for (int i = 0; i < request.count(); i++) {
         text.add(Integer.toString(++issued));
       }
-      return text.granted();
+      return text.success();
     }
 
     @Override
-    public Answer<List<String>> issue(IssueRequest request) {
+    public Result<List<String>> issue(IssueRequest request) {
       throw new AssertionError("nothing has to wait");
     }
 
     @Override
-    public @Nullable CompletableFuture<Answer<Consumer<IdText>>> issueLater(IssueRequest request) {
+    public @Nullable CompletableFuture<Result<Consumer<IdText>>> issueAsync(IssueRequest request) {
       return later.remove();
     }
   }
@@ -191,8 +191,8 @@ final class GenerateHandlerTest {
                 issuing,
                 new RequestContexts(new FakeAdmission()),
                 new RequestIds(RandomGenerator.of("L64X128MixRandom")),
-                new WaitingCalls(new WaitingBound(1)),
-                CrossOrigin.NONE,
+                new BlockingExecutor(new BlockingLimit(1)),
+                CorsPolicy.NONE,
                 InstantSource.system(),
                 () -> 0)
             .specializeForChannel(connection, NettyServerCustomizer.ChannelRole.CONNECTION);
@@ -201,12 +201,12 @@ final class GenerateHandlerTest {
     assertEquals(
         List.of(
             IdleStateHandler.class,
-            GatheredWrites.class,
+            WriteCoalescer.class,
             RepeatedRequests.class,
             HttpServerCodec.class,
-            BrokenHeads.class,
+            MalformedHeadHandler.class,
             GenerateHandler.class,
-            BrokenBodies.class,
+            MalformedBodyHandler.class,
             Router.class),
         connection.pipeline().toMap().values().stream().map(ChannelHandler::getClass).toList());
     connection.finishAndReleaseAll();
@@ -214,12 +214,12 @@ final class GenerateHandlerTest {
 
   @Test
   void theConnectionEndsIfALateAnswerCannotBeWritten() {
-    CompletableFuture<Answer<Consumer<IdText>>> late = new CompletableFuture<>();
+    CompletableFuture<Result<Consumer<IdText>>> late = new CompletableFuture<>();
     issuing.later.add(late);
     channel.writeInbound(post(), last(""), post(), last(""));
 
     late.complete(
-        Answer.of(
+        Result.of(
             _ -> {
               throw new OutOfMemoryError("no direct memory");
             }));
@@ -272,14 +272,14 @@ final class GenerateHandlerTest {
 
   @Test
   void whatIsIssuedLaterIsToldInTheOrderOfTheRequests() {
-    CompletableFuture<Answer<Consumer<IdText>>> first = new CompletableFuture<>();
-    CompletableFuture<Answer<Consumer<IdText>>> second = new CompletableFuture<>();
+    CompletableFuture<Result<Consumer<IdText>>> first = new CompletableFuture<>();
+    CompletableFuture<Result<Consumer<IdText>>> second = new CompletableFuture<>();
     issuing.later.addAll(List.of(first, second));
     channel.writeInbound(post(), last(""), post(), last(""), post(), last(""));
-    second.complete(Answer.of(text -> text.add("second")));
+    second.complete(Result.of(text -> text.add("second")));
     channel.runPendingTasks();
     assertNull(channel.readOutbound());
-    first.complete(Answer.of(text -> text.add("first")));
+    first.complete(Result.of(text -> text.add("first")));
     assertNull(channel.readOutbound(), "only the connection's own thread writes");
     channel.runPendingTasks();
     assertEquals("{\"id\":\"first\"}", answer());
@@ -293,7 +293,7 @@ final class GenerateHandlerTest {
         CompletableFuture.failedFuture(new IllegalStateException("while it was reserved")));
     issuing.later.add(
         CompletableFuture.completedFuture(
-            Answer.of(
+            Result.of(
                 text -> {
                   throw new IllegalStateException("while it was written");
                 })));

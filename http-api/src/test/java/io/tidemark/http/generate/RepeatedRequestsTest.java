@@ -17,18 +17,18 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.ReferenceCountUtil;
-import io.tidemark.http.edge.CrossOrigin;
+import io.tidemark.http.edge.BlockingExecutor;
+import io.tidemark.http.edge.BlockingLimit;
+import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.FakeAdmission;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
-import io.tidemark.http.edge.WaitingBound;
-import io.tidemark.http.edge.WaitingCalls;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.IdempotentIds;
 import io.tidemark.node.service.IssueRequest;
-import io.tidemark.node.service.OnceIds;
 import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -64,25 +64,25 @@ final class RepeatedRequestsTest {
     int issued;
 
     @Override
-    public Answer<OnceIds> issueOnce(IssueRequest request) {
+    public Result<IdempotentIds> issueIdempotent(IssueRequest request) {
       throw new AssertionError("no request has a name");
     }
 
     boolean isOut;
 
     @Override
-    public Answer<IdText> tryIssue(IssueRequest request, IdText text) {
+    public Result<IdText> tryIssue(IssueRequest request, IdText text) {
       if (isOut) {
-        return Answer.denied(Problem.unavailable(Problem.Code.NO_QUORUM, "no leader"));
+        return Result.failure(Problem.unavailable(Problem.Code.NO_QUORUM, "no leader"));
       }
       for (int i = 0; i < request.count(); i++) {
         text.add(Integer.toString(++issued));
       }
-      return text.granted();
+      return text.success();
     }
 
     @Override
-    public Answer<List<String>> issue(IssueRequest request) {
+    public Result<List<String>> issue(IssueRequest request) {
       throw new AssertionError("nothing has to wait");
     }
   }
@@ -113,23 +113,23 @@ final class RepeatedRequestsTest {
 
     Connection(boolean recognises) {
       InstantSource wall = InstantSource.fixed(Instant.parse("2026-12-17T12:00:00Z"));
-      Dates dates = new Dates(wall);
-      Desk desk =
-          new Desk(
+      DateHeader dates = new DateHeader(wall);
+      GenerateService desk =
+          new GenerateService(
               issuing,
               contexts,
               new RequestIds(RandomGenerator.of("L64X128MixRandom")),
-              new WaitingCalls(new WaitingBound(1)),
-              CrossOrigin.NONE);
+              new BlockingExecutor(new BlockingLimit(1)),
+              CorsPolicy.NONE);
       GenerateHandler handler =
-          new GenerateHandler(desk, new AnswerLine(dates, () -> 0), decoded, () -> 0);
-      channel = new EmbeddedChannel(new GatheredWrites());
+          new GenerateHandler(desk, new ResponseQueue(dates, () -> 0), decoded, () -> 0);
+      channel = new EmbeddedChannel(new WriteCoalescer());
       if (recognises) {
         channel
             .pipeline()
             .addLast(
                 new RepeatedRequests(
-                    handler, decoded, desk, new AnswerBytes(desk.requestIds(), dates)));
+                    handler, decoded, desk, new ResponseEncoder(desk.requestIds(), dates)));
       }
       channel.pipeline().addLast(new HttpServerCodec(), handler, new Router());
     }

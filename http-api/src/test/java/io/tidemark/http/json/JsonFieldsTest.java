@@ -21,8 +21,8 @@ final class JsonFieldsTest {
   void aFieldHasOneFaultAndThatIsTheFirst() throws Exception {
     JsonFields fields = fields("{\"id\":12345}");
     assertEquals(Optional.empty(), fields.text("id"));
-    fields.fault("id", "is required");
-    assertEquals(List.of(new FieldFault("id", "must be a string, not 12345")), fields.faults());
+    fields.addError("id", "is required");
+    assertEquals(List.of(new FieldFault("id", "must be a string, not 12345")), fields.errors());
   }
 
   @Test
@@ -51,6 +51,6 @@ final class JsonFieldsTest {
         List.of(
             new FieldFault(
                 "at", "must be a time of RFC 3339, such as \"%s\", not %s".formatted(right, told))),
-        fields.faults());
+        fields.errors());
   }
 }

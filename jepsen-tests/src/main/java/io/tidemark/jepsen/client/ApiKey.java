@@ -10,7 +10,7 @@ public final class ApiKey {
   }
 
   /** Presents this key with all later requests. */
-  public void show(String key) {
+  public void set(String key) {
     text = key;
   }
 }

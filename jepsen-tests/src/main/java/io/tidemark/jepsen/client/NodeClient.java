@@ -52,9 +52,9 @@ public final class NodeClient {
   }
 
   /** Returns a client for the same node with another key. */
-  public NodeClient showing(String other) {
+  public NodeClient withKey(String other) {
     ApiKey shown = new ApiKey();
-    shown.show(other);
+    shown.set(other);
     return new NodeClient(http, base, shown);
   }
 
@@ -77,7 +77,7 @@ public final class NodeClient {
   }
 
   /** Sends a {@code POST} with an idempotency key. */
-  public CallResult postOnce(String path, String body, String idempotencyKey) {
+  public CallResult postIdempotent(String path, String body, String idempotencyKey) {
     return send(
         request(path, CALL_MAX)
             .header("Idempotency-Key", idempotencyKey)

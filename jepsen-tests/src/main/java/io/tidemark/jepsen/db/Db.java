@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.client.ApiKey;
 import io.tidemark.jepsen.client.CallResult;
 import io.tidemark.jepsen.client.NodeClient;
-import io.tidemark.jepsen.os.ForcedFiles;
+import io.tidemark.jepsen.os.FsyncedFiles;
 import io.tidemark.jepsen.os.Network;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -74,7 +74,7 @@ public final class Db implements AutoCloseable {
     Path data = Files.createDirectories(directory.resolve(DATA));
     Path logs = Files.createDirectories(directory.resolve("logs"));
     if (plan.powerCuts()) {
-      ForcedFiles.compile(data.resolve(FORCED_LIBRARY));
+      FsyncedFiles.compile(data.resolve(FORCED_LIBRARY));
     }
     List<String> names =
         IntStream.rangeClosed(1, plan.voters() + plan.spares()).mapToObj(i -> "n" + i).toList();
@@ -96,7 +96,7 @@ public final class Db implements AutoCloseable {
     }
     network.add(OUTSIDE_HOST);
     if (plan.hostNames()) {
-      for (Node node : db.everyone()) {
+      for (Node node : db.allNodes()) {
         names.forEach(name -> node.hostNames().resolve(name, network.addressOf(name)));
       }
     }
@@ -125,7 +125,7 @@ public final class Db implements AutoCloseable {
   }
 
   /** Returns all nodes, including spares. */
-  public List<Node> everyone() {
+  public List<Node> allNodes() {
     return Stream.concat(voters.stream(), spares.stream()).toList();
   }
 
@@ -183,7 +183,7 @@ public final class Db implements AutoCloseable {
       throw new UncheckedIOException("the proof of the disk can't be read", e);
     }
     CallResult made = client.post("/v1/access/root-key", proof.toString());
-    key.show(made.body().path("key").asText());
+    key.set(made.body().path("key").asText());
     CallResult enforced = client.put("/v1/access", "{\"mode\":\"enforce\"}", null);
     if (!enforced.isOk()) {
       throw new IllegalStateException(
@@ -255,13 +255,13 @@ public final class Db implements AutoCloseable {
     return named.entrySet().stream()
         .max(Map.Entry.comparingByValue(Comparator.naturalOrder()))
         .flatMap(
-            entry -> everyone().stream().filter(n -> n.name().equals(entry.getKey())).findAny())
+            entry -> allNodes().stream().filter(n -> n.name().equals(entry.getKey())).findAny())
         .filter(Node::isAlive);
   }
 
   /** Stops a node. A failure must not prevent stopping the others. */
   private void end() {
-    for (Node node : everyone()) {
+    for (Node node : allNodes()) {
       try {
         node.close();
       } catch (IllegalStateException e) {

@@ -4,7 +4,7 @@ import io.tidemark.jepsen.client.ApiKey;
 import io.tidemark.jepsen.client.NodeClient;
 import io.tidemark.jepsen.os.Disk;
 import io.tidemark.jepsen.os.FakeClock;
-import io.tidemark.jepsen.os.ForcedFiles;
+import io.tidemark.jepsen.os.FsyncedFiles;
 import io.tidemark.jepsen.os.Network;
 import io.tidemark.jepsen.os.Shell;
 import java.io.IOException;
@@ -44,7 +44,7 @@ public final class Node {
   private final @Nullable HostNames hostNames;
   private final @Nullable FakeClock clock;
   private final @Nullable Disk disk;
-  private final @Nullable ForcedFiles forced;
+  private final @Nullable FsyncedFiles forced;
   private volatile NodeClient service;
   private @Nullable Process process;
   private boolean ended;
@@ -81,7 +81,7 @@ public final class Node {
     this.disk = plan.dataMebibytes() > 0 ? Disk.mount(home, plan.dataMebibytes()) : null;
     this.forced =
         plan.powerCuts()
-            ? ForcedFiles.of(home.resolveSibling(Db.FORCED_LIBRARY), beside(".forced"))
+            ? FsyncedFiles.of(home.resolveSibling(Db.FORCED_LIBRARY), beside(".forced"))
             : null;
   }
 
@@ -165,9 +165,9 @@ public final class Node {
   }
 
   /** Treats the current contents of the data directory, which the harness wrote, as durable. */
-  public void assumeForced() {
+  public void assumeFsynced() {
     if (forced != null) {
-      forced.assumeForced(dataDir);
+      forced.assumeFsynced(dataDir);
     }
   }
 
@@ -325,7 +325,7 @@ public final class Node {
   }
 
   /** SIGCONT. */
-  public void go() {
+  public void resume() {
     signal("CONT");
   }
 

@@ -74,7 +74,7 @@ final class Mutants {
             true,
             List.of(
                 new Edit(
-                    CORE + "state/EntryAnswers.java",
+                    CORE + "state/EntryIdempotencyRecords.java",
                     "return added.put(key, answer);",
                     "return added.get(key);"))),
         new Mutant(
@@ -188,7 +188,7 @@ final class Mutants {
             false,
             List.of(
                 new Edit(
-                    NODE + "namespace/NamespaceDesk.java",
+                    NODE + "namespace/NamespaceService.java",
                     "case LINEARIZABLE -> quorumRead.confirm(sight.deadlineNanos());",
                     "case LINEARIZABLE -> null;"))),
         new Mutant(

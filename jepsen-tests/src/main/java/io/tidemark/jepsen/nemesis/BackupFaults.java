@@ -3,8 +3,8 @@ package io.tidemark.jepsen.nemesis;
 import io.tidemark.jepsen.db.Db;
 import io.tidemark.jepsen.db.Node;
 import io.tidemark.jepsen.db.OperatorCommand;
+import io.tidemark.jepsen.nemesis.Fault.Injection;
 import io.tidemark.jepsen.nemesis.Fault.Need;
-import io.tidemark.jepsen.nemesis.Fault.Wound;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -28,13 +28,13 @@ final class BackupFaults {
     return List.of(new Fault("restore-backup", Need.REWIND, BackupFaults::restore));
   }
 
-  private static Wound restore(Db db, SplittableRandom random) {
+  private static Injection restore(Db db, SplittableRandom random) {
     Path backup = db.nodes().getFirst().beside(".backup");
     OperatorCommand.start(db, "snapshot", "save", backup.toString(), "--force").requireSuccess();
     Db.pause(AGE);
     restoreFrom(db, backup);
     db.startAll();
-    return Wound.of(db.nodes(), Duration.ZERO, Wound::nothing);
+    return Injection.of(db.nodes(), Duration.ZERO, Injection::nothing);
   }
 
   /** Stops the cluster permanently and restores the data directories of a new one. */
@@ -63,7 +63,7 @@ final class BackupFaults {
               stopped,
               "--old-cluster-stopped")
           .requireSuccess();
-      node.assumeForced();
+      node.assumeFsynced();
     }
   }
 

@@ -2,8 +2,8 @@ package io.tidemark.jepsen.nemesis;
 
 import io.tidemark.jepsen.db.Db;
 import io.tidemark.jepsen.db.Node;
+import io.tidemark.jepsen.nemesis.Fault.Injection;
 import io.tidemark.jepsen.nemesis.Fault.Need;
-import io.tidemark.jepsen.nemesis.Fault.Wound;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -36,9 +36,9 @@ final class ClockFaults {
         new Fault("clock-drift", Need.CLOCKS, ClockFaults::drift));
   }
 
-  private static Wound jump(Node victim, Duration offset) {
+  private static Injection jump(Node victim, Duration offset) {
     victim.clock().ahead(offset);
-    return Wound.of(victim, LASTS, () -> putRight(victim));
+    return Injection.of(victim, LASTS, () -> putRight(victim));
   }
 
   private static void putRight(Node victim) {
@@ -47,19 +47,19 @@ final class ClockFaults {
   }
 
   /** Moves the clock back and forth by up to a minute. */
-  private static Wound strobe(Db db, SplittableRandom random) {
+  private static Injection strobe(Db db, SplittableRandom random) {
     Node victim = Victims.any(db.nodes(), random);
     for (int i = 0; i < STROBES; i++) {
       victim.clock().ahead(Duration.ofMillis(random.nextLong(-60_000, 60_000)));
       Db.pause(STROBE);
     }
-    return Wound.of(victim, Duration.ZERO, () -> putRight(victim));
+    return Injection.of(victim, Duration.ZERO, () -> putRight(victim));
   }
 
-  private static Wound drift(Db db, SplittableRandom random) {
+  private static Injection drift(Db db, SplittableRandom random) {
     Node victim = Victims.any(db.nodes(), random);
     victim.clock().drift(DRIFT);
-    return Wound.of(
+    return Injection.of(
         victim,
         LASTS,
         () -> {

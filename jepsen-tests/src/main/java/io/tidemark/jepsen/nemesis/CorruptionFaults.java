@@ -3,8 +3,8 @@ package io.tidemark.jepsen.nemesis;
 import io.tidemark.jepsen.db.Db;
 import io.tidemark.jepsen.db.Node;
 import io.tidemark.jepsen.nemesis.Fault.Damage;
+import io.tidemark.jepsen.nemesis.Fault.Injection;
 import io.tidemark.jepsen.nemesis.Fault.Need;
-import io.tidemark.jepsen.nemesis.Fault.Wound;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -103,7 +103,7 @@ final class CorruptionFaults {
     file.write(was ^ (1 << random.nextInt(8)));
   }
 
-  private static Wound damage(Node victim, DataFiles type, SplittableRandom random, Blow blow) {
+  private static Injection damage(Node victim, DataFiles type, SplittableRandom random, Blow blow) {
     List<Path> files = type.of(victim);
     if (files.isEmpty()) {
       return missed(victim);
@@ -118,10 +118,11 @@ final class CorruptionFaults {
       long at = random.nextLong(live);
       blow.to(file, at);
       Runnable cure = random.nextInt(REJOINED_OF) == 0 ? null : () -> write(chosen, before);
-      return Wound.ofFiles(victim, Duration.ZERO, Wound::nothing, new Damage(word(type), cure))
-          .telling("path", victim.dataDir().relativize(chosen))
-          .telling("at", at)
-          .telling("live_bytes", live);
+      return Injection.ofFiles(
+              victim, Duration.ZERO, Injection::nothing, new Damage(word(type), cure))
+          .withDetail("path", victim.dataDir().relativize(chosen))
+          .withDetail("at", at)
+          .withDetail("live_bytes", live);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -135,11 +136,12 @@ final class CorruptionFaults {
     }
   }
 
-  private static Wound missed(Node victim) {
-    return Wound.of(victim, Duration.ZERO, Wound::nothing).telling(Wound.STRUCK, false);
+  private static Injection missed(Node victim) {
+    return Injection.of(victim, Duration.ZERO, Injection::nothing)
+        .withDetail(Injection.STRUCK, false);
   }
 
-  private static Wound flipStore(Db db, SplittableRandom random) {
+  private static Injection flipStore(Db db, SplittableRandom random) {
     return damageStore(
         db,
         random,
@@ -150,7 +152,7 @@ final class CorruptionFaults {
         });
   }
 
-  private static Wound truncateStore(Db db, SplittableRandom random) {
+  private static Injection truncateStore(Db db, SplittableRandom random) {
     return damageStore(
         db,
         random,
@@ -170,7 +172,7 @@ final class CorruptionFaults {
    * Corrupts the live store of a running node. The store is a cache that every start rebuilds. All
    * rows are then read, so that the node encounters the corruption.
    */
-  private static Wound damageStore(Db db, SplittableRandom random, StoreBlow blow) {
+  private static Injection damageStore(Db db, SplittableRandom random, StoreBlow blow) {
     Node victim = Victims.follower(db, random);
     List<Path> files = DataFiles.STORE.of(victim);
     if (files.isEmpty()) {
@@ -178,7 +180,7 @@ final class CorruptionFaults {
     }
     try (RandomAccessFile file = new RandomAccessFile(files.getLast().toFile(), "rw")) {
       long at = blow.to(file);
-      return new Wound(
+      return new Injection(
               List.of(victim),
               GOES_ON,
               () -> {
@@ -188,8 +190,8 @@ final class CorruptionFaults {
               },
               new Damage(word(DataFiles.STORE), null),
               java.util.Map.of())
-          .telling("path", victim.dataDir().relativize(files.getLast()))
-          .telling("at", at);
+          .withDetail("path", victim.dataDir().relativize(files.getLast()))
+          .withDetail("at", at);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

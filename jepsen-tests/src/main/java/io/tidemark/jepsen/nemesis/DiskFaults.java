@@ -4,8 +4,8 @@ import io.tidemark.jepsen.client.CallResult;
 import io.tidemark.jepsen.db.Db;
 import io.tidemark.jepsen.db.Node;
 import io.tidemark.jepsen.nemesis.Fault.Damage;
+import io.tidemark.jepsen.nemesis.Fault.Injection;
 import io.tidemark.jepsen.nemesis.Fault.Need;
-import io.tidemark.jepsen.nemesis.Fault.Wound;
 import io.tidemark.jepsen.os.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,23 +36,23 @@ final class DiskFaults {
         new Fault("power-cut-all", Need.POWER, DiskFaults::powerCutAll));
   }
 
-  private static Wound full(Db db, SplittableRandom random) {
+  private static Injection full(Db db, SplittableRandom random) {
     Node victim = Victims.any(db.nodes(), random);
     victim.disk().fillUpTo(0);
-    return Wound.of(victim, FULL, victim.disk()::free);
+    return Injection.of(victim, FULL, victim.disk()::free);
   }
 
   /** Starts the node on a full disk. */
-  private static Wound fullAtStart(Db db, SplittableRandom random) {
+  private static Injection fullAtStart(Db db, SplittableRandom random) {
     Node victim = Victims.any(db.nodes(), random);
     victim.kill();
     victim.disk().fillUpTo(0);
     db.start(victim);
-    return Wound.ofFiles(victim, FULL, victim.disk()::free, Damage.WITHOUT_CURE);
+    return Injection.ofFiles(victim, FULL, victim.disk()::free, Damage.WITHOUT_CURE);
   }
 
   /** Deletes all of a node's snapshots, which loses the entries that its log no longer holds. */
-  private static Wound loseSnapshots(Db db, SplittableRandom random) {
+  private static Injection loseSnapshots(Db db, SplittableRandom random) {
     Node victim = Victims.follower(db, random);
     victim.kill();
     try {
@@ -62,19 +62,19 @@ final class DiskFaults {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return Wound.ofFiles(victim, Duration.ZERO, Wound::nothing, Damage.WITHOUT_CURE);
+    return Injection.ofFiles(victim, Duration.ZERO, Injection::nothing, Damage.WITHOUT_CURE);
   }
 
   /** Wipes a node, which then rejoins as the operations guide describes. */
-  private static Wound wipe(Db db, SplittableRandom random) {
+  private static Injection wipe(Db db, SplittableRandom random) {
     Node victim = Victims.follower(db, random);
     victim.kill();
     victim.wipe();
-    return Wound.ofFiles(victim, Duration.ZERO, Wound::nothing, Damage.WITHOUT_CURE);
+    return Injection.ofFiles(victim, Duration.ZERO, Injection::nothing, Damage.WITHOUT_CURE);
   }
 
   /** Rolls a node's disk back to an earlier state. */
-  private static Wound older(Db db, SplittableRandom random) {
+  private static Injection older(Db db, SplittableRandom random) {
     Node victim = Victims.follower(db, random);
     Path copy = victim.beside("-older");
     victim.kill();
@@ -85,34 +85,34 @@ final class DiskFaults {
     victim.kill();
     victim.wipe();
     Shell.run("cp", "-a", copy + "/.", victim.dataDir().toString());
-    victim.assumeForced();
+    victim.assumeFsynced();
     Node.remove(copy);
-    return Wound.ofFiles(victim, Duration.ZERO, Wound::nothing, Damage.WITHOUT_CURE);
+    return Injection.ofFiles(victim, Duration.ZERO, Injection::nothing, Damage.WITHOUT_CURE);
   }
 
-  private static Wound powerCut(Db db, SplittableRandom random) {
+  private static Injection powerCut(Db db, SplittableRandom random) {
     Node victim = Victims.any(db.nodes(), random);
     victim.cutPower();
-    return Wound.of(victim, Duration.ZERO, Wound::nothing);
+    return Injection.of(victim, Duration.ZERO, Injection::nothing);
   }
 
-  private static Wound powerCutAll(Db db, SplittableRandom random) {
+  private static Injection powerCutAll(Db db, SplittableRandom random) {
     db.nodes().parallelStream().forEach(Node::kill);
     db.nodes().forEach(Node::cutPower);
-    return Wound.of(db.nodes(), Duration.ZERO, Wound::nothing);
+    return Injection.of(db.nodes(), Duration.ZERO, Injection::nothing);
   }
 
   /**
    * Wipes two of three nodes, which must not form their own cluster. The cluster is then restored
    * from the remaining disk.
    */
-  private static Wound wipeTwo(Db db, SplittableRandom random) {
+  private static Injection wipeTwo(Db db, SplittableRandom random) {
     Node left = Victims.any(db.nodes(), random);
     List<Node> lost = db.others(left);
     lost.parallelStream().forEach(Node::kill);
     lost.forEach(Node::wipe);
     lost.forEach(db::start);
-    return new Wound(
+    return new Injection(
         db.nodes(),
         WITHOUT_TWO,
         () -> {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param need what the cluster setup must provide
  * @param blow injects the fault and returns how to heal it
  */
-public record Fault(String name, Need need, Blow blow) {
+public record Fault(String name, Need need, Injector blow) {
 
   /** What a fault requires. */
   public enum Need {
@@ -41,9 +41,9 @@ public record Fault(String name, Need need, Blow blow) {
 
   /** Injects a fault. All randomness derives from the run's seed. */
   @FunctionalInterface
-  public interface Blow {
+  public interface Injector {
     /** Injects the fault into a healthy cluster. */
-    Wound strike(Db db, SplittableRandom random);
+    Injection inject(Db db, SplittableRandom random);
   }
 
   /**
@@ -55,7 +55,7 @@ public record Fault(String name, Need need, Blow blow) {
    * @param damage damage to the affected nodes' files, which may prevent a start; null for none
    * @param told further details for the history
    */
-  public record Wound(
+  public record Injection(
       List<Node> hurt,
       Duration lasts,
       Runnable heal,
@@ -65,31 +65,31 @@ public record Fault(String name, Need need, Blow blow) {
     /** The detail that is {@code false} if the fault missed its moment and so proves nothing. */
     public static final String STRUCK = "struck";
 
-    public Wound {
+    public Injection {
       hurt = List.copyOf(hurt);
       told = Map.copyOf(told);
     }
 
-    static Wound of(List<Node> hurt, Duration lasts, Runnable heal) {
-      return new Wound(hurt, lasts, heal, null, Map.of());
+    static Injection of(List<Node> hurt, Duration lasts, Runnable heal) {
+      return new Injection(hurt, lasts, heal, null, Map.of());
     }
 
     /** Describes a fault that changed files. */
-    static Wound ofFiles(Node hurt, Duration lasts, Runnable heal, Damage damage) {
-      return new Wound(List.of(hurt), lasts, heal, damage, Map.of());
+    static Injection ofFiles(Node hurt, Duration lasts, Runnable heal, Damage damage) {
+      return new Injection(List.of(hurt), lasts, heal, damage, Map.of());
     }
 
     /** Returns a copy with an additional detail. */
-    Wound telling(String name, Object what) {
+    Injection withDetail(String name, Object what) {
       Map<String, String> more = new TreeMap<>(told);
       more.put(name, what.toString());
-      return new Wound(hurt, lasts, heal, damage, more);
+      return new Injection(hurt, lasts, heal, damage, more);
     }
 
     /** The healing step for faults that only need dead nodes restarted. */
     static void nothing() {}
 
-    static Wound of(Node hurt, Duration lasts, Runnable heal) {
+    static Injection of(Node hurt, Duration lasts, Runnable heal) {
       return of(List.of(hurt), lasts, heal);
     }
   }

@@ -3,8 +3,8 @@ package io.tidemark.jepsen.nemesis;
 import io.tidemark.jepsen.db.Db;
 import io.tidemark.jepsen.db.Node;
 import io.tidemark.jepsen.db.OperatorCommand;
+import io.tidemark.jepsen.nemesis.Fault.Injection;
 import io.tidemark.jepsen.nemesis.Fault.Need;
-import io.tidemark.jepsen.nemesis.Fault.Wound;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -22,7 +22,7 @@ final class MembershipFaults {
   }
 
   /** A node joins under load, perhaps while the leader dies, and leaves again. */
-  private static Wound addAndRemove(Db db, SplittableRandom random, boolean leaderDies) {
+  private static Injection addAndRemove(Db db, SplittableRandom random, boolean leaderDies) {
     Node spare = db.spares().getFirst();
     Node leader = Victims.leader(db, random);
     OperatorCommand add =
@@ -35,7 +35,7 @@ final class MembershipFaults {
       db.start(leader);
     }
     add.requireSuccess();
-    return Wound.of(
+    return Injection.of(
         leaderDies ? List.of(spare, leader) : List.of(spare),
         Duration.ofSeconds(2),
         () -> {

@@ -50,12 +50,12 @@ public final class Nemesis {
   /**
    * Waits for a quiet period and injects one fault. Returns false if the cluster did not recover.
    */
-  public boolean strike(Fault fault) {
+  public boolean injectFault(Fault fault) {
     Db.pause(calm.plusMillis(random.nextLong(CALM_SPREAD.toMillis())));
     // The victims are known only after the injection. Until then any node may be affected.
-    note("fault", describe(fault, db.everyone()));
+    note("fault", describe(fault, db.allNodes()));
     try {
-      Fault.Wound wound = fault.blow().strike(db, random.split());
+      Fault.Injection wound = fault.blow().inject(db, random.split());
       ObjectNode wounded = describe(fault, wound.hurt());
       wound.told().forEach(wounded::put);
       long woundedNanos = System.nanoTime();
@@ -107,7 +107,7 @@ public final class Nemesis {
   /** Writes a diagnostic dump next to each node's log. */
   private void writeStates() {
     long seconds = history.now() / 1_000_000_000;
-    for (Node node : db.everyone()) {
+    for (Node node : db.allNodes()) {
       try {
         Files.writeString(
             node.log().resolveSibling("%s-at-%d-s.txt".formatted(node.name(), seconds)),
@@ -133,7 +133,7 @@ public final class Nemesis {
    *
    * @return whether any was dead
    */
-  private boolean revive(Fault fault, Fault.Wound wound, long woundedNanos) {
+  private boolean revive(Fault fault, Fault.Injection wound, long woundedNanos) {
     boolean noticed = false;
     boolean started = false;
     for (Node node : db.nodes()) {
@@ -158,11 +158,11 @@ public final class Nemesis {
     return started;
   }
 
-  private static boolean isDamaged(Fault.Wound wound, Node node) {
+  private static boolean isDamaged(Fault.Injection wound, Node node) {
     return wound.damage() != null && wound.hurt().contains(node);
   }
 
-  private void noteHit(Fault.Wound wound, Fault.Damage damage, boolean noticed) {
+  private void noteHit(Fault.Injection wound, Fault.Damage damage, boolean noticed) {
     if (damage.type() != null && wound.told().containsKey("path")) {
       note("hit", JSON.createObjectNode().put("type", damage.type()).put("noticed", noticed));
     }

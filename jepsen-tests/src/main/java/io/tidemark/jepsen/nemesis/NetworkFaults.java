@@ -2,8 +2,8 @@ package io.tidemark.jepsen.nemesis;
 
 import io.tidemark.jepsen.db.Db;
 import io.tidemark.jepsen.db.Node;
+import io.tidemark.jepsen.nemesis.Fault.Injection;
 import io.tidemark.jepsen.nemesis.Fault.Need;
-import io.tidemark.jepsen.nemesis.Fault.Wound;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -56,25 +56,25 @@ final class NetworkFaults {
   }
 
   /** Nothing passes between the victim and the others. */
-  private static Wound isolate(Db db, Node victim, Duration lasts) {
+  private static Injection isolate(Db db, Node victim, Duration lasts) {
     db.others(victim).forEach(other -> db.network().cut(victim.name(), other.name()));
-    return Wound.of(victim, lasts, db.network()::heal);
+    return Injection.of(victim, lasts, db.network()::heal);
   }
 
   /** Drops the victim's incoming traffic only. */
-  private static Wound deafen(Db db, Node victim) {
+  private static Injection deafen(Db db, Node victim) {
     db.others(victim).forEach(other -> db.network().drop(other.name(), victim.name()));
-    return Wound.of(victim, CUT, db.network()::heal);
+    return Injection.of(victim, CUT, db.network()::heal);
   }
 
   /** Drops the victim's outgoing traffic only. */
-  private static Wound mute(Db db, Node victim) {
+  private static Injection mute(Db db, Node victim) {
     db.others(victim).forEach(other -> db.network().drop(victim.name(), other.name()));
-    return Wound.of(victim, CUT, db.network()::heal);
+    return Injection.of(victim, CUT, db.network()::heal);
   }
 
   /** Every node sees a majority, and no two see the same one. */
-  private static Wound ring(Db db, SplittableRandom random) {
+  private static Injection ring(Db db, SplittableRandom random) {
     List<Node> nodes = db.nodes();
     int size = nodes.size();
     for (int i = 0; i < size; i++) {
@@ -82,23 +82,23 @@ final class NetworkFaults {
         db.network().drop(nodes.get(i).name(), nodes.get((i + apart) % size).name());
       }
     }
-    return Wound.of(nodes, CUT, db.network()::heal);
+    return Injection.of(nodes, CUT, db.network()::heal);
   }
 
   /** Black-holes the leader's existing connections to a follower. New connections work. */
-  private static Wound stickFollower(Db db, SplittableRandom random) {
+  private static Injection stickFollower(Db db, SplittableRandom random) {
     Node leader = Victims.leader(db, random);
     Node follower = Victims.any(db.others(leader), random);
     int connections = stick(db, leader, follower);
-    return Wound.of(List.of(), STUCK, db.network()::heal)
-        .telling("follower", follower.name())
-        .telling("connections", connections);
+    return Injection.of(List.of(), STUCK, db.network()::heal)
+        .withDetail("follower", follower.name())
+        .withDetail("connections", connections);
   }
 
   /**
    * Kills the leader and black-holes existing connections between the others. New connections work.
    */
-  private static Wound stickElection(Db db, SplittableRandom random) {
+  private static Injection stickElection(Db db, SplittableRandom random) {
     Node leader = passAround(db, Victims.leader(db, random));
     int connections = 0;
     for (Node one : db.others(leader)) {
@@ -109,7 +109,7 @@ final class NetworkFaults {
       }
     }
     leader.kill();
-    return Wound.of(leader, STUCK, db.network()::heal).telling("connections", connections);
+    return Injection.of(leader, STUCK, db.network()::heal).withDetail("connections", connections);
   }
 
   /**
@@ -152,14 +152,14 @@ final class NetworkFaults {
     return connections;
   }
 
-  private static Wound loss(Db db, SplittableRandom random) {
+  private static Injection loss(Db db, SplittableRandom random) {
     db.nodes().forEach(node -> db.network().lose(node.name(), LOSS_PERCENT));
-    return Wound.of(db.nodes(), SLOW, db.network()::heal);
+    return Injection.of(db.nodes(), SLOW, db.network()::heal);
   }
 
-  private static Wound slow(Db db, SplittableRandom random) {
+  private static Injection slow(Db db, SplittableRandom random) {
     Node victim = Victims.any(db.nodes(), random);
     db.network().slow(victim.name(), SLOW_KILOBITS);
-    return Wound.of(victim, SLOW, db.network()::heal);
+    return Injection.of(victim, SLOW, db.network()::heal);
   }
 }

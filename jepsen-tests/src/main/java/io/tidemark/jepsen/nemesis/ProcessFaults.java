@@ -3,8 +3,8 @@ package io.tidemark.jepsen.nemesis;
 import io.tidemark.jepsen.db.Db;
 import io.tidemark.jepsen.db.Node;
 import io.tidemark.jepsen.nemesis.Fault.Damage;
+import io.tidemark.jepsen.nemesis.Fault.Injection;
 import io.tidemark.jepsen.nemesis.Fault.Need;
-import io.tidemark.jepsen.nemesis.Fault.Wound;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -60,29 +60,29 @@ final class ProcessFaults {
         new Fault("clone", Need.REJOIN, ProcessFaults::cloneRunning));
   }
 
-  private static Wound kill(Node victim) {
+  private static Injection kill(Node victim) {
     victim.kill();
-    return Wound.of(victim, Duration.ofSeconds(2), Wound::nothing);
+    return Injection.of(victim, Duration.ofSeconds(2), Injection::nothing);
   }
 
-  private static Wound killAll(Db db, SplittableRandom random) {
+  private static Injection killAll(Db db, SplittableRandom random) {
     db.nodes().parallelStream().forEach(Node::kill);
-    return Wound.of(db.nodes(), Duration.ofMillis(200), Wound::nothing);
+    return Injection.of(db.nodes(), Duration.ofMillis(200), Injection::nothing);
   }
 
   /** Removes the quorum. The remaining nodes issue their reserved values and then report errors. */
-  private static Wound loseQuorum(Db db, SplittableRandom random, int seconds) {
+  private static Injection loseQuorum(Db db, SplittableRandom random, int seconds) {
     Node survivor = Victims.any(db.nodes(), random);
     db.others(survivor).parallelStream().forEach(Node::kill);
-    return Wound.of(db.nodes(), Duration.ofSeconds(seconds), Wound::nothing);
+    return Injection.of(db.nodes(), Duration.ofSeconds(seconds), Injection::nothing);
   }
 
-  private static Wound pause(Node victim, int seconds) {
+  private static Injection pause(Node victim, int seconds) {
     victim.stop();
-    return Wound.of(victim, Duration.ofSeconds(seconds), victim::go);
+    return Injection.of(victim, Duration.ofSeconds(seconds), victim::resume);
   }
 
-  private static Wound transferLeader(Db db, SplittableRandom random) {
+  private static Injection transferLeader(Db db, SplittableRandom random) {
     for (int i = 0; i < TRANSFERS; i++) {
       String to = Victims.any(db.nodes(), random).name();
       // Occasional rejections and failures do not matter here.
@@ -90,21 +90,21 @@ final class ProcessFaults {
           .client()
           .post("/v1/cluster/transfer-leader", "{\"to\":\"%s\"}".formatted(to));
     }
-    return Wound.of(List.of(), Duration.ZERO, Wound::nothing);
+    return Injection.of(List.of(), Duration.ZERO, Injection::nothing);
   }
 
   /** Restarts the nodes one at a time, waiting for each to serve again. */
-  private static Wound rollingRestart(Db db, SplittableRandom random) {
+  private static Injection rollingRestart(Db db, SplittableRandom random) {
     for (Node node : db.nodes()) {
       node.terminate();
       db.start(node);
       Db.await(Db.PATIENCE, node::isReady);
     }
-    return Wound.of(db.nodes(), Duration.ZERO, Wound::nothing);
+    return Injection.of(db.nodes(), Duration.ZERO, Injection::nothing);
   }
 
   /** Starts a second process from a copy of the data taken at the first one's last stop. */
-  private static Wound twin(Db db, SplittableRandom random) {
+  private static Injection twin(Db db, SplittableRandom random) {
     Node victim = Victims.follower(db, random);
     victim.kill();
     Path copy = copyOf(victim);
@@ -116,14 +116,14 @@ final class ProcessFaults {
   /**
    * Starts a second process from a copy taken while the node ran, like a cloned virtual machine.
    */
-  private static Wound cloneRunning(Db db, SplittableRandom random) {
+  private static Injection cloneRunning(Db db, SplittableRandom random) {
     Node victim = Victims.any(db.nodes(), random);
     victim.stop();
     Path copy;
     try {
       copy = copyOf(victim);
     } finally {
-      victim.go();
+      victim.resume();
     }
     return beside(db, victim, copy);
   }
@@ -140,9 +140,9 @@ final class ProcessFaults {
   }
 
   /** One of the two processes must exit. If the original exits, its disk is now the stale one. */
-  private static Wound beside(Db db, Node victim, Path copy) {
+  private static Injection beside(Db db, Node victim, Path copy) {
     Process twin = victim.startTwin(copy.resolve("data"), db.peers());
-    return Wound.ofFiles(
+    return Injection.ofFiles(
         victim,
         Duration.ZERO,
         () -> {

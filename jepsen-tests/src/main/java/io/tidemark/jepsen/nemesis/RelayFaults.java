@@ -2,8 +2,8 @@ package io.tidemark.jepsen.nemesis;
 
 import io.tidemark.jepsen.db.Db;
 import io.tidemark.jepsen.db.Node;
+import io.tidemark.jepsen.nemesis.Fault.Injection;
 import io.tidemark.jepsen.nemesis.Fault.Need;
-import io.tidemark.jepsen.nemesis.Fault.Wound;
 import io.tidemark.jepsen.os.Relay;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -30,13 +30,13 @@ final class RelayFaults {
    * Drops client connections after the node has executed the request. Clients retry on another
    * node.
    */
-  private static Wound cutAnswers(Db db, SplittableRandom random) {
+  private static Injection cutAnswers(Db db, SplittableRandom random) {
     Node victim = Victims.any(db.nodes(), random);
     Relay relay =
-        Relay.cuttingAnswers(
+        Relay.droppingResponses(
             db.network().clientAddress(), addressOf(victim, Node.HTTP_PORT), ANSWERS_CUT_OF_100);
     victim.serveThrough("%s:%d".formatted(db.network().clientAddress(), relay.address().getPort()));
-    return Wound.of(
+    return Injection.of(
         victim,
         LASTS,
         () -> {
@@ -46,7 +46,7 @@ final class RelayFaults {
   }
 
   /** Delays all Raft traffic between the victim and the others by 100 ms. */
-  private static Wound latency(Db db, SplittableRandom random) {
+  private static Injection latency(Db db, SplittableRandom random) {
     Node victim = Victims.any(db.nodes(), random);
     List<Relay> relays = new ArrayList<>();
     for (Node other : db.others(victim)) {
@@ -55,7 +55,7 @@ final class RelayFaults {
     }
     Db.pause(RESET);
     db.network().endResets();
-    return Wound.of(
+    return Injection.of(
         victim,
         LASTS,
         () -> {

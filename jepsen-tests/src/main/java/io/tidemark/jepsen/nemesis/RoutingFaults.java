@@ -2,8 +2,8 @@ package io.tidemark.jepsen.nemesis;
 
 import io.tidemark.jepsen.db.Db;
 import io.tidemark.jepsen.db.Node;
+import io.tidemark.jepsen.nemesis.Fault.Injection;
 import io.tidemark.jepsen.nemesis.Fault.Need;
-import io.tidemark.jepsen.nemesis.Fault.Wound;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ final class RoutingFaults {
     return faults;
   }
 
-  private static Wound misroute(Db db, SplittableRandom random, Cause cause, Target target) {
+  private static Injection misroute(Db db, SplittableRandom random, Cause cause, Target target) {
     Node leader = Victims.leader(db, random);
     List<Node> rest = new ArrayList<>(db.others(leader));
     Node victim = rest.remove(random.nextInt(rest.size()));
@@ -67,7 +67,7 @@ final class RoutingFaults {
     rest.add(victim);
 
     Runnable stopOtherCluster =
-        target == Target.OTHER_CLUSTER ? startNamesake(db, victim) : Wound::nothing;
+        target == Target.OTHER_CLUSTER ? startNamesake(db, victim) : Injection::nothing;
     double before = mismatches(leader);
     for (Node node : leaderSide) {
       String host =
@@ -90,9 +90,9 @@ final class RoutingFaults {
           db.network().heal();
           stopOtherCluster.run();
         };
-    return Wound.of(db.nodes(), CUT, heal)
-        .telling("victim", victim.name())
-        .telling(Wound.STRUCK, noticed);
+    return Injection.of(db.nodes(), CUT, heal)
+        .withDetail("victim", victim.name())
+        .withDetail(Injection.STRUCK, noticed);
   }
 
   private static void redirect(Db db, Cause cause, Node from, Node victim, String host) {

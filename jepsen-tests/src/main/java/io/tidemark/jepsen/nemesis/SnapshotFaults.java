@@ -2,8 +2,8 @@ package io.tidemark.jepsen.nemesis;
 
 import io.tidemark.jepsen.db.Db;
 import io.tidemark.jepsen.db.Node;
+import io.tidemark.jepsen.nemesis.Fault.Injection;
 import io.tidemark.jepsen.nemesis.Fault.Need;
-import io.tidemark.jepsen.nemesis.Fault.Wound;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -48,10 +48,11 @@ final class SnapshotFaults {
   /**
    * Restarts a node after the others have compacted the entries it lacks, so it needs a snapshot.
    */
-  private static Wound behind(Db db, SplittableRandom random) {
+  private static Injection behind(Db db, SplittableRandom random) {
     Node victim = Victims.follower(db, random);
     boolean behind = fallBehind(db, victim);
-    return Wound.of(victim, Duration.ZERO, Wound::nothing).telling(Wound.STRUCK, behind);
+    return Injection.of(victim, Duration.ZERO, Injection::nothing)
+        .withDetail(Injection.STRUCK, behind);
   }
 
   private static boolean fallBehind(Db db, Node victim) {
@@ -83,7 +84,7 @@ final class SnapshotFaults {
   }
 
   /** Triggers a snapshot and kills the node when a file appears in a directory. */
-  private static Wound take(Db db, SplittableRandom random, String directory) {
+  private static Injection take(Db db, SplittableRandom random, String directory) {
     Node victim = Victims.any(db.nodes(), random);
     long after = random.nextLong(MICROS_AFTER_MAX);
     try (WatchService watch = victim.dataDir().getFileSystem().newWatchService()) {
@@ -101,7 +102,7 @@ final class SnapshotFaults {
   }
 
   /** Kills a node that is receiving a snapshot when a file appears in the target directory. */
-  private static Wound install(Db db, SplittableRandom random, String directory, String name) {
+  private static Injection install(Db db, SplittableRandom random, String directory, String name) {
     Node victim = Victims.follower(db, random);
     long after = random.nextLong(MICROS_AFTER_MAX);
     boolean behind = fallBehind(db, victim);
@@ -133,10 +134,11 @@ final class SnapshotFaults {
     return node.dataDir().resolve("replica");
   }
 
-  private static Wound killed(Node victim, boolean seen, long afterMicros) {
+  private static Injection killed(Node victim, boolean seen, long afterMicros) {
     LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(afterMicros));
     victim.kill();
-    return Wound.of(victim, Duration.ZERO, Wound::nothing).telling(Wound.STRUCK, seen);
+    return Injection.of(victim, Duration.ZERO, Injection::nothing)
+        .withDetail(Injection.STRUCK, seen);
   }
 
   private static boolean sawAny(WatchService watch, String name) {

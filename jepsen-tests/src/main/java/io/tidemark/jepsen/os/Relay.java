@@ -29,7 +29,7 @@ public final class Relay implements AutoCloseable {
   private final Duration delay;
   private final int answersCutOf100;
   private final AtomicLong answersSeen = new AtomicLong();
-  private final AtomicLong answersCut = new AtomicLong();
+  private final AtomicLong droppedResponses = new AtomicLong();
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
@@ -69,7 +69,7 @@ public final class Relay implements AutoCloseable {
    * Starts a proxy that drops a percentage of responses. It closes the client's connection after
    * seeing the first bytes of the response, so the request has already been executed.
    */
-  public static Relay cuttingAnswers(String host, InetSocketAddress to, int of100) {
+  public static Relay droppingResponses(String host, InetSocketAddress to, int of100) {
     return new Relay(host, to, Duration.ZERO, of100);
   }
 
@@ -79,8 +79,8 @@ public final class Relay implements AutoCloseable {
   }
 
   /** Returns the number of dropped responses. */
-  public long answersCut() {
-    return answersCut.get();
+  public long droppedResponses() {
+    return droppedResponses.get();
   }
 
   private void accept() {
@@ -141,7 +141,7 @@ public final class Relay implements AutoCloseable {
     long seen = answersSeen.incrementAndGet();
     boolean cut = seen * answersCutOf100 / 100 > (seen - 1) * answersCutOf100 / 100;
     if (cut) {
-      answersCut.incrementAndGet();
+      droppedResponses.incrementAndGet();
     }
     return cut;
   }

@@ -33,7 +33,7 @@ public final class AnalyzeCommand implements Callable<Integer> {
       Path directory = run.toAbsolutePath().normalize();
       List<Verdict> verdicts;
       try {
-        verdicts = Judgement.passAgain(directory);
+        verdicts = Analysis.passAgain(directory);
       } catch (IOException e) {
         System.err.println(e.getMessage());
         return 2;
@@ -46,7 +46,7 @@ public final class AnalyzeCommand implements Callable<Integer> {
       passed &= verdicts.stream().allMatch(Verdict::isValid);
       Optional<ReleaseRun> release = releaseIn(directory);
       if (release.isPresent()) {
-        table.add(release.get(), Judgement.seed(directory), verdicts);
+        table.add(release.get(), Analysis.seed(directory), verdicts);
         passed &= release.get().isMet(verdicts);
       }
     }

@@ -1,8 +1,8 @@
 package io.tidemark.jepsen.run;
 
-import static io.tidemark.jepsen.run.Demand.atLeast;
-import static io.tidemark.jepsen.run.Demand.atMost;
-import static io.tidemark.jepsen.run.Demand.told;
+import static io.tidemark.jepsen.run.ReleaseRequirement.atLeast;
+import static io.tidemark.jepsen.run.ReleaseRequirement.atMost;
+import static io.tidemark.jepsen.run.ReleaseRequirement.told;
 
 import io.tidemark.jepsen.checker.Verdict;
 import io.tidemark.jepsen.workload.Workloads;
@@ -38,7 +38,7 @@ record ReleaseRun(
     int minutesMax,
     int clients,
     double rate,
-    List<Demand> demands) {
+    List<ReleaseRequirement> demands) {
 
   /** Precedes the run's name at the end of its folder's name. */
   static final String FOLDER = "release-";
@@ -102,7 +102,7 @@ record ReleaseRun(
                             atMost("recovery", "serving_max_ms." + fault, 5_000),
                             atLeast("recovery", "hurt_answered." + fault, 1),
                             atLeast("recovery", "hurt_refused." + fault, 1)))
-                .toArray(Demand[]::new)),
+                .toArray(ReleaseRequirement[]::new)),
         usual(
                 "revoked-keys",
                 4,
@@ -164,8 +164,9 @@ record ReleaseRun(
         mix().withoutTls());
   }
 
-  private static ReleaseRun usual(String name, int count, List<String> faults, Demand... demands) {
-    List<Demand> all = new ArrayList<>();
+  private static ReleaseRun usual(
+      String name, int count, List<String> faults, ReleaseRequirement... demands) {
+    List<ReleaseRequirement> all = new ArrayList<>();
     int each = count / faults.size();
     faults.forEach(fault -> all.add(atLeast("recovery", "faults." + fault, each)));
     Collections.addAll(all, demands);
@@ -242,7 +243,7 @@ record ReleaseRun(
               "flip-identity",
               log.equals("truncate-log") ? "truncate-store" : "flip-store"));
     }
-    List<Demand> demands = new ArrayList<>();
+    List<ReleaseRequirement> demands = new ArrayList<>();
     List<String> types =
         List.of("log", "raft-meta", "configuration", "snapshot", "identity", "store");
     for (String type : types) {

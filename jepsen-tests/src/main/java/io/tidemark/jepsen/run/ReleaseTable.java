@@ -22,15 +22,15 @@ final class ReleaseTable {
         invalid.isEmpty() ? "all valid" : String.join(", ", invalid),
         "all valid",
         invalid.isEmpty());
-    figure(Demand.told("unique", "ids"), verdicts);
+    figure(ReleaseRequirement.told("unique", "ids"), verdicts);
     run.demands().forEach(demand -> figure(demand, verdicts));
   }
 
-  private void figure(Demand demand, List<Verdict> verdicts) {
+  private void figure(ReleaseRequirement demand, List<Verdict> verdicts) {
     row(
         "",
         demand.figure(),
-        demand.in(verdicts).map(Demand::number).orElse("not measured"),
+        demand.in(verdicts).map(ReleaseRequirement::number).orElse("not measured"),
         demand.text(),
         demand.isMet(verdicts));
   }

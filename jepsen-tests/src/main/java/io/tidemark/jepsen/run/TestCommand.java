@@ -187,7 +187,7 @@ public final class TestCommand implements Callable<Integer> {
     if (fault.need() == Fault.Need.POWER && !Machine.hasCompiler()) {
       return Optional.of("takes a C compiler: install gcc and libc6-dev");
     }
-    return Workloads.of(workload).bears(fault.need())
+    return Workloads.of(workload).supports(fault.need())
         ? Optional.empty()
         : Optional.of("does not go with the workload " + workload);
   }

@@ -88,7 +88,7 @@ public final class TestRun {
         broke(history, "the run", e);
       }
     }
-    List<Verdict> verdicts = Judgement.pass(directory, Judgement.Subject.of(plan));
+    List<Verdict> verdicts = Analysis.pass(directory, Analysis.Subject.of(plan));
     if (verdicts.stream().allMatch(Verdict::isValid)) {
       Node.remove(
           directory.resolve(Db.DATA)); // Keep the files of a run that is not valid, for diagnosis.
@@ -270,7 +270,7 @@ public final class TestRun {
       int which = plan.inOrder() ? i % plan.faults().size() : choice.nextInt(plan.faults().size());
       Fault fault = plan.faults().get(which);
       System.out.printf("%5.0f s  %s%n", history.now() / 1e9, fault.name());
-      whole = nemesis.strike(fault);
+      whole = nemesis.injectFault(fault);
     }
     while (whole && plan.faults().isEmpty() && System.nanoTime() < end) {
       LockSupport.parkNanos(PAUSE_NANOS_MAX);

@@ -57,7 +57,7 @@ final class BackupRestore implements Workload {
   }
 
   @Override
-  public boolean bears(Fault.Need need) {
+  public boolean supports(Fault.Need need) {
     return need != Fault.Need.REWIND;
   }
 

@@ -63,7 +63,7 @@ final class Documents implements Workload {
               session,
               "key-" + document,
               count,
-              client -> client.postOnce(GENERATE, generate(count, null), "key-" + document));
+              client -> client.postIdempotent(GENERATE, generate(count, null), "key-" + document));
       case 1 ->
           ask(
               session,

@@ -101,7 +101,7 @@ final class Keys implements Workload {
         asked,
         client ->
             client
-                .showing(key.text())
+                .withKey(key.text())
                 .post("/generate", "{\"namespace\":\"%s\",\"count\":1}".formatted(LINE)),
         reply -> reply.isOk() ? asked : null);
   }

@@ -37,7 +37,7 @@ final class Leases implements Workload {
 
   private final FencedResource resource = new FencedResource();
   private final List<Held> held = new ArrayList<>();
-  private final List<OutsideGenerator> generators = new ArrayList<>();
+  private final List<ExternalGenerator> generators = new ArrayList<>();
   private int runs;
 
   /** A lease that a client believes it holds. */
@@ -57,7 +57,7 @@ final class Leases implements Workload {
   public void step(Session session) {
     SplittableRandom random = session.random();
     Held recent = any(held, random);
-    OutsideGenerator generator = any(generators, random);
+    ExternalGenerator generator = any(generators, random);
     int what = random.nextInt(16);
     if (what == 0) {
       Calls.generateFormat(session, "uuid7", 1);
@@ -70,7 +70,7 @@ final class Leases implements Workload {
     } else if (what < 10) {
       resource.write(session, recent.lease(), recent.holder(), recent.token());
     } else if (what == 10 || generator == null) {
-      claim(session, new OutsideGenerator("run-" + nextRun(), POOL_BITS));
+      claim(session, new ExternalGenerator("run-" + nextRun(), POOL_BITS));
     } else if (what == 11) {
       claim(session, generator);
     } else {
@@ -133,7 +133,7 @@ final class Leases implements Workload {
 
   // ---- Worker numbers ----
 
-  private void claim(Session session, OutsideGenerator generator) {
+  private void claim(Session session, ExternalGenerator generator) {
     ObjectNode body = Calls.object().put("bits", POOL_BITS).put("ttl", ttl(session.random()));
     String path = "/v1/worker-pools/%s/leases/%s".formatted(POOL, generator.holder());
     CallResult reply =
@@ -156,7 +156,7 @@ final class Leases implements Workload {
   }
 
   /** Generates IDs without a node. The pool's name is recorded as the line. */
-  private static void generate(Session session, OutsideGenerator generator) {
+  private static void generate(Session session, ExternalGenerator generator) {
     SplittableRandom random = session.random();
     long wrongBy =
         random.nextBoolean() ? 0 : random.nextLong(-WRONG_MILLIS_MAX, WRONG_MILLIS_MAX + 1);
@@ -170,7 +170,7 @@ final class Leases implements Workload {
   }
 
   @Override
-  public boolean bears(Fault.Need need) {
+  public boolean supports(Fault.Need need) {
     return true; // This includes a restore, which never reissues a token or a time window.
   }
 

@@ -53,7 +53,7 @@ final class Membership implements Workload {
   }
 
   @Override
-  public boolean bears(Fault.Need need) {
+  public boolean supports(Fault.Need need) {
     return !UNSUPPORTED.contains(need);
   }
 

@@ -31,7 +31,7 @@ final class Monotonic implements Workload {
   }
 
   @Override
-  public boolean bears(Fault.Need need) {
+  public boolean supports(Fault.Need need) {
     return true; // This includes a restore that rolls namespace rules back to a backup.
   }
 

@@ -94,7 +94,7 @@ final class Orders implements Workload {
                 .put("/v1/destinations/participants", "{\"url\":\"%s\"}".formatted(url), null);
         receiver = allowed.isOk() ? url : null;
       }
-      open.takeAnswered()
+      open.takeResponses()
           .forEach(
               undone ->
                   session.record("undo", Operation.Type.OK, session.node().name(), undone, null));

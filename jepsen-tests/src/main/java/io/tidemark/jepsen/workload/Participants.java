@@ -89,7 +89,7 @@ final class Participants {
   }
 
   /** Returns the calls handled since the last invocation, in response order. */
-  synchronized List<JsonNode> takeAnswered() {
+  synchronized List<JsonNode> takeResponses() {
     List<JsonNode> taken = List.copyOf(answered);
     answered.clear();
     return taken;

@@ -53,7 +53,7 @@ final class Ranges implements Workload {
           Calls.object()
               .put("line", line)
               .put("id", id)
-              .put("issued_by", session.askedLast().name()));
+              .put("issued_by", session.lastNode().name()));
     }
   }
 

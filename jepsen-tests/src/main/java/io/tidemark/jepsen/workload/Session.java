@@ -21,7 +21,7 @@ public final class Session {
   private final SplittableRandom random;
   private final int processesStep;
   private int process;
-  private Node askedLast;
+  private Node lastNode;
 
   /**
    * Creates a session.
@@ -44,11 +44,11 @@ public final class Session {
     this.random = random;
     this.process = process;
     this.processesStep = processesStep;
-    this.askedLast = node;
+    this.lastNode = node;
   }
 
   /** Extracts an operation's result from a response. */
-  public interface Reading {
+  public interface ResultReader {
     /** Returns the result, or null if the call had no effect or an unknown outcome. */
     @Nullable JsonNode of(CallResult reply);
   }
@@ -72,8 +72,8 @@ public final class Session {
   }
 
   /** Returns the node that sent the last response: this session's node, or the retry target. */
-  Node askedLast() {
-    return askedLast;
+  Node lastNode() {
+    return lastNode;
   }
 
   /**
@@ -86,15 +86,19 @@ public final class Session {
    * @param reading extracts the result, also from HTTP error responses
    */
   public CallResult call(
-      String f, JsonNode asked, Function<NodeClient, CallResult> call, Reading reading) {
+      String f, JsonNode asked, Function<NodeClient, CallResult> call, ResultReader reading) {
     CallResult reply = callOnce(node, f, asked, call, reading);
     boolean unanswered = reply.conclusion() == Operation.Type.INFO && reply.status() == 0;
     return unanswered ? callOnce(elsewhere, f, asked, call, reading) : reply;
   }
 
   private CallResult callOnce(
-      Node of, String f, JsonNode asked, Function<NodeClient, CallResult> call, Reading reading) {
-    askedLast = of;
+      Node of,
+      String f,
+      JsonNode asked,
+      Function<NodeClient, CallResult> call,
+      ResultReader reading) {
+    lastNode = of;
     history.add(process, Operation.Type.INVOKE, f, of.name(), asked);
     CallResult reply = call.apply(of.service());
     JsonNode learnt = reading.of(reply);

@@ -45,7 +45,7 @@ final class UniqueIds implements Workload {
   }
 
   @Override
-  public boolean bears(Fault.Need need) {
+  public boolean supports(Fault.Need need) {
     return true; // This includes a restore that rolls namespace rules back to a backup.
   }
 

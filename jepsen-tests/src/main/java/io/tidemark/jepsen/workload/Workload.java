@@ -22,7 +22,7 @@ public interface Workload {
   void step(Session session);
 
   /** Returns whether the workload and its checkers support faults with this need. */
-  default boolean bears(Fault.Need need) {
+  default boolean supports(Fault.Need need) {
     return need != Fault.Need.REWIND;
   }
 

@@ -76,16 +76,16 @@ final class RelayTest {
 
   @Test
   void whatWasAskedForHappensThoughItsAnswerIsCutOff() throws IOException {
-    try (Relay relay = Relay.cuttingAnswers(HOST, address(), 100)) {
+    try (Relay relay = Relay.droppingResponses(HOST, address(), 100)) {
       assertThrows(SocketException.class, () -> ask(relay));
       assertEquals(1, told.get());
-      assertEquals(1, relay.answersCut());
+      assertEquals(1, relay.droppedResponses());
     }
   }
 
   @Test
   void halfOfTheAnswersAreCutOffIfThatIsSaid() throws IOException {
-    try (Relay relay = Relay.cuttingAnswers(HOST, address(), 50)) {
+    try (Relay relay = Relay.droppingResponses(HOST, address(), 50)) {
       assertEquals('x', ask(relay));
       assertThrows(SocketException.class, () -> ask(relay));
       assertEquals('x', ask(relay));

@@ -23,18 +23,18 @@ final class ReleaseTest {
 
   @Test
   void aFigureIsHeldAgainstItsBound() {
-    Demand atMost = Demand.atMost("recovery", "max_ms", 5_000);
+    ReleaseRequirement atMost = ReleaseRequirement.atMost("recovery", "max_ms", 5_000);
     assertTrue(atMost.isMet(measured(5_000)));
     assertFalse(atMost.isMet(measured(5_000.1)));
-    Demand atLeast = Demand.atLeast("recovery", "max_ms", 30);
+    ReleaseRequirement atLeast = ReleaseRequirement.atLeast("recovery", "max_ms", 30);
     assertTrue(atLeast.isMet(measured(30)));
     assertFalse(atLeast.isMet(measured(29)));
   }
 
   @Test
   void whatWasNotMeasuredIsNotMet() {
-    assertFalse(Demand.atMost("recovery", "other", 5_000).isMet(measured(1)));
-    assertFalse(Demand.atMost("unique", "max_ms", 5_000).isMet(measured(1)));
+    assertFalse(ReleaseRequirement.atMost("recovery", "other", 5_000).isMet(measured(1)));
+    assertFalse(ReleaseRequirement.atMost("unique", "max_ms", 5_000).isMet(measured(1)));
   }
 
   @Test
@@ -51,7 +51,9 @@ final class ReleaseTest {
             1,
             1,
             1,
-            List.of(Demand.atMost("recovery", "max_ms", 5_000), Demand.told("recovery", "max_ms")));
+            List.of(
+                ReleaseRequirement.atMost("recovery", "max_ms", 5_000),
+                ReleaseRequirement.told("recovery", "max_ms")));
     ReleaseTable table = new ReleaseTable();
     table.add(run, 7, measured(6_000.4));
     assertEquals(

@@ -57,7 +57,7 @@ final class Denials {
    *
    * @return whether it is the first of its group and should be logged
    */
-  synchronized boolean note(
+  synchronized boolean add(
       Principal principal,
       String from,
       Permission permission,

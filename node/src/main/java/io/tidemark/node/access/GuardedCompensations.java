@@ -4,9 +4,9 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.compensation.Compensation;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.Admission;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Compensations;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import io.tidemark.node.service.Transactions;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public final class GuardedCompensations implements Compensations {
   }
 
   @Override
-  public Answer<Standing> register(
+  public Result<CompensationStatus> register(
       RequestContext context, String transaction, Compensation call, long attempt) {
     return guard.require(
         context.caller(),
@@ -47,7 +47,7 @@ public final class GuardedCompensations implements Compensations {
   }
 
   @Override
-  public Answer<Standing> get(RequestContext context, String id) {
+  public Result<CompensationStatus> get(RequestContext context, String id) {
     return guard.requireReadOrIssue(
         context.caller(),
         compensations.namespaces(context, id),
@@ -55,30 +55,30 @@ public final class GuardedCompensations implements Compensations {
   }
 
   @Override
-  public Answer<Standing> retry(RequestContext context, String id) {
+  public Result<CompensationStatus> retry(RequestContext context, String id) {
     return manage(context, id, () -> compensations.retry(context, id));
   }
 
   @Override
-  public Answer<Standing> dismiss(RequestContext context, String id, String reason) {
+  public Result<CompensationStatus> dismiss(RequestContext context, String id, String reason) {
     return manage(context, id, () -> compensations.dismiss(context, id, reason));
   }
 
-  private Answer<Standing> manage(
-      RequestContext context, String id, Supplier<Answer<Standing>> operation) {
+  private Result<CompensationStatus> manage(
+      RequestContext context, String id, Supplier<Result<CompensationStatus>> operation) {
     return guard.require(
         context.caller(), Permission.MANAGE, compensations.namespaces(context, id), operation);
   }
 
   @Override
-  public Answer<List<NamespaceName>> namespaces(RequestContext context, String id) {
-    Answer<List<NamespaceName>> namespaces = compensations.namespaces(context, id);
+  public Result<List<NamespaceName>> namespaces(RequestContext context, String id) {
+    Result<List<NamespaceName>> namespaces = compensations.namespaces(context, id);
     return guard.requireReadOrIssue(context.caller(), namespaces, () -> namespaces);
   }
 
   /** Needs no check, because the wrapped service omits what the caller may not read. */
   @Override
-  public Answer<Page> list(
+  public Result<Page> list(
       RequestContext context,
       @Nullable Phase phase,
       @Nullable String transaction,

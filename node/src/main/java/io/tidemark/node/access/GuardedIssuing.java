@@ -4,15 +4,15 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.Admission;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Caller;
 import io.tidemark.node.service.Credential;
-import io.tidemark.node.service.IdAllowance;
 import io.tidemark.node.service.IdIssuing;
+import io.tidemark.node.service.IdQuota;
 import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.IdempotentIds;
 import io.tidemark.node.service.IssueRequest;
-import io.tidemark.node.service.OnceIds;
 import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -32,7 +32,7 @@ public final class GuardedIssuing implements IdIssuing {
   @FunctionalInterface
   private interface Later<T> {
 
-    @Nullable CompletableFuture<Answer<T>> apply(IssueRequest request);
+    @Nullable CompletableFuture<Result<T>> apply(IssueRequest request);
   }
 
   /** Wraps an issuer that does not check permissions itself. */
@@ -42,23 +42,23 @@ public final class GuardedIssuing implements IdIssuing {
   }
 
   @Override
-  public @Nullable Answer<IdText> tryIssue(IssueRequest request, IdText text) {
+  public @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text) {
     Caller caller = request.context().caller();
     if (caller.pending() != null || !gate.isInForce(Permission.ISSUE)) {
       return null;
     }
     Problem refusal = refusal(caller, request);
     if (refusal != null) {
-      return Answer.denied(refusal);
+      return Result.failure(refusal);
     }
-    IdAllowance allowance = caller.allowance();
+    IdQuota allowance = caller.quota();
     return switch (allowance.tryTake(request.count())) {
       case null -> null;
-      case Answer.Denied<Long>(Problem problem) -> Answer.denied(problem);
-      case Answer.Granted<Long>(Long day) -> {
-        Answer<IdText> result = issuing.tryIssue(request, text);
-        if (!(result instanceof Answer.Granted<IdText>)) {
-          allowance.giveBack(request.count(), day);
+      case Result.Failure<Long>(Problem problem) -> Result.failure(problem);
+      case Result.Success<Long>(Long day) -> {
+        Result<IdText> result = issuing.tryIssue(request, text);
+        if (!(result instanceof Result.Success<IdText>)) {
+          allowance.refund(request.count(), day);
         }
         yield result;
       }
@@ -66,16 +66,16 @@ public final class GuardedIssuing implements IdIssuing {
   }
 
   @Override
-  public Answer<List<String>> issue(IssueRequest request) {
+  public Result<List<String>> issue(IssueRequest request) {
     return guarded(request, issuing::issue);
   }
 
-  private <T> Answer<T> guarded(IssueRequest request, Function<IssueRequest, Answer<T>> issue) {
+  private <T> Result<T> guarded(IssueRequest request, Function<IssueRequest, Result<T>> issue) {
     Credential pending = request.context().caller().pending();
     if (pending != null) {
-      return switch (gate.identify(pending)) {
-        case Answer.Denied<Caller>(Problem problem) -> Answer.denied(problem);
-        case Answer.Granted<Caller>(Caller caller) ->
+      return switch (gate.authenticate(pending)) {
+        case Result.Failure<Caller>(Problem problem) -> Result.failure(problem);
+        case Result.Success<Caller>(Caller caller) ->
             guardedFor(caller, pending.tenant(), request, issue);
       };
     }
@@ -83,14 +83,14 @@ public final class GuardedIssuing implements IdIssuing {
     Caller caller = request.context().caller();
     Problem refusal = stale == null ? refusal(caller, request) : stale;
     if (refusal != null) {
-      return Answer.denied(refusal);
+      return Result.failure(refusal);
     }
-    return switch (caller.allowance().take(request.count())) {
-      case Answer.Denied<Long>(Problem problem) -> Answer.denied(problem);
-      case Answer.Granted<Long>(Long day) -> {
-        Answer<T> result = issue.apply(request);
-        if (!(result instanceof Answer.Granted<T>)) {
-          caller.allowance().giveBack(request.count(), day);
+    return switch (caller.quota().take(request.count())) {
+      case Result.Failure<Long>(Problem problem) -> Result.failure(problem);
+      case Result.Success<Long>(Long day) -> {
+        Result<T> result = issue.apply(request);
+        if (!(result instanceof Result.Success<T>)) {
+          caller.quota().refund(request.count(), day);
         }
         yield result;
       }
@@ -100,15 +100,16 @@ public final class GuardedIssuing implements IdIssuing {
   /**
    * Continues with a freshly authenticated caller, in the tenant that the request named, if any.
    */
-  private <T> Answer<T> guardedFor(
+  private <T> Result<T> guardedFor(
       Caller identified,
       @Nullable TenantId named,
       IssueRequest request,
-      Function<IssueRequest, Answer<T>> issue) {
-    Answer<Caller> inTenant = named == null ? Answer.of(identified) : gate.into(identified, named);
+      Function<IssueRequest, Result<T>> issue) {
+    Result<Caller> inTenant =
+        named == null ? Result.of(identified) : gate.switchTenant(identified, named);
     return switch (inTenant) {
-      case Answer.Denied<Caller>(Problem problem) -> Answer.denied(problem);
-      case Answer.Granted<Caller>(Caller caller) -> guarded(request.by(caller), issue);
+      case Result.Failure<Caller>(Problem problem) -> Result.failure(problem);
+      case Result.Success<Caller>(Caller caller) -> guarded(request.by(caller), issue);
     };
   }
 
@@ -130,21 +131,22 @@ public final class GuardedIssuing implements IdIssuing {
   }
 
   @Override
-  public Answer<OnceIds> issueOnce(IssueRequest request) {
-    return guarded(request, issuing::issueOnce);
+  public Result<IdempotentIds> issueIdempotent(IssueRequest request) {
+    return guarded(request, issuing::issueIdempotent);
   }
 
   @Override
-  public @Nullable CompletableFuture<Answer<Consumer<IdText>>> issueLater(IssueRequest request) {
-    return guardedLater(request, issuing::issueLater);
+  public @Nullable CompletableFuture<Result<Consumer<IdText>>> issueAsync(IssueRequest request) {
+    return guardedLater(request, issuing::issueAsync);
   }
 
   @Override
-  public @Nullable CompletableFuture<Answer<OnceIds>> issueOnceLater(IssueRequest request) {
-    return guardedLater(request, issuing::issueOnceLater);
+  public @Nullable CompletableFuture<Result<IdempotentIds>> issueIdempotentAsync(
+      IssueRequest request) {
+    return guardedLater(request, issuing::issueIdempotentAsync);
   }
 
-  private <T> @Nullable CompletableFuture<Answer<T>> guardedLater(
+  private <T> @Nullable CompletableFuture<Result<T>> guardedLater(
       IssueRequest request, Later<T> issue) {
     Caller caller = request.context().caller();
     if (caller.pending() != null || !gate.isInForce(Permission.ISSUE)) {
@@ -152,29 +154,29 @@ public final class GuardedIssuing implements IdIssuing {
     }
     Problem refusal = refusal(caller, request);
     if (refusal != null) {
-      return CompletableFuture.completedFuture(Answer.denied(refusal));
+      return CompletableFuture.completedFuture(Result.failure(refusal));
     }
-    return switch (caller.allowance().tryTake(request.count())) {
+    return switch (caller.quota().tryTake(request.count())) {
       case null -> null;
-      case Answer.Denied<Long>(Problem problem) ->
-          CompletableFuture.completedFuture(Answer.denied(problem));
-      case Answer.Granted<Long>(Long day) -> allowedLater(request, issue, caller.allowance(), day);
+      case Result.Failure<Long>(Problem problem) ->
+          CompletableFuture.completedFuture(Result.failure(problem));
+      case Result.Success<Long>(Long day) -> allowedLater(request, issue, caller.quota(), day);
     };
   }
 
-  private static <T> @Nullable CompletableFuture<Answer<T>> allowedLater(
-      IssueRequest request, Later<T> issue, IdAllowance allowance, long day) {
-    CompletableFuture<Answer<T>> later = issue.apply(request);
+  private static <T> @Nullable CompletableFuture<Result<T>> allowedLater(
+      IssueRequest request, Later<T> issue, IdQuota allowance, long day) {
+    CompletableFuture<Result<T>> later = issue.apply(request);
     if (later == null) {
-      allowance.giveBack(request.count(), day);
+      allowance.refund(request.count(), day);
       return null;
     }
-    return allowance.equals(IdAllowance.UNLIMITED)
+    return allowance.equals(IdQuota.UNLIMITED)
         ? later
         : later.whenComplete(
             (result, _) -> {
-              if (!(result instanceof Answer.Granted<T>)) {
-                allowance.giveBack(request.count(), day);
+              if (!(result instanceof Result.Success<T>)) {
+                allowance.refund(request.count(), day);
               }
             });
   }

@@ -4,8 +4,8 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.Admission;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import io.tidemark.node.service.Transactions;
 import java.util.List;
 import java.util.Optional;
@@ -28,56 +28,57 @@ public final class GuardedTransactions implements Transactions {
   }
 
   @Override
-  public Answer<Standing> reserve(RequestContext context, Opening opening) {
+  public Result<TransactionStatus> reserve(RequestContext context, OpenRequest opening) {
     return guard.require(
         context.caller(),
         Permission.ISSUE,
-        Answer.of(opening.items().stream().map(Item::namespace).toList()),
+        Result.of(opening.items().stream().map(Item::namespace).toList()),
         () -> transactions.reserve(context, opening));
   }
 
   @Override
-  public Answer<Standing> commit(
+  public Result<TransactionStatus> commit(
       RequestContext context, String id, boolean afterRestore, long attempt) {
     return change(context, id, () -> transactions.commit(context, id, afterRestore, attempt));
   }
 
   @Override
-  public Answer<Standing> annul(RequestContext context, String id, String reason, long attempt) {
+  public Result<TransactionStatus> annul(
+      RequestContext context, String id, String reason, long attempt) {
     return change(context, id, () -> transactions.annul(context, id, reason, attempt));
   }
 
   @Override
-  public Answer<Standing> cancel(RequestContext context, String id, String reason) {
+  public Result<TransactionStatus> cancel(RequestContext context, String id, String reason) {
     return change(context, id, () -> transactions.cancel(context, id, reason));
   }
 
-  private Answer<Standing> change(
-      RequestContext context, String id, Supplier<Answer<Standing>> operation) {
+  private Result<TransactionStatus> change(
+      RequestContext context, String id, Supplier<Result<TransactionStatus>> operation) {
     return guard.require(
         context.caller(), Permission.ISSUE, transactions.namespaces(context, id), operation);
   }
 
   @Override
-  public Answer<Standing> get(RequestContext context, String id) {
-    Answer<Standing> result = transactions.get(context, id);
-    return result instanceof Answer.Granted<Standing>(Standing found)
+  public Result<TransactionStatus> get(RequestContext context, String id) {
+    Result<TransactionStatus> result = transactions.get(context, id);
+    return result instanceof Result.Success<TransactionStatus>(TransactionStatus found)
         ? guard.requireReadOrIssue(
             context.caller(),
-            Answer.of(found.numbers().stream().map(Numbers::namespace).toList()),
+            Result.of(found.numbers().stream().map(Numbers::namespace).toList()),
             () -> result)
         : result;
   }
 
   @Override
-  public Answer<List<NamespaceName>> namespaces(RequestContext context, String id) {
-    Answer<List<NamespaceName>> namespaces = transactions.namespaces(context, id);
+  public Result<List<NamespaceName>> namespaces(RequestContext context, String id) {
+    Result<List<NamespaceName>> namespaces = transactions.namespaces(context, id);
     return guard.requireReadOrIssue(context.caller(), namespaces, () -> namespaces);
   }
 
   /** Checks the namespace filter. The wrapped service omits what the caller may not read. */
   @Override
-  public Answer<Page> list(
+  public Result<Page> list(
       RequestContext context,
       @Nullable TransactionState state,
       @Nullable NamespaceName namespace,
@@ -86,7 +87,7 @@ public final class GuardedTransactions implements Transactions {
     return guard.require(
         context.caller(),
         Permission.READ,
-        Answer.of(namespace == null ? List.of() : List.of(namespace)),
+        Result.of(namespace == null ? List.of() : List.of(namespace)),
         () -> transactions.list(context, state, namespace, limit, pageToken));
   }
 }

@@ -24,7 +24,7 @@ final class IssuerKeys {
   /** Fetches the keys from a URL. Blocks. */
   @FunctionalInterface
   interface Source {
-    List<String> at(String address) throws KeyFetch.FailedException;
+    List<String> at(String address) throws KeyFetcher.FailedException;
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(IssuerKeys.class);
@@ -33,7 +33,7 @@ final class IssuerKeys {
   private static final long REFRESH_NANOS = 10 * PAUSE_NANOS;
 
   private final TokenState tokens;
-  private final OutsideTokens seen;
+  private final ExternalTokens seen;
   private final BooleanSupplier leads;
   private final Source fetch;
   private final Proposer proposer;
@@ -42,7 +42,7 @@ final class IssuerKeys {
 
   IssuerKeys(
       TokenState tokens,
-      OutsideTokens seen,
+      ExternalTokens seen,
       BooleanSupplier leads,
       Source fetch,
       Proposer proposer,
@@ -56,7 +56,7 @@ final class IssuerKeys {
   }
 
   /** Starts the fetches that are due. Call it periodically; it never blocks. */
-  synchronized void look() {
+  synchronized void poll() {
     Set<IssuerName> wanted = seen.takeWanted();
     boolean leading = leads.getAsBoolean();
     long now = nanos.getAsLong();
@@ -78,7 +78,7 @@ final class IssuerKeys {
     KeySelection selection;
     try {
       selection = KeySelection.of(fetch.at(issuer.trusted().keysFrom()), tokens.featureLevel());
-    } catch (KeyFetch.FailedException e) {
+    } catch (KeyFetcher.FailedException e) {
       LOG.warn("issuer {} keeps its old keys: {}", issuer.name(), e.getMessage());
       return;
     }

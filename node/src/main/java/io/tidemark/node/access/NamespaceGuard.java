@@ -3,9 +3,9 @@ package io.tidemark.node.access;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.Admission;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Caller;
 import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -27,17 +27,17 @@ final class NamespaceGuard {
    *
    * @param namespaces the result of looking them up; a failed lookup fails the request
    */
-  <T> Answer<T> require(
+  <T> Result<T> require(
       Caller caller,
       Permission permission,
-      Answer<List<NamespaceName>> namespaces,
-      Supplier<Answer<T>> operation) {
+      Result<List<NamespaceName>> namespaces,
+      Supplier<Result<T>> operation) {
     return check(caller, _ -> permission, namespaces, operation);
   }
 
   /** Runs the operation if the caller may either read or issue in each of the namespaces. */
-  <T> Answer<T> requireReadOrIssue(
-      Caller caller, Answer<List<NamespaceName>> namespaces, Supplier<Answer<T>> operation) {
+  <T> Result<T> requireReadOrIssue(
+      Caller caller, Result<List<NamespaceName>> namespaces, Supplier<Result<T>> operation) {
     return check(
         caller,
         name -> caller.may(Permission.ISSUE, name) ? Permission.ISSUE : Permission.READ,
@@ -45,18 +45,18 @@ final class NamespaceGuard {
         operation);
   }
 
-  private <T> Answer<T> check(
+  private <T> Result<T> check(
       Caller caller,
       Function<NamespaceName, Permission> required,
-      Answer<List<NamespaceName>> namespaces,
-      Supplier<Answer<T>> operation) {
+      Result<List<NamespaceName>> namespaces,
+      Supplier<Result<T>> operation) {
     return switch (namespaces) {
-      case Answer.Denied<List<NamespaceName>>(Problem problem) -> Answer.denied(problem);
-      case Answer.Granted<List<NamespaceName>>(List<NamespaceName> names) -> {
+      case Result.Failure<List<NamespaceName>>(Problem problem) -> Result.failure(problem);
+      case Result.Success<List<NamespaceName>>(List<NamespaceName> names) -> {
         for (NamespaceName name : names) {
           Problem refusal = admission.refusal(caller, required.apply(name), name);
           if (refusal != null) {
-            yield Answer.denied(refusal);
+            yield Result.failure(refusal);
           }
         }
         yield operation.get();

@@ -28,15 +28,15 @@ final class RefusedRequests {
   }
 
   private void count(Group group, long times) {
-    boolean room = counts.size() < EventCommand.TellRefusals.SORTS_MAX - 1;
+    boolean room = counts.size() < EventCommand.RecordDenials.GROUPS_MAX - 1;
     Group counted =
         room || counts.containsKey(group) ? group : new Group(TenantId.DEFAULT, "", "several", "");
     counts.merge(counted, times, Long::sum);
   }
 
   /** Restores counts that could not be recorded. */
-  synchronized void putBack(List<EventCommand.Refusal> refusals) {
-    for (EventCommand.Refusal refusal : refusals) {
+  synchronized void putBack(List<EventCommand.DeniedRequests> refusals) {
+    for (EventCommand.DeniedRequests refusal : refusals) {
       count(
           new Group(
               refusal.tenant(), refusal.principal(), refusal.permission(), refusal.namespace()),
@@ -45,12 +45,12 @@ final class RefusedRequests {
   }
 
   /** Returns and resets the counts. */
-  synchronized List<EventCommand.Refusal> take() {
-    List<EventCommand.Refusal> taken = new ArrayList<>();
+  synchronized List<EventCommand.DeniedRequests> take() {
+    List<EventCommand.DeniedRequests> taken = new ArrayList<>();
     counts.forEach(
         (group, count) ->
             taken.add(
-                new EventCommand.Refusal(
+                new EventCommand.DeniedRequests(
                     group.tenant(),
                     group.principal(),
                     group.permission(),

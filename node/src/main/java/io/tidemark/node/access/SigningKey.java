@@ -41,7 +41,7 @@ final class SigningKey {
     this.key = key;
   }
 
-  static SigningKey draw(KeyId id, SecureRandom random) {
+  static SigningKey generate(KeyId id, SecureRandom random) {
     try {
       return new SigningKey(
           new ECKeyGenerator(Curve.P_256)
@@ -73,7 +73,7 @@ final class SigningKey {
    * Creates a token.
    *
    * @param holder the API key that the token acts as
-   * @param secret identifies the presented secret of that key; see {@link TokenReader#nameOf}
+   * @param secret identifies the presented secret of that key; see {@link TokenVerifier#nameOf}
    */
   String sign(String clusterId, KeyRecord holder, String secret, long nowMillis, long endMillis) {
     return signed(

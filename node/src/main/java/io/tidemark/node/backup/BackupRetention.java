@@ -80,7 +80,7 @@ public final class BackupRetention {
 
   /** An encrypted backup is matched only by name, because its key may have been replaced since. */
   private boolean isOfCluster(Path file) throws IOException {
-    return EncryptedBackup.isOne(file)
+    return EncryptedBackup.isEncrypted(file)
         || SnapshotFile.claimedCluster(file).filter(clusterId::equals).isPresent();
   }
 

@@ -41,7 +41,7 @@ public final class ScheduledBackup {
   private static final long FIRST_MILLIS = 1_000;
 
   private final BackupSchedule schedule;
-  private final BackupDesk backups;
+  private final BackupService backups;
   private final BackupRetention files;
   private final InstantSource wall;
   private final ScheduledExecutorService thread;
@@ -54,7 +54,7 @@ public final class ScheduledBackup {
    */
   public ScheduledBackup(
       BackupSchedule schedule,
-      BackupDesk backups,
+      BackupService backups,
       BackupRetention files,
       InstantSource wall,
       ScheduledExecutorService thread,
@@ -79,7 +79,7 @@ public final class ScheduledBackup {
   public static @Nullable ScheduledExecutorService begin(
       NodeConfig config,
       StateReader state,
-      BackupDesk backups,
+      BackupService backups,
       InstantSource wall,
       MeterRegistry registry) {
     BackupSchedule schedule = config.backup();

@@ -13,10 +13,10 @@ import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.log.CallerCommands;
+import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ public final class CompensationCalls {
   private static final long REPORT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final StateReader state;
-  private final CallerCommands commands;
+  private final ClientCommands commands;
   private final BooleanSupplier leads;
   private final Post post;
   private final Executor threads;
@@ -103,7 +103,7 @@ public final class CompensationCalls {
    */
   CompensationCalls(
       StateReader state,
-      CallerCommands commands,
+      ClientCommands commands,
       BooleanSupplier leads,
       Post post,
       Executor threads,
@@ -121,7 +121,7 @@ public final class CompensationCalls {
   }
 
   /** Starts the calls that are due. Call it periodically; it never blocks. */
-  public synchronized void look() {
+  public synchronized void poll() {
     if (closed
         || !leads.getAsBoolean()
         || commands.unready() != null
@@ -149,7 +149,7 @@ public final class CompensationCalls {
    *
    * @param deadlineNanos when to stop waiting
    */
-  synchronized void awaitQuiet(long deadlineNanos) throws InterruptedException {
+  synchronized void awaitIdle(long deadlineNanos) throws InterruptedException {
     while (!underway.isEmpty()) {
       long leftMillis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - nanos.getAsLong());
       if (leftMillis <= 0) {
@@ -225,13 +225,13 @@ public final class CompensationCalls {
 
   private void call(CompensationKey key, int attempt) {
     long begun = nanos.getAsLong();
-    Answer<CompensationOutcome.Stands> result =
-        commands.once(
+    Result<CompensationOutcome.CompensationStored> result =
+        commands.proposeWithoutRetry(
             RequestContext.ofNode(key.tenant()),
             new CompensationCommand.BeginCall(key.saga(), key.step(), attempt),
             (outcome, position) ->
-                outcome instanceof CompensationOutcome.Stands updated ? updated : null);
-    if (!(result instanceof Answer.Granted<CompensationOutcome.Stands>(var updated))) {
+                outcome instanceof CompensationOutcome.CompensationStored updated ? updated : null);
+    if (!(result instanceof Result.Success<CompensationOutcome.CompensationStored>(var updated))) {
       return; // Another node is calling, or the outcome is unknown and it becomes due again later.
     }
     CompensationRecord known = updated.compensation();
@@ -260,13 +260,15 @@ public final class CompensationCalls {
         new CompensationCommand.EndCall(
             key.saga(), key.step(), attempt, status, detail, retryAfterMillis);
     for (int reports = 0; reports < REPORTS_MAX; reports++) {
-      Answer<CompensationOutcome.Stands> result =
+      Result<CompensationOutcome.CompensationStored> result =
           commands.untilDecided(
               RequestContext.ofNode(key.tenant()),
               end,
               (outcome, position) ->
-                  outcome instanceof CompensationOutcome.Stands updated ? updated : null);
-      if (result instanceof Answer.Granted<CompensationOutcome.Stands>(var updated)) {
+                  outcome instanceof CompensationOutcome.CompensationStored updated
+                      ? updated
+                      : null);
+      if (result instanceof Result.Success<CompensationOutcome.CompensationStored>(var updated)) {
         if (updated.compensation().state() == CompensationState.DEAD) {
           warnOfDead(key, updated.compensation());
         }

@@ -12,9 +12,9 @@ final class LimitsCheck {
       WindowCommand.WINDOW_AHEAD_MILLIS_MAX - 5_000;
 
   private final Map<String, Setting> settings;
-  private final ConfigFaults errors;
+  private final ConfigErrors errors;
 
-  LimitsCheck(Map<String, Setting> settings, ConfigFaults errors) {
+  LimitsCheck(Map<String, Setting> settings, ConfigErrors errors) {
     this.settings = settings;
     this.errors = errors;
   }
@@ -59,7 +59,7 @@ final class LimitsCheck {
                 limit.min(),
                 limit.max(),
                 limit.defaultValue(),
-                FittingExample.number(limit, setting.value())
+                ValueSuggestions.number(limit, setting.value())
                     .map("; for example %d"::formatted)
                     .orElse("")));
     return null;

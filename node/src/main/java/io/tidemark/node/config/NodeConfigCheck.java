@@ -28,7 +28,7 @@ final class NodeConfigCheck {
   private static final Pattern POSITION = Pattern.compile("(\\d{1,18}):(\\d{1,18})");
 
   private final Map<String, Setting> settings;
-  private final ConfigFaults errors;
+  private final ConfigErrors errors;
   private final Set<String> misspelt;
   private final List<String> warnings = new ArrayList<>();
 
@@ -40,7 +40,7 @@ final class NodeConfigCheck {
   NodeConfigCheck(Map<String, Setting> settings, List<String> errors, Set<String> misspelt) {
     this.settings = settings;
     this.misspelt = Set.copyOf(misspelt);
-    this.errors = new ConfigFaults(settings, new ArrayList<>(errors));
+    this.errors = new ConfigErrors(settings, new ArrayList<>(errors));
   }
 
   LoadedConfig result() {
@@ -283,7 +283,7 @@ final class NodeConfigCheck {
       errors.add(
           key,
           "%s; for example %s"
-              .formatted(e.getMessage(), FittingExample.of(key, setting.value(), example)));
+              .formatted(e.getMessage(), ValueSuggestions.of(key, setting.value(), example)));
       return null;
     }
   }

@@ -121,7 +121,7 @@ public final class NodeConfigLoader {
   }
 
   private String unknown(String origin, String key) {
-    Optional<String> meant = Spelling.meant(key, NAMES);
+    Optional<String> meant = Spelling.closest(key, NAMES);
     if (meant.isPresent()) {
       misspelt.add(meant.get());
       return "%s: '%s' is not a setting; did you mean '%s'?".formatted(origin, key, meant.get());
@@ -159,7 +159,7 @@ public final class NodeConfigLoader {
         && !OTHER_VARIABLES.contains(variable)
         && !KUBERNETES_VARIABLE.matcher(variable).matches()) {
       Optional<ConfigKey> meant =
-          Spelling.meant(
+          Spelling.closest(
                   variable.substring(ConfigKey.VARIABLE_PREFIX.length()),
                   ConfigKey.ALL.stream().map(ConfigKey::path).toList())
               .map(ConfigKey::new);

@@ -68,7 +68,7 @@ final class PeerTlsCheck {
     // // Checks all files, so that all errors are reported at once.
     List<X509Certificate> chain = read(ConfigKey.PEER_TLS_CERTIFICATE, own::chain);
     boolean hasKey = read(ConfigKey.PEER_TLS_KEY, own::privateKey) != null;
-    Authorities authorities = read(ConfigKey.PEER_TLS_AUTHORITY, () -> Authorities.read(authority));
+    TrustedCas authorities = read(ConfigKey.PEER_TLS_AUTHORITY, () -> TrustedCas.read(authority));
     TlsFiles.Identity identity =
         chain != null && hasKey ? read(ConfigKey.PEER_TLS_KEY, own::identity) : null;
     if (identity != null) {
@@ -128,11 +128,11 @@ final class PeerTlsCheck {
    * An expired certificate is only a warning, because its replacement is loaded without a restart.
    */
   private void requireValidChain(
-      Path file, List<X509Certificate> chain, Path authority, Authorities authorities) {
+      Path file, List<X509Certificate> chain, Path authority, TrustedCas authorities) {
     Instant end = chain.getFirst().getNotAfter().toInstant();
     Instant now = Instant.now();
     try {
-      authorities.requireVouched(chain, end.isBefore(now) ? end : now);
+      authorities.requireTrusted(chain, end.isBefore(now) ? end : now);
       if (end.isBefore(now)) {
         warnings.accept(
             ConfigKey.PEER_TLS_CERTIFICATE,

@@ -47,22 +47,22 @@ public enum PeerTlsMode {
   }
 
   /** Returns whether a node accepts TLS connections. */
-  public boolean takesTls() {
+  public boolean acceptsTls() {
     return this != OFF;
   }
 
   /** Returns whether a node accepts plaintext connections. */
-  public boolean takesClear() {
+  public boolean acceptsPlaintext() {
     return this != REQUIRED;
   }
 
   /** Returns whether a node connects to its peers with TLS. */
-  public boolean callsByTls() {
+  public boolean connectsWithTls() {
     return this == PREFER || this == REQUIRED;
   }
 
   /** Returns whether nodes with this mode and the other one can connect to each other. */
-  public boolean fits(PeerTlsMode other) {
+  public boolean isCompatibleWith(PeerTlsMode other) {
     return Math.abs(step - other.step) <= 1;
   }
 

@@ -14,7 +14,7 @@ final class PeersCheck {
 
   private final Map<String, Setting> settings;
   private final Set<String> misspelt;
-  private final ConfigFaults errors;
+  private final ConfigErrors errors;
   private final List<String> warnings;
 
   /**
@@ -25,7 +25,7 @@ final class PeersCheck {
   PeersCheck(
       Map<String, Setting> settings,
       Set<String> misspelt,
-      ConfigFaults errors,
+      ConfigErrors errors,
       List<String> warnings) {
     this.settings = settings;
     this.misspelt = misspelt;
@@ -71,7 +71,8 @@ final class PeersCheck {
     if (equals < 0) {
       errors.add(
           ConfigKey.PEERS,
-          "'%s' is not NAME=HOST:PORT; for example %s".formatted(part, FittingExample.peer(part)));
+          "'%s' is not NAME=HOST:PORT; for example %s"
+              .formatted(part, ValueSuggestions.peer(part)));
       return false;
     }
     try {

@@ -20,7 +20,7 @@ final class Spelling {
    *
    * @return empty if no name is close enough
    */
-  static Optional<String> meant(String typed, Collection<String> known) {
+  static Optional<String> closest(String typed, Collection<String> known) {
     String section = typed.substring(0, typed.indexOf('.') + 1);
     String word = typed.substring(section.length());
     return known.stream()

@@ -8,8 +8,8 @@ import io.tidemark.layout.TypeIdText;
 import io.tidemark.layout.UuidRendering;
 import io.tidemark.node.issue.PeriodCalendar;
 import io.tidemark.period.Period;
-import io.tidemark.template.Surroundings;
 import io.tidemark.template.Template;
+import io.tidemark.template.TemplateContext;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the IDs of a namespace for error messages, with an example that was never issued. */
@@ -69,7 +69,7 @@ final class ExpectedForm {
   }
 
   /** Fixed values for the other parts of an example. */
-  private record Sample() implements Surroundings {
+  private record Sample() implements TemplateContext {
 
     @Override
     public String node() {

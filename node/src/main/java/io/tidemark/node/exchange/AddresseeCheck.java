@@ -41,12 +41,12 @@ final class AddresseeCheck implements ServerInterceptor {
             super.sendHeaders(responseHeaders);
           }
         };
-    if (!Call.SERVICE.equals(call.getMethodDescriptor().getServiceName())) {
+    if (!PeerRpc.SERVICE.equals(call.getMethodDescriptor().getServiceName())) {
       return new RaftRequests<>(call, next.startCall(signed, headers));
     }
     PeerId named = headers.get(PeerId.ADDRESSEE);
     PeerId addressee = named == null ? memberAt(call.getAuthority()) : named;
-    boolean isProbe = Call.PROBE.descriptor().equals(call.getMethodDescriptor());
+    boolean isProbe = PeerRpc.PROBE.descriptor().equals(call.getMethodDescriptor());
     return addressee == null || accept(call, addressee, isProbe)
         ? next.startCall(signed, headers)
         : new ServerCall.Listener<>() {};

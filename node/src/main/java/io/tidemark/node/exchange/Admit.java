@@ -42,5 +42,5 @@ public final class Admit {
    * @param admitted whether the node has durably recorded its admission
    * @param detail the reason for a refusal; otherwise empty
    */
-  public record Answer(boolean admitted, String detail) {}
+  public record Response(boolean admitted, String detail) {}
 }

@@ -16,5 +16,5 @@ public final class Applied {
    * @param reached whether the index was applied in time
    * @param appliedIndex the receiver's applied index; -1 if Raft is not running
    */
-  public record Answer(boolean reached, long appliedIndex) {}
+  public record Response(boolean reached, long appliedIndex) {}
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class CallerCheck implements ServerInterceptor {
 
   private static final Set<String> OPEN =
-      Set.of(RaftServerProtocolServiceGrpc.SERVICE_NAME, Call.SERVICE);
+      Set.of(RaftServerProtocolServiceGrpc.SERVICE_NAME, PeerRpc.SERVICE);
 
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(

@@ -24,5 +24,5 @@ public final class ChangeMembers {
       long timeoutMillis) {}
 
   /** See {@link MemberChange.Result}. */
-  public record Answer(MemberChange.Verdict verdict, long membersIndex, String detail) {}
+  public record Response(MemberChange.Verdict verdict, long membersIndex, String detail) {}
 }

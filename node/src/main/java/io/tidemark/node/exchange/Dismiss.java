@@ -15,5 +15,5 @@ public final class Dismiss {
   /**
    * @param understood whether the receiver is the removed node and is halting
    */
-  public record Answer(boolean understood) {}
+  public record Response(boolean understood) {}
 }

@@ -1,6 +1,6 @@
 package io.tidemark.node.exchange;
 
-import io.tidemark.node.peer.Duty;
+import io.tidemark.node.peer.DrainControl;
 
 /** Drains or resumes the receiver. */
 public final class Drain {
@@ -15,10 +15,10 @@ public final class Drain {
   public record Request(String clusterId, boolean drained, boolean force) {}
 
   /** The result of the request. */
-  public record Answer(Duty.Verdict verdict, String detail) {
+  public record Response(DrainControl.Verdict verdict, String detail) {
 
-    public static Answer of(Duty.Result change) {
-      return new Answer(change.verdict(), change.detail());
+    public static Response of(DrainControl.Result change) {
+      return new Response(change.verdict(), change.detail());
     }
   }
 }

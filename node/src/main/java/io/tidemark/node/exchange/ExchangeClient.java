@@ -33,7 +33,7 @@ public final class ExchangeClient implements AutoCloseable {
   private final Map<HostPort, ManagedChannel> channels = new ConcurrentHashMap<>();
 
   /** The latest probe of each address where an older version runs. */
-  private final Map<HostPort, Received<Probe.Answer>> probed = new ConcurrentHashMap<>();
+  private final Map<HostPort, Received<Probe.Response>> probed = new ConcurrentHashMap<>();
 
   private final PeerTransport transport;
   private final PeerIdentity identity;
@@ -64,7 +64,7 @@ public final class ExchangeClient implements AutoCloseable {
    *     deadline; whether the peer acted is then unknown
    */
   public <Q, A> CompletableFuture<A> call(
-      NodeName node, HostPort address, Call<Q, A> call, Q request, long deadlineMillis) {
+      NodeName node, HostPort address, PeerRpc<Q, A> call, Q request, long deadlineMillis) {
     if (closed) {
       return CompletableFuture.failedFuture(new IllegalStateException("the node is closing"));
     }
@@ -92,10 +92,10 @@ public final class ExchangeClient implements AutoCloseable {
   /** Keeps gRPC's thread pool, because a response callback may submit an entry and block. */
   private ManagedChannel connect(HostPort peer) {
     return transport
-        .call(NettyChannelBuilder.forAddress(peer.host(), peer.port()))
+        .configureClient(NettyChannelBuilder.forAddress(peer.host(), peer.port()))
         .keepAliveTime(KEEP_ALIVE_MILLIS, TimeUnit.MILLISECONDS)
         .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-        .maxInboundMessageSize(Call.PAYLOAD_BYTES_MAX)
+        .maxInboundMessageSize(PeerRpc.PAYLOAD_BYTES_MAX)
         .build();
   }
 
@@ -117,7 +117,7 @@ public final class ExchangeClient implements AutoCloseable {
           CallOptions.DEFAULT.withDeadline(Deadline.after(deadlineMillis, TimeUnit.MILLISECONDS));
     }
 
-    <Q, A> CompletableFuture<Received<A>> send(Call<Q, A> method, Q request) {
+    <Q, A> CompletableFuture<Received<A>> send(PeerRpc<Q, A> method, Q request) {
       CompletableFuture<Received<A>> response = new CompletableFuture<>();
       ClientCall<Q, A> call = channel.newCall(method.descriptor(), options);
       Metadata headers = new Metadata();
@@ -136,7 +136,7 @@ public final class ExchangeClient implements AutoCloseable {
                 if (!addressee.matches(responder)) {
                   WrongPeerException mismatch = mismatch(responder, false);
                   // The sender of a probe decides what another cluster means.
-                  if (!(response.body() instanceof Probe.Answer)
+                  if (!(response.body() instanceof Probe.Response)
                       || !responder.node().equals(addressee.node())) {
                     throw mismatch;
                   }
@@ -150,14 +150,14 @@ public final class ExchangeClient implements AutoCloseable {
       if (response.responder() != null) {
         return CompletableFuture.completedFuture(response.responder());
       }
-      if (response.body() instanceof Probe.Answer probe) {
+      if (response.body() instanceof Probe.Response probe) {
         return CompletableFuture.completedFuture(authorOf(probe));
       }
-      Received<Probe.Answer> known = probed.get(address);
+      Received<Probe.Response> known = probed.get(address);
       if (known != null && known.sharesConnectionWith(response)) {
         return CompletableFuture.completedFuture(authorOf(known.body()));
       }
-      return send(Call.PROBE, new Probe.Request(identity.self().node()))
+      return send(PeerRpc.PROBE, new Probe.Request(identity.self().node()))
           .thenApply(
               probe -> {
                 if (!probe.sharesConnectionWith(response)) {
@@ -170,7 +170,7 @@ public final class ExchangeClient implements AutoCloseable {
               });
     }
 
-    private static PeerId authorOf(Probe.Answer probe) {
+    private static PeerId authorOf(Probe.Response probe) {
       return new PeerId(probe.node(), probe.clusterId());
     }
 

@@ -32,7 +32,7 @@ public final class ExchangeServer implements AutoCloseable {
       throw new IOException("host '%s' can't be resolved".formatted(address.host()));
     }
     NettyServerBuilder builder =
-        NettyServerBuilder.forAddress(socket).maxInboundMessageSize(Call.PAYLOAD_BYTES_MAX);
+        NettyServerBuilder.forAddress(socket).maxInboundMessageSize(PeerRpc.PAYLOAD_BYTES_MAX);
     return new ExchangeServer(
         ExchangeService.addTo(builder, exchange, transport, identity).build().start());
   }

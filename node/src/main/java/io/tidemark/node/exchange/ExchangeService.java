@@ -34,7 +34,7 @@ public final class ExchangeService {
       PeerTransport transport,
       PeerIdentity identity) {
     return transport
-        .take(builder)
+        .configureServer(builder)
         .intercept(new AddresseeCheck(identity, transport))
         .intercept(new CallerCheck()) // The last interceptor runs first.
         .permitKeepAliveTime(KEEP_ALIVE_PERMITTED_MILLIS_MIN, TimeUnit.MILLISECONDS)
@@ -42,31 +42,31 @@ public final class ExchangeService {
   }
 
   static ServerServiceDefinition definition(PeerExchange exchange) {
-    ServerServiceDefinition.Builder builder = ServerServiceDefinition.builder(Call.SERVICE);
-    addMethod(builder, Call.PROBE, exchange);
-    addMethod(builder, Call.PROPOSE, exchange);
-    addMethod(builder, Call.STATUS, exchange);
-    addMethod(builder, Call.READ_INDEX, exchange);
-    addMethod(builder, Call.APPLIED, exchange);
-    addMethod(builder, Call.HAND_OVER, exchange);
-    addMethod(builder, Call.ADMIT, exchange);
-    addMethod(builder, Call.CHANGE_MEMBERS, exchange);
-    addMethod(builder, Call.DISMISS, exchange);
-    addMethod(builder, Call.DRAIN, exchange);
-    addMethod(builder, Call.TAKE_SNAPSHOT, exchange);
-    addMethod(builder, Call.PENDING, exchange);
+    ServerServiceDefinition.Builder builder = ServerServiceDefinition.builder(PeerRpc.SERVICE);
+    addMethod(builder, PeerRpc.PROBE, exchange);
+    addMethod(builder, PeerRpc.PROPOSE, exchange);
+    addMethod(builder, PeerRpc.STATUS, exchange);
+    addMethod(builder, PeerRpc.READ_INDEX, exchange);
+    addMethod(builder, PeerRpc.APPLIED, exchange);
+    addMethod(builder, PeerRpc.HAND_OVER, exchange);
+    addMethod(builder, PeerRpc.ADMIT, exchange);
+    addMethod(builder, PeerRpc.CHANGE_MEMBERS, exchange);
+    addMethod(builder, PeerRpc.DISMISS, exchange);
+    addMethod(builder, PeerRpc.DRAIN, exchange);
+    addMethod(builder, PeerRpc.TAKE_SNAPSHOT, exchange);
+    addMethod(builder, PeerRpc.PENDING, exchange);
     return builder.build();
   }
 
   @SuppressWarnings(
       "FutureReturnValueIgnored") // // The observer receives both success and failure.
   private static <Q, A> void addMethod(
-      ServerServiceDefinition.Builder builder, Call<Q, A> call, PeerExchange exchange) {
+      ServerServiceDefinition.Builder builder, PeerRpc<Q, A> call, PeerExchange exchange) {
     builder.addMethod(
         call.descriptor(),
         ServerCalls.asyncUnaryCall(
             (Q request, StreamObserver<A> observer) ->
-                call.answer(exchange, request)
+                call.handle(exchange, request)
                     .whenComplete(
                         (response, thrown) -> {
                           if (thrown == null) {

@@ -18,5 +18,5 @@ public final class HandOver {
    * @param leader the new leader; null if the transfer failed
    * @param detail the reason for a failure; otherwise empty
    */
-  public record Answer(@Nullable String leader, String detail) {}
+  public record Response(@Nullable String leader, String detail) {}
 }

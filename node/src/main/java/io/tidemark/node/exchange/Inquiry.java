@@ -25,7 +25,7 @@ public final class Inquiry {
    * @param clockMillis its wall clock
    * @param vitals null if the responder's version does not report them
    */
-  public record Answer(
+  public record Response(
       @Nullable String clusterId,
       String httpAddress,
       @Nullable String raftRole,

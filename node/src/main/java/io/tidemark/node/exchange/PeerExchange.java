@@ -8,27 +8,27 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface PeerExchange {
 
-  CompletableFuture<Probe.Answer> probe(Probe.Request request);
+  CompletableFuture<Probe.Response> probe(Probe.Request request);
 
-  CompletableFuture<Propose.Answer> propose(Propose.Request request);
+  CompletableFuture<Propose.Response> propose(Propose.Request request);
 
-  CompletableFuture<Inquiry.Answer> status(Inquiry.Request request);
+  CompletableFuture<Inquiry.Response> status(Inquiry.Request request);
 
-  CompletableFuture<ReadIndex.Answer> readIndex(ReadIndex.Request request);
+  CompletableFuture<ReadIndex.Response> readIndex(ReadIndex.Request request);
 
-  CompletableFuture<Applied.Answer> applied(Applied.Request request);
+  CompletableFuture<Applied.Response> applied(Applied.Request request);
 
-  CompletableFuture<HandOver.Answer> handOver(HandOver.Request request);
+  CompletableFuture<HandOver.Response> handOver(HandOver.Request request);
 
-  CompletableFuture<Admit.Answer> admit(Admit.Request request);
+  CompletableFuture<Admit.Response> admit(Admit.Request request);
 
-  CompletableFuture<ChangeMembers.Answer> changeMembers(ChangeMembers.Request request);
+  CompletableFuture<ChangeMembers.Response> changeMembers(ChangeMembers.Request request);
 
-  CompletableFuture<Dismiss.Answer> dismiss(Dismiss.Request request);
+  CompletableFuture<Dismiss.Response> dismiss(Dismiss.Request request);
 
-  CompletableFuture<Drain.Answer> drain(Drain.Request request);
+  CompletableFuture<Drain.Response> drain(Drain.Request request);
 
-  CompletableFuture<TakeSnapshot.Answer> takeSnapshot(TakeSnapshot.Request request);
+  CompletableFuture<TakeSnapshot.Response> takeSnapshot(TakeSnapshot.Request request);
 
-  CompletableFuture<Pending.Answer> pending(Pending.Request request);
+  CompletableFuture<Pending.Response> pending(Pending.Request request);
 }

@@ -20,7 +20,7 @@ public final class Pending {
   /**
    * @param node null if no node is being added
    */
-  public record Answer(
+  public record Response(
       @Nullable String node,
       MemberStatus.@Nullable Role role,
       @Nullable String raftAddress,
@@ -28,13 +28,13 @@ public final class Pending {
       long lagEntries) {
 
     /** No node is being added. */
-    public static final Answer NONE = new Answer(null, null, null, null, -1);
+    public static final Response NONE = new Response(null, null, null, null, -1);
 
-    public static Answer of(Optional<PendingMember> pending) {
+    public static Response of(Optional<PendingMember> pending) {
       return pending
           .map(
               member ->
-                  new Answer(
+                  new Response(
                       member.name().value(),
                       member.role(),
                       member.raftAddress(),

@@ -35,18 +35,18 @@ public final class Probe {
    * @param rootKey the root key for a cluster that it founds, as {@link RootKey#text}; null for
    *     none
    */
-  public record Answer(
+  public record Response(
       String node,
       Phase phase,
       @Nullable String clusterId,
       SortedMap<String, String> peers,
       SortedSet<String> listeners,
       long membersIndex,
-      Sighting seen,
+      ObservedProgress seen,
       @Nullable Skips skips,
       @Nullable String rootKey) {
 
-    public Answer {
+    public Response {
       peers = new TreeMap<>(peers);
       listeners = new TreeSet<>(listeners);
     }
@@ -96,15 +96,15 @@ public final class Probe {
    * @param heldIndex the highest committed log index that the node has acknowledged as stored; -1
    *     if none was observed
    */
-  public record Sighting(long incarnation, String processNonce, long heldIndex) {
+  public record ObservedProgress(long incarnation, String processNonce, long heldIndex) {
 
     /** Nothing was observed. */
-    public static final Sighting NOTHING = new Sighting(0, "", -1);
+    public static final ObservedProgress NOTHING = new ObservedProgress(0, "", -1);
 
     /** Returns the later incarnation and the higher index of the two. */
-    public Sighting or(Sighting other) {
-      Sighting newer = other.incarnation > incarnation ? other : this;
-      return new Sighting(
+    public ObservedProgress merge(ObservedProgress other) {
+      ObservedProgress newer = other.incarnation > incarnation ? other : this;
+      return new ObservedProgress(
           newer.incarnation, newer.processNonce, Math.max(heldIndex, other.heldIndex));
     }
   }

@@ -22,7 +22,7 @@ public final class Propose {
    * @param replies the encoded replies to the committed entry; null otherwise
    * @param detail a human-readable reason; empty if committed
    */
-  public record Answer(
+  public record Response(
       Verdict verdict, long term, long index, byte @Nullable [] replies, String detail) {}
 
   /** What the sender may conclude about the entry. */

@@ -18,5 +18,5 @@ public final class ReadIndex {
   /**
    * @param index the confirmed log index; -1 if the responder could not confirm its leadership
    */
-  public record Answer(long index) {}
+  public record Response(long index) {}
 }

@@ -1,6 +1,6 @@
 package io.tidemark.node.exchange;
 
-import io.tidemark.node.peer.SnapshotTake;
+import io.tidemark.node.peer.SnapshotResult;
 
 /** Requests that the receiver take a snapshot now. */
 public final class TakeSnapshot {
@@ -13,5 +13,5 @@ public final class TakeSnapshot {
   public record Request(String clusterId) {}
 
   /** The result of the request. */
-  public record Answer(SnapshotTake take) {}
+  public record Response(SnapshotResult take) {}
 }

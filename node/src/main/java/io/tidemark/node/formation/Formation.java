@@ -76,11 +76,11 @@ public final class Formation {
    * @param observations one per other peer, all probed after this process read its disk
    * @return the executed step
    */
-  public Step advance(SortedMap<NodeName, Sight> observations) throws IOException {
+  public Step advance(SortedMap<NodeName, PeerObservation> observations) throws IOException {
     Stage stage = stage();
     Step step = rules.next(stage, observations);
     switch (step) {
-      case Step.Draw() ->
+      case Step.GenerateId() ->
           disk.record(Identity.prepared(clusterIds.get(), self, peers, configuredKey));
       case Step.Adopt(String id) -> disk.record(Identity.prepared(id, self, peers, configuredKey));
       case Step.Form(String id) when !(stage instanceof Stage.Formed) -> form(id);

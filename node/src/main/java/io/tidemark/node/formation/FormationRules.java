@@ -2,7 +2,7 @@ package io.tidemark.node.formation;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
-import io.tidemark.node.formation.Sight.At;
+import io.tidemark.node.formation.PeerObservation.At;
 import io.tidemark.node.formation.Stage.Empty;
 import io.tidemark.node.formation.Stage.Formed;
 import io.tidemark.node.formation.Stage.Prepared;
@@ -65,8 +65,8 @@ import org.jspecify.annotations.Nullable;
  * <ol start="9">
  *   <li>All nodes that are prepared for one id, or formed from that stage, have recorded the same
  *       root key or none. The initiator records its own key. The others adopt an id only from an
- *       initiator with their key, because any other is a {@linkplain Sight#ofFounder mismatch}. So
- *       the founders always agree on whether the cluster requires authentication.
+ *       initiator with their key, because any other is a {@linkplain PeerObservation#ofFounder
+ *       mismatch}. So the founders always agree on whether the cluster requires authentication.
  * </ol>
  *
  * <p>A second formed id requires that every disk was wiped in between. By 1, each disk has one id
@@ -91,7 +91,7 @@ final class FormationRules {
    * @param own the stage on this node's disk
    * @param observations one per other peer, all probed after this process read its disk
    */
-  Step next(Stage own, SortedMap<NodeName, Sight> observations) {
+  Step next(Stage own, SortedMap<NodeName, PeerObservation> observations) {
     return switch (own) {
       case Empty ignored -> fromEmpty(observations);
       case Prepared(String id) -> fromPrepared(id, observations);
@@ -100,7 +100,7 @@ final class FormationRules {
     };
   }
 
-  private Step fromEmpty(SortedMap<NodeName, Sight> observations) {
+  private Step fromEmpty(SortedMap<NodeName, PeerObservation> observations) {
     @Nullable NodeName formed = first(observations, stage -> stage instanceof Formed);
     if (formed != null) {
       return new Step.Refuse(
@@ -116,7 +116,7 @@ final class FormationRules {
     return isInitiator() ? initiatorFromEmpty(observations) : otherFromEmpty(observations);
   }
 
-  private Step initiatorFromEmpty(SortedMap<NodeName, Sight> observations) {
+  private Step initiatorFromEmpty(SortedMap<NodeName, PeerObservation> observations) {
     @Nullable NodeName prepared = first(observations, stage -> stage instanceof Prepared);
     if (prepared != null) {
       return new Step.Refuse(
@@ -124,18 +124,18 @@ final class FormationRules {
               .formatted(self, prepared, idOf(observations, prepared), self));
     }
     return areAll(observations, stage -> stage instanceof Empty)
-        ? new Step.Draw()
+        ? new Step.GenerateId()
         : new Step.Wait(waiting(observations, stage -> stage instanceof Empty));
   }
 
-  private Step otherFromEmpty(SortedMap<NodeName, Sight> observations) {
+  private Step otherFromEmpty(SortedMap<NodeName, PeerObservation> observations) {
     if (observations.get(initiator()) instanceof At(Prepared(String id), _)) {
       return new Step.Adopt(id);
     }
     return new Step.Wait(waiting(observations, stage -> stage instanceof Empty));
   }
 
-  private Step fromPrepared(String id, SortedMap<NodeName, Sight> observations) {
+  private Step fromPrepared(String id, SortedMap<NodeName, PeerObservation> observations) {
     @Nullable NodeName restored = first(observations, stage -> stage instanceof Restored);
     if (restored != null) {
       return new Step.Refuse(
@@ -163,7 +163,7 @@ final class FormationRules {
         : new Step.Wait(waitingPrepared(id, observations));
   }
 
-  private Step fromRestored(String id, SortedMap<NodeName, Sight> observations) {
+  private Step fromRestored(String id, SortedMap<NodeName, PeerObservation> observations) {
     @Nullable NodeName other =
         first(
             observations,
@@ -189,19 +189,19 @@ final class FormationRules {
     return ready ? new Step.Form(id) : new Step.Wait(waitingRestored(id, observations));
   }
 
-  private static boolean sawRaft(SortedMap<NodeName, Sight> observations) {
+  private static boolean sawRaft(SortedMap<NodeName, PeerObservation> observations) {
     return observations.values().stream()
         .anyMatch(observation -> observation instanceof At(_, boolean saw) && saw);
   }
 
   /** Explains why a restored cluster has not started yet, and how to resolve it. */
-  private String waitingRestored(String id, SortedMap<NodeName, Sight> observations) {
+  private String waitingRestored(String id, SortedMap<NodeName, PeerObservation> observations) {
     List<String> blockers = new ArrayList<>();
     observations.forEach(
         (peer, observation) -> {
           String name = "%s (%s)".formatted(peer, peers.get(peer));
           switch (observation) {
-            case Sight.Silent _, Sight.Starting _, Sight.Stranger _ ->
+            case PeerObservation.Silent _, PeerObservation.Starting _, PeerObservation.Mismatch _ ->
                 blockers.add("%s %s".formatted(name, whyUnknown(observation)));
             case At(Stage stage, _) when stage instanceof Restored || stage instanceof Formed -> {}
             case At ignored -> blockers.add(name + " is not restored");
@@ -213,28 +213,29 @@ final class FormationRules {
   }
 
   /** Returns why a peer's stage is unknown, or an empty string if it is known. */
-  private static String whyUnknown(Sight observation) {
+  private static String whyUnknown(PeerObservation observation) {
     return switch (observation) {
-      case Sight.Silent(String reason) -> "does not respond: " + reason;
-      case Sight.Starting() -> "is starting";
-      case Sight.Stranger(String detail) -> detail;
+      case PeerObservation.Silent(String reason) -> "does not respond: " + reason;
+      case PeerObservation.Starting() -> "is starting";
+      case PeerObservation.Mismatch(String detail) -> detail;
       case At _ -> "";
     };
   }
 
-  private String waitingPrepared(String id, SortedMap<NodeName, Sight> observations) {
+  private String waitingPrepared(String id, SortedMap<NodeName, PeerObservation> observations) {
     return waiting(observations, stage -> stage.equals(new Prepared(id)) || stage instanceof Empty);
   }
 
   /** Explains why formation is waiting, and how to resolve it. */
-  private String waiting(SortedMap<NodeName, Sight> observations, Predicate<Stage> expected) {
+  private String waiting(
+      SortedMap<NodeName, PeerObservation> observations, Predicate<Stage> expected) {
     List<String> blockers = new ArrayList<>();
     List<String> responded = new ArrayList<>();
     observations.forEach(
         (peer, observation) -> {
           String name = "%s (%s)".formatted(peer, peers.get(peer));
           switch (observation) {
-            case Sight.Silent _, Sight.Starting _, Sight.Stranger _ ->
+            case PeerObservation.Silent _, PeerObservation.Starting _, PeerObservation.Mismatch _ ->
                 blockers.add("%s %s".formatted(name, whyUnknown(observation)));
             case At(Prepared(String id), _) when !expected.test(new Prepared(id)) ->
                 blockers.add("%s is prepared for cluster %s".formatted(name, id));
@@ -262,14 +263,15 @@ final class FormationRules {
     return peers.firstKey();
   }
 
-  private static boolean areAll(SortedMap<NodeName, Sight> observations, Predicate<Stage> wanted) {
+  private static boolean areAll(
+      SortedMap<NodeName, PeerObservation> observations, Predicate<Stage> wanted) {
     return observations.values().stream()
         .allMatch(observation -> observation instanceof At(Stage stage, _) && wanted.test(stage));
   }
 
   private static @Nullable NodeName first(
-      SortedMap<NodeName, Sight> observations, Predicate<Stage> wanted) {
-    for (Map.Entry<NodeName, Sight> entry : observations.entrySet()) {
+      SortedMap<NodeName, PeerObservation> observations, Predicate<Stage> wanted) {
+    for (Map.Entry<NodeName, PeerObservation> entry : observations.entrySet()) {
       if (entry.getValue() instanceof At(Stage stage, _) && wanted.test(stage)) {
         return entry.getKey();
       }
@@ -277,7 +279,7 @@ final class FormationRules {
     return null;
   }
 
-  private static String idOf(SortedMap<NodeName, Sight> observations, NodeName peer) {
+  private static String idOf(SortedMap<NodeName, PeerObservation> observations, NodeName peer) {
     return switch (observations.get(peer)) {
       case At(Prepared(String id), _) -> id;
       case At(Restored(String id), _) -> id;

@@ -7,7 +7,7 @@ public sealed interface Step {
   record Wait(String reason) implements Step {}
 
   /** Generate a random cluster id and record {@link Stage.Prepared} with it. */
-  record Draw() implements Step {}
+  record GenerateId() implements Step {}
 
   /** Record {@link Stage.Prepared}. */
   record Adopt(String clusterId) implements Step {}

@@ -76,7 +76,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** Returns the file with the progress that this node has observed for its peers. */
-  public Path sightings() {
+  public Path peerProgress() {
     return root.resolve(SIGHTINGS);
   }
 
@@ -98,7 +98,7 @@ public final class DataDirectory implements AutoCloseable {
    */
   public synchronized void claim() throws IOException {
     if (!claimed) {
-      lock.sign();
+      lock.writePid();
       DirectoryPermissions.tighten(root);
       claimed = true;
     }

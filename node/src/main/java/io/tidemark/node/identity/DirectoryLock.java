@@ -47,7 +47,7 @@ final class DirectoryLock implements AutoCloseable {
   }
 
   /** Writes this process's id to the lock file, for the error message of a competing process. */
-  void sign() throws IOException {
+  void writePid() throws IOException {
     byte[] pid = Long.toString(ProcessHandle.current().pid()).getBytes(StandardCharsets.US_ASCII);
     channel.truncate(0);
     channel.write(ByteBuffer.wrap(pid), 0);

@@ -82,12 +82,12 @@ public final class DurableFile {
     Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
     Path directory = path.getParent();
     if (directory != null) {
-      forceDirectory(directory);
+      fsyncDirectory(directory);
     }
   }
 
   /** Fsyncs a directory, which makes a rename in it durable. */
-  public static void forceDirectory(Path directory) throws IOException {
+  public static void fsyncDirectory(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory, READ)) {
       channel.force(true);
     }

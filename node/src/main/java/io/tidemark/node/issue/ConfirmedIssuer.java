@@ -1,9 +1,9 @@
 package io.tidemark.node.issue;
 
 import io.tidemark.core.namespace.Kind;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,19 +28,21 @@ final class ConfirmedIssuer implements Issuer {
   }
 
   @Override
-  public @Nullable Answer<IdText> tryIssue(int count, IdText text) {
+  public @Nullable Result<IdText> tryIssue(int count, IdText text) {
     return context.confirmation().isLive(context.nanos().getAsLong()) && !dropped
         ? issuer.tryIssue(count, text)
         : null;
   }
 
   @Override
-  public Answer<List<String>> issue(int count, long deadlineNanos) {
+  public Result<List<String>> issue(int count, long deadlineNanos) {
     Problem unconfirmed = context.confirmation().await(deadlineNanos);
     if (unconfirmed == null && dropped) {
-      unconfirmed = Supply.dropped(); // Dropped by a change that the read applied, or concurrently.
+      unconfirmed =
+          ReservationResult
+              .dropped(); // Dropped by a change that the read applied, or concurrently.
     }
-    return unconfirmed == null ? issuer.issue(count, deadlineNanos) : Answer.denied(unconfirmed);
+    return unconfirmed == null ? issuer.issue(count, deadlineNanos) : Result.failure(unconfirmed);
   }
 
   @Override

@@ -12,11 +12,11 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.log.Proposal;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import io.tidemark.period.Period;
 import io.tidemark.period.Reset;
 import io.tidemark.template.PrintedId;
@@ -63,18 +63,18 @@ public final class DatedNumbers {
    * @param usual issues as if no date was given
    * @return null if this node doesn't know the namespace or its latest rule
    */
-  public @Nullable Answer<List<String>> issue(
-      NamespaceKey key, DocumentDate date, int count, Supplier<Answer<List<String>>> usual) {
+  public @Nullable Result<List<String>> issue(
+      NamespaceKey key, DocumentDate date, int count, Supplier<Result<List<String>>> usual) {
     NamespaceRecord namespace = rules.apply(key);
     if (namespace == null) {
       return null;
     }
     SequenceRule rule = namespace.rule().sequence();
     if (rule == null || rule.reset() == Reset.NONE) {
-      return Answer.denied(withoutPeriods(namespace.name()));
+      return Result.failure(withoutPeriods(namespace.name()));
     }
     if (rule.reset() == Reset.HOURLY && date.hour().isEmpty()) {
-      return Answer.denied(
+      return Result.failure(
           Problem.refused(
               Problem.Code.WRONG_KIND,
               "the periods of namespace %s are hours; write the date as %sT15"
@@ -86,8 +86,8 @@ public final class DatedNumbers {
     }
     Period period = rule.recurrence().periodOf(date.day(), date.hour().orElse(0));
     if (period.equals(calendar.get().at(presentMillis(rule)).period())) {
-      Answer<List<String>> present = usual.get();
-      if (!(present instanceof Answer.Granted<List<String>>(List<String> ids))
+      Result<List<String>> present = usual.get();
+      if (!(present instanceof Result.Success<List<String>>(List<String> ids))
           || isOf(period, rule, ids.getFirst())) {
         return present;
       }
@@ -118,12 +118,12 @@ public final class DatedNumbers {
         .isPresent();
   }
 
-  private @Nullable Answer<List<String>> reserve(
+  private @Nullable Result<List<String>> reserve(
       NamespaceRecord namespace, SequenceRule rule, PeriodSpan span, int count) {
     long now = context.periodClock().replicatedMillis();
     boolean skipped = span.window().startMillis() == span.window().endMillis();
     if (!skipped && rule.lateMillis() == 0 && span.window().endMillis() <= now) {
-      return Answer.denied(
+      return Result.failure(
           Problem.refused(
               Problem.Code.PERIOD_NOT_OPEN,
               "period %s of namespace %s ended at %s, and its rule keeps no period open after its end; to allow that, set \"late\", for example to \"5d\""
@@ -144,7 +144,7 @@ public final class DatedNumbers {
     Proposal proposal =
         context.proposer().propose(command, RequestContext.ofNode(namespace.tenant())).join();
     if (issuers.isDropped()) {
-      return Answer.denied(Supply.dropped());
+      return Result.failure(ReservationResult.dropped());
     }
     if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, _)) {
       IdText text = new IdText();
@@ -153,9 +153,9 @@ public final class DatedNumbers {
           .of(namespace.tenant(), namespace.name(), rule)
           .print(span.period(), List.of(new RangePool.Block(reserved.range(), 0, count)), text);
       context.metrics().issued(Kind.SEQUENCE, count);
-      return Answer.of(text.ids());
+      return Result.of(text.ids());
     }
-    return Supply.isStale(proposal) ? null : Answer.denied(refusal(proposal, span));
+    return ReservationResult.isStale(proposal) ? null : Result.failure(refusal(proposal, span));
   }
 
   static Problem refusal(Proposal proposal, PeriodSpan span) {
@@ -171,10 +171,11 @@ public final class DatedNumbers {
           soon ? (int) (aheadMillis / 1_000) + 1 : 0,
           rejected.faults());
     }
-    return switch (Supply.without(proposal)) {
-      case Supply.Denied(Problem problem) -> problem;
-      case Supply.Failed(Problem problem) -> problem;
-      case Supply.Held _ -> throw new IllegalStateException("unreachable: nothing is held");
+    return switch (ReservationResult.without(proposal)) {
+      case ReservationResult.Denied(Problem problem) -> problem;
+      case ReservationResult.Failed(Problem problem) -> problem;
+      case ReservationResult.Held _ ->
+          throw new IllegalStateException("unreachable: nothing is held");
     };
   }
 }

@@ -90,7 +90,7 @@ final class Demand {
   }
 
   /** Returns how many IDs were issued within the coverage time. */
-  synchronized long lately(long nowNanos) {
+  synchronized long recentlyIssued(long nowNanos) {
     sample(nowNanos);
     return recent.sum(nowNanos);
   }

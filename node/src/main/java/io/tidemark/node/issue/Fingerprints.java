@@ -28,7 +28,7 @@ final class Fingerprints {
   }
 
   /** Hashes the parameters of a request. */
-  RequestHash ofAsked(IssueRequest request) {
+  RequestHash ofParameters(IssueRequest request) {
     Parameters parameters = new Parameters(request.source(), request.count(), request.date());
     Hashed known = last;
     if (known == null || !known.parameters().equals(parameters)) {

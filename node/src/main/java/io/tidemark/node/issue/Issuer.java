@@ -1,8 +1,8 @@
 package io.tidemark.node.issue;
 
 import io.tidemark.core.namespace.Kind;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.Result;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -21,19 +21,19 @@ public interface Issuer {
    *     the request succeeds
    * @return the buffer or a failure; null if not enough is held
    */
-  @Nullable Answer<IdText> tryIssue(int count, IdText text);
+  @Nullable Result<IdText> tryIssue(int count, IdText text);
 
   /**
    * Issues IDs from memory.
    *
    * @return null if not enough is held
    */
-  default @Nullable Answer<List<String>> tryIssue(int count) {
+  default @Nullable Result<List<String>> tryIssue(int count) {
     IdText text = new IdText();
     return switch (tryIssue(count, text)) {
       case null -> null;
-      case Answer.Granted<IdText> _ -> Answer.of(text.ids());
-      case Answer.Denied<IdText>(var problem) -> Answer.denied(problem);
+      case Result.Success<IdText> _ -> Result.of(text.ids());
+      case Result.Failure<IdText>(var problem) -> Result.failure(problem);
     };
   }
 
@@ -42,7 +42,7 @@ public interface Issuer {
    *
    * @param deadlineNanos on the monotonic clock
    */
-  Answer<List<String>> issue(int count, long deadlineNanos);
+  Result<List<String>> issue(int count, long deadlineNanos);
 
   /**
    * Adds a request to the next reservation without blocking a thread.

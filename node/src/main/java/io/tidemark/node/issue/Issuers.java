@@ -39,7 +39,7 @@ public final class Issuers {
   private final IssuingContext context;
   private final Function<NamespaceKey, @Nullable NamespaceRecord> rules;
   private final DatedNumbers dated;
-  private final OnceNumbers once;
+  private final IdempotentIssuer idempotent;
   private final TimeLine timeLine;
   private final ConcurrentHashMap<WorkerClass, WorkerLine> workerLines = new ConcurrentHashMap<>();
   private final Map<Kind, Issuer> builtIn;
@@ -77,7 +77,7 @@ public final class Issuers {
     this.context = context;
     this.rules = rules;
     this.dated = new DatedNumbers(context, this, rules);
-    this.once = new OnceNumbers(context, rules);
+    this.idempotent = new IdempotentIssuer(context, rules);
     this.timeLine = new TimeLine(context, originMillis);
     Map<Kind, Issuer> issuers = new EnumMap<>(Kind.class);
     for (Kind kind : Kind.values()) {
@@ -105,8 +105,8 @@ public final class Issuers {
   }
 
   /** Returns the issuer for idempotent requests. */
-  public OnceNumbers once() {
-    return once;
+  public IdempotentIssuer idempotent() {
+    return idempotent;
   }
 
   /** Returns the issuer of a namespace, or null if this node doesn't know the namespace. */

@@ -4,7 +4,7 @@ import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.layout.InstanceField;
 import io.tidemark.node.config.NodeLimits;
-import io.tidemark.node.log.LeaderSight;
+import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.TenantShares;
 import java.time.InstantSource;
@@ -29,7 +29,7 @@ public record IssuingContext(
     IncarnationNumber incarnation,
     InstanceField instanceField,
     Proposer proposer,
-    LeaderSight sight,
+    LeaderTracker sight,
     FaultHandler faults,
     NodeLimits limits,
     AppliedState applied,

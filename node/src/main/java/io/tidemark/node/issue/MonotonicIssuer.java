@@ -9,15 +9,15 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.PeriodLabel;
-import io.tidemark.node.issue.MonotonicRequests.Asked;
-import io.tidemark.node.issue.MonotonicRequests.Dealt;
+import io.tidemark.node.issue.MonotonicRequests.Assigned;
+import io.tidemark.node.issue.MonotonicRequests.AsyncRequest;
 import io.tidemark.node.issue.MonotonicRequests.Group;
-import io.tidemark.node.issue.MonotonicRequests.Joined;
+import io.tidemark.node.issue.MonotonicRequests.PendingRequest;
 import io.tidemark.node.log.Proposal;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -77,21 +77,21 @@ final class MonotonicIssuer implements Issuer {
 
   /** Returns null, because this mode never holds values. */
   @Override
-  public @Nullable Answer<IdText> tryIssue(int count, IdText text) {
+  public @Nullable Result<IdText> tryIssue(int count, IdText text) {
     return null;
   }
 
   @Override
-  public Answer<List<String>> issue(int count, long deadlineNanos) {
+  public Result<List<String>> issue(int count, long deadlineNanos) {
     if (isUsedUp()) {
-      return Answer.denied(Supply.exhausted(namespace.name(), rule, 0, count));
+      return Result.failure(ReservationResult.exhausted(namespace.name(), rule, 0, count));
     }
-    Asked request = new Asked(count);
+    PendingRequest request = new PendingRequest(count);
     requests.add(request);
-    Answer<List<String>> result = replenishment.await(() -> resultOf(request), deadlineNanos);
-    if (result instanceof Answer.Denied) {
+    Result<List<String>> result = replenishment.await(() -> resultOf(request), deadlineNanos);
+    if (result instanceof Result.Failure) {
       requests.giveUp(request);
-      Answer<List<String>> late = resultOf(request);
+      Result<List<String>> late = resultOf(request);
       return late != null ? late : result;
     }
     return result;
@@ -102,9 +102,9 @@ final class MonotonicIssuer implements Issuer {
     if (dropped || isUsedUp()) {
       return null;
     }
-    Joined request = new Joined(count, context.nanos().getAsLong());
+    AsyncRequest request = new AsyncRequest(count, context.nanos().getAsLong());
     requests.add(request);
-    if (!replenishment.isOnItsWay()) {
+    if (!replenishment.recheckIfInFlight()) {
       // Not on the caller's thread, which serves connections: submitting to the log can block.
       var _ =
           CompletableFuture.runAsync(() -> reserveFor(request), Thread::startVirtualThread)
@@ -121,9 +121,9 @@ final class MonotonicIssuer implements Issuer {
    * Starts a reservation. If none starts, completes the request with null so that it isn't
    * stranded.
    */
-  private void reserveFor(Joined request) {
+  private void reserveFor(AsyncRequest request) {
     replenishment.trigger();
-    if (!replenishment.isUnderWay() && requests.withdraw(request)) {
+    if (!replenishment.isInFlight() && requests.withdraw(request)) {
       request.ids.complete(null);
     }
   }
@@ -154,15 +154,15 @@ final class MonotonicIssuer implements Issuer {
     return requests.waiting();
   }
 
-  private @Nullable Answer<List<String>> resultOf(Asked request) {
+  private @Nullable Result<List<String>> resultOf(PendingRequest request) {
     return switch (requests.resultOf(request)) {
-      case null -> dropped ? Answer.denied(Supply.dropped()) : null;
-      case Answer.Denied<Dealt>(Problem problem) -> Answer.denied(problem);
-      case Answer.Granted<Dealt>(Dealt dealt) -> {
+      case null -> dropped ? Result.failure(ReservationResult.dropped()) : null;
+      case Result.Failure<Assigned>(Problem problem) -> Result.failure(problem);
+      case Result.Success<Assigned>(Assigned dealt) -> {
         context.metrics().issued(Kind.SEQUENCE, dealt.count());
         IdText text = new IdText();
         dealt.print(printer, text);
-        yield Answer.of(text.ids());
+        yield Result.of(text.ids());
       }
     };
   }
@@ -185,11 +185,11 @@ final class MonotonicIssuer implements Issuer {
    * others fall back to the blocking path.
    */
   private void completeJoined() {
-    requests.takeSettled(() -> dropped || !replenishment.isUnderWay()).forEach(this::complete);
+    requests.takeSettled(() -> dropped || !replenishment.isInFlight()).forEach(this::complete);
   }
 
-  private void complete(Joined joined) {
-    if (!(requests.resultOf(joined) instanceof Answer.Granted<Dealt>(Dealt dealt))) {
+  private void complete(AsyncRequest joined) {
+    if (!(requests.resultOf(joined) instanceof Result.Success<Assigned>(Assigned dealt))) {
       joined.ids.complete(null);
     } else if (joined.ids.complete(text -> dealt.print(printer, text))) {
       context.metrics().issued(Kind.SEQUENCE, dealt.count());
@@ -197,7 +197,7 @@ final class MonotonicIssuer implements Issuer {
     }
   }
 
-  private @Nullable CompletableFuture<Supply> reserve() {
+  private @Nullable CompletableFuture<ReservationResult> reserve() {
     Group group = requests.takeGroup();
     if (group == null) {
       return null;
@@ -217,18 +217,19 @@ final class MonotonicIssuer implements Issuer {
         .thenApply(proposal -> conclude(proposal, span, group));
   }
 
-  private Supply conclude(Proposal proposal, PeriodSpan span, Group group) {
+  private ReservationResult conclude(Proposal proposal, PeriodSpan span, Group group) {
     if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, _)) {
       if (rule.remainingFrom(reserved.range().end()) == 0) {
         usedUp = span.label();
       }
-      requests.deal(group, span, reserved.range());
-      return new Supply.Held();
+      requests.assign(group, span, reserved.range());
+      return new ReservationResult.Held();
     }
-    if (Supply.isUntimely(proposal, context.periodClock())
+    if (ReservationResult.isUntimely(proposal, context.periodClock())
         && !present().label().equals(span.label())) {
       requests.putBack(group);
-      return new Supply.Held(); // The period ended in flight; retry on the next period's line.
+      return new ReservationResult
+          .Held(); // The period ended in flight; retry on the next period's line.
     }
     if (proposal instanceof Proposal.Decided(_, Outcome.Rejected rejected, _)
         && rejected.reason() == RejectionReason.SEQUENCE_EXHAUSTED) {
@@ -237,10 +238,10 @@ final class MonotonicIssuer implements Issuer {
         usedUp = span.label();
       }
       requests.deny(group, Problem.of(rejected));
-      return new Supply.Held();
+      return new ReservationResult.Held();
     }
-    stale |= Supply.isStale(proposal);
+    stale |= ReservationResult.isStale(proposal);
     requests.putBack(group);
-    return Supply.without(proposal);
+    return ReservationResult.without(proposal);
   }
 }

@@ -3,9 +3,9 @@ package io.tidemark.node.issue;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,8 +28,8 @@ final class MonotonicRequests {
 
   private final NamespaceName namespace;
   private final SequenceRule rule;
-  private final LinkedHashSet<Asked> arrived = new LinkedHashSet<>();
-  private final List<Joined> settled = new ArrayList<>();
+  private final LinkedHashSet<PendingRequest> arrived = new LinkedHashSet<>();
+  private final List<AsyncRequest> settled = new ArrayList<>();
 
   MonotonicRequests(NamespaceName namespace, SequenceRule rule) {
     this.namespace = namespace;
@@ -37,13 +37,13 @@ final class MonotonicRequests {
   }
 
   /** One request. Its mutable fields are guarded by the lock of {@link MonotonicRequests}. */
-  static class Asked {
+  static class PendingRequest {
     final int count;
-    private @Nullable Dealt dealt;
+    private @Nullable Assigned dealt;
     private @Nullable Problem problem;
     private boolean givenUp;
 
-    Asked(int count) {
+    PendingRequest(int count) {
       this.count = count;
     }
 
@@ -53,11 +53,11 @@ final class MonotonicRequests {
   }
 
   /** An asynchronous request, which no thread waits for. */
-  static final class Joined extends Asked {
+  static final class AsyncRequest extends PendingRequest {
     final long begunNanos;
     final CompletableFuture<@Nullable Consumer<IdText>> ids = new CompletableFuture<>();
 
-    Joined(int count, long begunNanos) {
+    AsyncRequest(int count, long begunNanos) {
       super(count);
       this.begunNanos = begunNanos;
     }
@@ -69,7 +69,7 @@ final class MonotonicRequests {
   }
 
   /** The values assigned to one request. */
-  record Dealt(PeriodSpan span, IdRange range, long offset, int count) {
+  record Assigned(PeriodSpan span, IdRange range, long offset, int count) {
 
     void print(SequencePrinter printer, IdText text) {
       printer.print(span.period(), List.of(new RangePool.Block(range, offset, count)), text);
@@ -82,9 +82,9 @@ final class MonotonicRequests {
    * @param count the total number of values requested
    * @param fewest the size of the smallest request
    */
-  record Group(List<Asked> requests, long count, long fewest) {}
+  record Group(List<PendingRequest> requests, long count, long fewest) {}
 
-  synchronized void add(Asked request) {
+  synchronized void add(PendingRequest request) {
     arrived.add(request);
   }
 
@@ -94,32 +94,32 @@ final class MonotonicRequests {
   }
 
   /** Returns the result of a request, or null if it has none yet. */
-  synchronized @Nullable Answer<Dealt> resultOf(Asked request) {
+  synchronized @Nullable Result<Assigned> resultOf(PendingRequest request) {
     if (request.problem != null) {
-      return Answer.denied(request.problem);
+      return Result.failure(request.problem);
     }
-    return request.dealt == null ? null : Answer.of(request.dealt);
+    return request.dealt == null ? null : Result.of(request.dealt);
   }
 
   /** Cancels a request. */
-  synchronized void giveUp(Asked request) {
+  synchronized void giveUp(PendingRequest request) {
     request.givenUp = true;
     arrived.remove(request);
   }
 
   /** Removes a queued request; returns false if it is already part of a reservation. */
-  synchronized boolean withdraw(Asked request) {
+  synchronized boolean withdraw(PendingRequest request) {
     return arrived.remove(request);
   }
 
   /** Dequeues the oldest requests that fit into one reservation; returns null if there are none. */
   synchronized @Nullable Group takeGroup() {
-    arrived.removeIf(Asked::isGivenUp);
-    List<Asked> group = new ArrayList<>();
+    arrived.removeIf(PendingRequest::isGivenUp);
+    List<PendingRequest> group = new ArrayList<>();
     long count = 0;
     long fewest = Long.MAX_VALUE;
     while (!arrived.isEmpty()) {
-      Asked request = arrived.getFirst();
+      PendingRequest request = arrived.getFirst();
       if (!group.isEmpty() && count + request.count > rule.rangeSizeMax()) {
         break;
       }
@@ -131,18 +131,18 @@ final class MonotonicRequests {
   }
 
   /** Distributes a reserved range among the requests of its group. */
-  synchronized void deal(Group group, PeriodSpan span, IdRange range) {
+  synchronized void assign(Group group, PeriodSpan span, IdRange range) {
     settle(group);
     long offset = 0;
-    for (Asked request : group.requests()) {
+    for (PendingRequest request : group.requests()) {
       long left = range.count() - offset;
       if (request.isGivenUp()) {
         continue;
       }
       if (left < request.count) {
-        request.problem = Supply.exhausted(namespace, rule, left, request.count);
+        request.problem = ReservationResult.exhausted(namespace, rule, left, request.count);
       } else {
-        request.dealt = new Dealt(span, range, offset, request.count);
+        request.dealt = new Assigned(span, range, offset, request.count);
         offset += request.count;
       }
     }
@@ -155,7 +155,7 @@ final class MonotonicRequests {
 
   /** Returns a group that got nothing to the front of the queue. */
   synchronized void putBack(Group group) {
-    for (Asked request : group.requests().reversed()) {
+    for (PendingRequest request : group.requests().reversed()) {
       if (!request.isGivenUp()) {
         arrived.addFirst(request);
       }
@@ -167,18 +167,18 @@ final class MonotonicRequests {
    *
    * @param nothingInFlight whether no reservation is in flight; if so, the queued ones are included
    */
-  synchronized List<Joined> takeSettled(BooleanSupplier nothingInFlight) {
-    List<Joined> taken = new ArrayList<>(settled);
+  synchronized List<AsyncRequest> takeSettled(BooleanSupplier nothingInFlight) {
+    List<AsyncRequest> taken = new ArrayList<>(settled);
     settled.clear();
     if (nothingInFlight.getAsBoolean()) {
-      arrived.removeIf(request -> request instanceof Joined joined && taken.add(joined));
+      arrived.removeIf(request -> request instanceof AsyncRequest joined && taken.add(joined));
     }
     return taken;
   }
 
   private void settle(Group group) {
-    for (Asked request : group.requests()) {
-      if (request instanceof Joined joined) {
+    for (PendingRequest request : group.requests()) {
+      if (request instanceof AsyncRequest joined) {
         settled.add(joined);
       }
     }

@@ -130,18 +130,18 @@ public final class PeriodClock {
 
   private Observed seen(long nowNanos) {
     if (nowNanos - observed.polledNanos() >= POLL_NANOS) {
-      saw(replicatedMillis.getAsLong());
+      observe(replicatedMillis.getAsLong());
     }
     return observed;
   }
 
   /** Samples replicated time. Call it at short intervals, so that no advance is observed late. */
-  public void look() {
-    saw(replicatedMillis.getAsLong());
+  public void sample() {
+    observe(replicatedMillis.getAsLong());
   }
 
   /** Records the replicated time that a response reported. */
-  void saw(long millis) {
+  void observe(long millis) {
     long now = nanos.getAsLong();
     synchronized (latest) {
       observed = observed.next(millis, now, intervalMillis);

@@ -4,8 +4,8 @@ import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.layout.NanoIdText;
 import io.tidemark.layout.Uuid4Layout;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.Result;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -43,18 +43,18 @@ final class RandomIssuer implements Issuer {
   }
 
   @Override
-  public Answer<IdText> tryIssue(int count, IdText text) {
+  public Result<IdText> tryIssue(int count, IdText text) {
     for (int i = 0; i < count; i++) {
       printer.accept(context.secure(), text);
     }
     context.metrics().issued(kind, count);
-    return text.granted();
+    return text.success();
   }
 
   @Override
-  public Answer<List<String>> issue(int count, long deadlineNanos) {
+  public Result<List<String>> issue(int count, long deadlineNanos) {
     IdText text = new IdText();
     tryIssue(count, text);
-    return Answer.of(text.ids());
+    return Result.of(text.ids());
   }
 }

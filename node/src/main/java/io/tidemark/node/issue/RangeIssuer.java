@@ -9,10 +9,10 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.node.log.Proposal;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -73,13 +73,13 @@ final class RangeIssuer implements Issuer {
   }
 
   @Override
-  public @Nullable Answer<IdText> tryIssue(int count, IdText text) {
+  public @Nullable Result<IdText> tryIssue(int count, IdText text) {
     Taken taken = take(count);
     return taken == null ? null : print(taken, text);
   }
 
   @Override
-  public Answer<List<String>> issue(int count, long deadlineNanos) {
+  public Result<List<String>> issue(int count, long deadlineNanos) {
     WaitingRequests.Request request = waiting.begin(count);
     try {
       return replenishment.await(() -> attempt(request, deadlineNanos), deadlineNanos);
@@ -106,7 +106,7 @@ final class RangeIssuer implements Issuer {
     return blocks == null ? null : new Taken(line, blocks, count, now);
   }
 
-  private Answer<IdText> print(Taken taken, IdText text) {
+  private Result<IdText> print(Taken taken, IdText text) {
     demand.issued(taken.count());
     if (shouldCheckHoldings(taken)
         && (isShort(taken.line(), taken.nanos()) || isShort(lines.soon(), taken.nanos()))) {
@@ -114,7 +114,7 @@ final class RangeIssuer implements Issuer {
     }
     context.metrics().issued(Kind.SEQUENCE, taken.count());
     printer.print(taken.line().period(), taken.blocks(), text);
-    return text.granted();
+    return text.success();
   }
 
   @Override
@@ -145,35 +145,35 @@ final class RangeIssuer implements Issuer {
   }
 
   /** Issues, or fails if waiting can't help. Returns null if the request should keep waiting. */
-  private @Nullable Answer<List<String>> attempt(
+  private @Nullable Result<List<String>> attempt(
       WaitingRequests.Request request, long deadlineNanos) {
     Problem unconfirmed = context.confirmation().await(deadlineNanos);
     if (unconfirmed != null) {
-      return Answer.denied(unconfirmed);
+      return Result.failure(unconfirmed);
     }
     if (dropped) {
-      return Answer.denied(Supply.dropped());
+      return Result.failure(ReservationResult.dropped());
     }
     Taken taken = request.serve(() -> take(request.count()));
     if (taken != null) {
       IdText text = new IdText();
       print(taken, text);
-      return Answer.of(text.ids());
+      return Result.of(text.ids());
     }
     OpenLine line = lines.current();
     long unreserved = left(line);
-    if (replenishment.isUnderWay()) {
+    if (replenishment.isInFlight()) {
       return null; // If it is applied but not yet returned, both counts miss its values.
     }
     long left = unreserved + line.pool().remaining();
-    return left < request.count() ? Answer.denied(exhausted(left, request.count())) : null;
+    return left < request.count() ? Result.failure(exhausted(left, request.count())) : null;
   }
 
   /** Returns whether to check the remaining holdings after this request. */
   private boolean shouldCheckHoldings(Taken taken) {
     return taken.count() > 1
         || !demand.wasBusy()
-        || taken.blocks().getFirst().offset() % RangeSizing.LOOK_EACH == 0
+        || taken.blocks().getFirst().offset() % RangeSizing.CHECK_INTERVAL == 0
         || !taken.line().pool().isPlenty(RangeSizing.MUCH_LEFT);
   }
 
@@ -190,9 +190,10 @@ final class RangeIssuer implements Issuer {
     return line.left(rule, context.applied().highWaterMark(key));
   }
 
-  private @Nullable CompletableFuture<Supply> reserve() {
+  private @Nullable CompletableFuture<ReservationResult> reserve() {
     if (dropped) {
-      return CompletableFuture.completedFuture(new Supply.Denied(Supply.dropped()));
+      return CompletableFuture.completedFuture(
+          new ReservationResult.Denied(ReservationResult.dropped()));
     }
     long now = context.nanos().getAsLong();
     OpenLine line = lines.current();
@@ -221,7 +222,7 @@ final class RangeIssuer implements Issuer {
    * @param countMin if fewer values are left, none are reserved: they would be useless here, but
    *     another node may need them
    */
-  private CompletableFuture<Supply> reserve(
+  private CompletableFuture<ReservationResult> reserve(
       OpenLine line, long countMin, long wanted, long nowNanos) {
     demand.reserved(nowNanos);
     Command command =
@@ -238,32 +239,33 @@ final class RangeIssuer implements Issuer {
         .thenApply(proposal -> conclude(proposal, line, countMin));
   }
 
-  private Supply conclude(Proposal proposal, OpenLine line, long countMin) {
+  private ReservationResult conclude(Proposal proposal, OpenLine line, long countMin) {
     if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, _)) {
       line.granted(reserved.period());
       line.usedUpTo(reserved.range().end());
       line.pool()
           .add(new RangeHolding(reserved.range(), reserved.namespaceNumber(), reserved.label()));
-      return new Supply.Held();
+      return new ReservationResult.Held();
     }
-    stale |= Supply.isStale(proposal);
-    if (Supply.isRefusedFor(RejectionReason.SEQUENCE_EXHAUSTED, proposal)) {
+    stale |= ReservationResult.isStale(proposal);
+    if (ReservationResult.isRefusedFor(RejectionReason.SEQUENCE_EXHAUSTED, proposal)) {
       line.hasFewerThan(countMin);
-      return new Supply
+      return new ReservationResult
           .Held(); // Waiting requests check the current line themselves; it may be another.
     }
-    if (Supply.isUntimely(proposal, context.periodClock()) && lines.current() != line) {
-      return new Supply.Held(); // The period ended in flight; retry on the next period's line.
+    if (ReservationResult.isUntimely(proposal, context.periodClock()) && lines.current() != line) {
+      return new ReservationResult
+          .Held(); // The period ended in flight; retry on the next period's line.
     }
     if (proposal instanceof Proposal.Decided && lines.current() != line) {
       line.refused(); // Retry when its period begins. The current line is unaffected.
-      return new Supply.Held();
+      return new ReservationResult.Held();
     }
-    return Supply.without(proposal);
+    return ReservationResult.without(proposal);
   }
 
   private Problem exhausted(long left, int count) {
-    return Supply.exhausted(namespace.name(), rule, left, count);
+    return ReservationResult.exhausted(namespace.name(), rule, left, count);
   }
 
   /** Records where issuing stopped; the rest of the range is burned. Best effort. */

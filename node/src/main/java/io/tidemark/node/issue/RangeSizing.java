@@ -18,11 +18,11 @@ final class RangeSizing {
 
   /**
    * While the active range has more values left than this, requests for a single value check the
-   * holdings only every {@link #LOOK_EACH} values.
+   * holdings only every {@link #CHECK_INTERVAL} values.
    */
   static final int MUCH_LEFT = 1_024;
 
-  static final int LOOK_EACH = 16;
+  static final int CHECK_INTERVAL = 16;
 
   /** This many values at the end of a line are never reserved in advance. */
   static final int LAST_VALUES = 1_000;
@@ -55,10 +55,10 @@ final class RangeSizing {
       return false;
     }
     long covering = demand.covering(nowNanos);
-    long lately = demand.lately(nowNanos);
+    long lately = demand.recentlyIssued(nowNanos);
     // With infrequent checks, demand can rise and holdings can shrink by LOOK_EACH before the next
     // one.
-    long unseen = lately < MUCH_LEFT ? 0 : 2 * LOOK_EACH;
+    long unseen = lately < MUCH_LEFT ? 0 : 2 * CHECK_INTERVAL;
     long enough = Math.max(lately + unseen, covering - covering / 4);
     return held < Math.min(enough, rule.rangeSizeMax());
   }

@@ -1,9 +1,9 @@
 package io.tidemark.node.issue;
 
 import io.tidemark.core.namespace.Kind;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
 import java.util.List;
 
 /** Fails every request for a sequence with a fixed problem. */
@@ -21,13 +21,13 @@ final class RefusingIssuer implements Issuer {
   }
 
   @Override
-  public Answer<IdText> tryIssue(int count, IdText text) {
-    return Answer.denied(problem);
+  public Result<IdText> tryIssue(int count, IdText text) {
+    return Result.failure(problem);
   }
 
   @Override
-  public Answer<List<String>> issue(int count, long deadlineNanos) {
-    return Answer.denied(problem);
+  public Result<List<String>> issue(int count, long deadlineNanos) {
+    return Result.failure(problem);
   }
 
   @Override

@@ -2,8 +2,8 @@ package io.tidemark.node.issue;
 
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.namespace.Kind;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -38,7 +38,7 @@ final class Replenishment {
 
   private final Kind kind;
   private final IssuingContext context;
-  private final Supplier<@Nullable CompletableFuture<Supply>> reservation;
+  private final Supplier<@Nullable CompletableFuture<ReservationResult>> reservation;
   private final Runnable afterwards;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition returned = lock.newCondition();
@@ -58,7 +58,7 @@ final class Replenishment {
   Replenishment(
       Kind kind,
       IssuingContext context,
-      Supplier<@Nullable CompletableFuture<Supply>> reservation) {
+      Supplier<@Nullable CompletableFuture<ReservationResult>> reservation) {
     this(kind, context, reservation, () -> {});
   }
 
@@ -71,7 +71,7 @@ final class Replenishment {
   Replenishment(
       Kind kind,
       IssuingContext context,
-      Supplier<@Nullable CompletableFuture<Supply>> reservation,
+      Supplier<@Nullable CompletableFuture<ReservationResult>> reservation,
       Runnable afterwards) {
     this.kind = kind;
     this.context = context;
@@ -86,12 +86,12 @@ final class Replenishment {
    */
   void trigger() {
     long begun = context.nanos().getAsLong();
-    if (isOnItsWay() || begun - notBeforeNanos < 0) {
+    if (recheckIfInFlight() || begun - notBeforeNanos < 0) {
       return; // Checked without the lock, because every request gets here while the holding is low.
     }
     lock.lock();
     try {
-      if (isOnItsWay() || begun - notBeforeNanos < 0) {
+      if (recheckIfInFlight() || begun - notBeforeNanos < 0) {
         return;
       }
       recheck = false;
@@ -99,7 +99,7 @@ final class Replenishment {
     } finally {
       lock.unlock();
     }
-    CompletableFuture<Supply> reserved;
+    CompletableFuture<ReservationResult> reserved;
     try {
       reserved = reservation.get();
     } catch (RuntimeException e) {
@@ -127,7 +127,7 @@ final class Replenishment {
    * Returns whether a reservation is in flight. If so, the need for another is checked when it
    * returns.
    */
-  boolean isOnItsWay() {
+  boolean recheckIfInFlight() {
     if (inFlight && !recheck) {
       recheck = true;
     }
@@ -136,7 +136,7 @@ final class Replenishment {
   }
 
   /** Returns whether a reservation is in flight, without side effects. */
-  boolean isUnderWay() {
+  boolean isInFlight() {
     return inFlight;
   }
 
@@ -163,11 +163,11 @@ final class Replenishment {
    *
    * @param attempt returns null while not enough is held
    */
-  <T> Answer<T> await(Supplier<@Nullable Answer<T>> attempt, long deadlineNanos) {
+  <T> Result<T> await(Supplier<@Nullable Result<T>> attempt, long deadlineNanos) {
     long begun = context.nanos().getAsLong();
     boolean waited = false;
     while (true) {
-      Answer<T> result = attempt.get();
+      Result<T> result = attempt.get();
       if (result != null) {
         if (waited) {
           context.metrics().waited(kind, context.nanos().getAsLong() - begun);
@@ -176,7 +176,7 @@ final class Replenishment {
       }
       Problem problem = reasonToGiveUp(deadlineNanos);
       if (problem != null) {
-        return Answer.denied(problem);
+        return Result.failure(problem);
       }
       trigger();
       pause(deadlineNanos);
@@ -185,28 +185,28 @@ final class Replenishment {
   }
 
   /** Records the result of a reservation; null means that none was needed. */
-  private void conclude(@Nullable Supply supply, long begun) {
+  private void conclude(@Nullable ReservationResult supply, long begun) {
     long now = context.nanos().getAsLong();
     if (supply != null) {
-      context.metrics().replenished(kind, now - begun, supply instanceof Supply.Held);
+      context.metrics().replenished(kind, now - begun, supply instanceof ReservationResult.Held);
     }
     lock.lock();
     try {
       inFlight = false;
       switch (supply) {
         case null -> {}
-        case Supply.Held _ -> {
+        case ReservationResult.Held _ -> {
           failure = null;
           refusal = null;
           notBeforeNanos = now;
         }
-        case Supply.Failed(Problem problem) -> {
+        case ReservationResult.Failed(Problem problem) -> {
           failure = problem;
           refusal = null;
           notBeforeNanos = now + RETRY_NANOS;
           scheduleRetry();
         }
-        case Supply.Denied(Problem problem) -> {
+        case ReservationResult.Denied(Problem problem) -> {
           if (problem.code() == Problem.Code.CLOCK_OUT_OF_BOUNDS) {
             context.metrics().clockRefused(kind);
           }
@@ -219,7 +219,7 @@ final class Replenishment {
       lock.unlock();
     }
     try {
-      if (supply instanceof Supply.Held && recheck) {
+      if (supply instanceof ReservationResult.Held && recheck) {
         trigger();
       }
     } finally {

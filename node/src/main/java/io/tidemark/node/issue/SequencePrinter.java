@@ -6,8 +6,8 @@ import io.tidemark.node.opaque.SequenceKey;
 import io.tidemark.node.service.IdText;
 import io.tidemark.period.Period;
 import io.tidemark.template.PrintedId;
-import io.tidemark.template.Surroundings;
 import io.tidemark.template.Template;
+import io.tidemark.template.TemplateContext;
 import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +81,7 @@ public final class SequencePrinter {
     if (compiled == null) {
       return DecimalText::format;
     }
-    Surroundings around = new Around(permutation(compiled, period));
+    TemplateContext around = new Around(permutation(compiled, period));
     return value -> compiled.print(period, value, around);
   }
 
@@ -101,7 +101,7 @@ public final class SequencePrinter {
             period == null ? "" : period.label(), compiled.base().radix(), compiled.width());
   }
 
-  private final class Around implements Surroundings {
+  private final class Around implements TemplateContext {
 
     private final @Nullable Permutation permutation;
 

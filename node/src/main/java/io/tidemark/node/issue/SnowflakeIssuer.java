@@ -3,8 +3,8 @@ package io.tidemark.node.issue;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.layout.DecimalText;
 import io.tidemark.layout.SnowflakeLayout;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.Result;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,13 +31,13 @@ final class SnowflakeIssuer implements Issuer {
   }
 
   @Override
-  public @Nullable Answer<IdText> tryIssue(int count, IdText text) {
+  public @Nullable Result<IdText> tryIssue(int count, IdText text) {
     WorkerLine.Block block = line.take(layout, count);
     if (block == null) {
       return null;
     }
     if (block.isEnd()) {
-      return Answer.denied(Supply.ended(endMillis));
+      return Result.failure(ReservationResult.ended(endMillis));
     }
     for (long stamp = block.first(); stamp < block.first() + count; stamp++) {
       long tick = block.tickOf(stamp, layout);
@@ -47,11 +47,11 @@ final class SnowflakeIssuer implements Issuer {
       text.close(DecimalText.write(id, text.array(), at));
     }
     context.metrics().issued(kind, count);
-    return text.granted();
+    return text.success();
   }
 
   @Override
-  public Answer<List<String>> issue(int count, long deadlineNanos) {
+  public Result<List<String>> issue(int count, long deadlineNanos) {
     return line.replenishment().await(() -> tryIssue(count), deadlineNanos);
   }
 

@@ -4,8 +4,8 @@ import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.layout.StampCounter;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.Result;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,21 +39,23 @@ final class StampedIssuer implements Issuer {
   }
 
   @Override
-  public @Nullable Answer<IdText> tryIssue(int count, IdText text) {
+  public @Nullable Result<IdText> tryIssue(int count, IdText text) {
     long first = stamps.take(count, endMillis);
     if (first < 0) {
-      return first == TimeLine.KIND_ENDED ? Answer.denied(Supply.ended(endMillis)) : null;
+      return first == TimeLine.KIND_ENDED
+          ? Result.failure(ReservationResult.ended(endMillis))
+          : null;
     }
     StampCounter counter = stamps.counter();
     for (long stamp = first; stamp < first + count; stamp++) {
       printer.print(counter.tickOf(stamp), counter.counterOf(stamp), text);
     }
     context.metrics().issued(kind, count);
-    return text.granted();
+    return text.success();
   }
 
   @Override
-  public Answer<List<String>> issue(int count, long deadlineNanos) {
+  public Result<List<String>> issue(int count, long deadlineNanos) {
     return line.replenishment().await(() -> tryIssue(count), deadlineNanos);
   }
 

@@ -3,7 +3,7 @@ package io.tidemark.node.issue;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.window.WindowOwner;
-import io.tidemark.layout.Anatomy;
+import io.tidemark.layout.IdBits;
 import io.tidemark.layout.ObjectIdLayout;
 import io.tidemark.layout.StampCounter;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +32,7 @@ public final class TimeLine extends WindowLine {
    */
   public TimeLine(IssuingContext context, long originMillis) {
     super(Kind.UUID7, context);
-    this.millis = new Stamps(1, Anatomy.COUNTER_BITS, originMillis);
+    this.millis = new Stamps(1, IdBits.COUNTER_BITS, originMillis);
     this.seconds = new Stamps(1_000, ObjectIdLayout.COUNTER_BITS, originMillis);
   }
 
@@ -128,13 +128,13 @@ public final class TimeLine extends WindowLine {
   }
 
   @Override
-  CompletableFuture<Supply> next() {
+  CompletableFuture<ReservationResult> next() {
     return extend(new WindowOwner.TimeLine(context().incarnation()), -1, grantedEndMillis);
   }
 
   /** Halts the node. Only a process that superseded this one can take over its line. */
   @Override
-  @Nullable CompletableFuture<Supply> lost(String detail) {
+  @Nullable CompletableFuture<ReservationResult> lost(String detail) {
     context().faults().halt(new Fault(Fault.Cause.SUPERSEDED, detail, null));
     return null;
   }

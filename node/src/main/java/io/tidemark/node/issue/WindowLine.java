@@ -128,10 +128,10 @@ abstract class WindowLine {
 
   /** Reserves the next window, if it is needed; called for one reservation at a time. */
   @SuppressWarnings("ReferenceEquality") // Compares identity on purpose.
-  private @Nullable CompletableFuture<Supply> reserve() {
+  private @Nullable CompletableFuture<ReservationResult> reserve() {
     if (dropped) {
       return CompletableFuture.completedFuture(
-          new Supply.Denied(
+          new ReservationResult.Denied(
               Problem.unavailable(Problem.Code.DRAINING, "the node has stopped issuing")));
     }
     WindowHolding held = holding;
@@ -143,7 +143,7 @@ abstract class WindowLine {
   }
 
   /** Extends the current owner's window, or claims a new owner. */
-  abstract CompletableFuture<Supply> next();
+  abstract CompletableFuture<ReservationResult> next();
 
   /** Returns the end to request: a fixed lead over the later of the clock and replicated time. */
   final long wantedEndMillis() {
@@ -152,7 +152,8 @@ abstract class WindowLine {
   }
 
   /** Extends the window of an owner from the end that this process knows. */
-  final CompletableFuture<Supply> extend(WindowOwner owner, int worker, long knownEndMillis) {
+  final CompletableFuture<ReservationResult> extend(
+      WindowOwner owner, int worker, long knownEndMillis) {
     Extension repeated = undecided;
     if (repeated != null && repeated.owner().equals(owner)) {
       return propose(repeated, worker, true);
@@ -171,7 +172,8 @@ abstract class WindowLine {
     return propose(first, worker, false);
   }
 
-  private CompletableFuture<Supply> propose(Extension extension, int worker, boolean repeated) {
+  private CompletableFuture<ReservationResult> propose(
+      Extension extension, int worker, boolean repeated) {
     long expiryNanos = context.expiryNanos();
     Command command =
         new WindowCommand.ExtendWindow(
@@ -183,7 +185,7 @@ abstract class WindowLine {
             proposal ->
                 proposal instanceof Proposal.Decided(_, Outcome outcome, _)
                     ? decided(proposal, outcome, worker, extension, repeated, expiryNanos)
-                    : CompletableFuture.completedFuture(Supply.without(proposal)));
+                    : CompletableFuture.completedFuture(ReservationResult.without(proposal)));
   }
 
   private boolean isLow(WindowHolding held, long nowMillis, long nowNanos) {
@@ -195,15 +197,15 @@ abstract class WindowLine {
     return held.isExpired(nowNanos + context.limits().holdMillisMax() / 4 * NANOS_PER_MILLI);
   }
 
-  private static Supply tooFast() {
-    return new Supply.Failed(
+  private static ReservationResult tooFast() {
+    return new ReservationResult.Failed(
         Problem.unavailable(
             Problem.Code.RANGE_EXHAUSTED,
             "IDs of this kind are requested faster than one node can timestamp them; use another"
                 + " node too"));
   }
 
-  private CompletableFuture<Supply> decided(
+  private CompletableFuture<ReservationResult> decided(
       Proposal proposal,
       Outcome outcome,
       int worker,
@@ -211,14 +213,15 @@ abstract class WindowLine {
       boolean repeated,
       long expiryNanos) {
     if (repeated && isAhead(extension, outcome)) {
-      return CompletableFuture.completedFuture(Supply.without(proposal));
+      return CompletableFuture.completedFuture(ReservationResult.without(proposal));
     }
     undecided = null;
     if (outcome instanceof WindowOutcome.WindowExtended(TimeWindow window)) {
       publish(worker, window, expiryNanos);
-      return CompletableFuture.completedFuture(new Supply.Held());
+      return CompletableFuture.completedFuture(new ReservationResult.Held());
     }
-    CompletableFuture<Supply> refused = CompletableFuture.completedFuture(Supply.without(proposal));
+    CompletableFuture<ReservationResult> refused =
+        CompletableFuture.completedFuture(ReservationResult.without(proposal));
     if (!(outcome instanceof Outcome.Rejected(var reason, String detail, _))) {
       return refused;
     }
@@ -229,7 +232,7 @@ abstract class WindowLine {
       }
       case NOT_OWNER -> {
         holding = null;
-        CompletableFuture<Supply> other = lost(detail);
+        CompletableFuture<ReservationResult> other = lost(detail);
         yield other == null ? refused : other;
       }
       // The time of the old request has passed; a fresh request may be granted.
@@ -249,7 +252,7 @@ abstract class WindowLine {
   }
 
   /** Handles the loss of the owner by reserving another one; returns null if that is impossible. */
-  abstract @Nullable CompletableFuture<Supply> lost(String detail);
+  abstract @Nullable CompletableFuture<ReservationResult> lost(String detail);
 
   /** Makes a committed window usable, merging it with an adjacent window of the same owner. */
   final void publish(int worker, TimeWindow window, long expiryNanos) {

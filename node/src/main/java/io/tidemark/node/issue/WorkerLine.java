@@ -126,7 +126,7 @@ public final class WorkerLine extends WindowLine {
   }
 
   @Override
-  CompletableFuture<Supply> next() {
+  CompletableFuture<ReservationResult> next() {
     WorkerKey owned = worker;
     if (owned != null) {
       return extend(new WindowOwner.Worker(owned), owned.number(), grantedEndMillis);
@@ -145,7 +145,7 @@ public final class WorkerLine extends WindowLine {
   }
 
   /** Handles the result of a claim. If the response was lost, the retry uses the same nonce. */
-  private Supply claimed(Proposal proposal, long expiryNanos) {
+  private ReservationResult claimed(Proposal proposal, long expiryNanos) {
     if (proposal instanceof Proposal.Decided) {
       claimNonce = 0;
     }
@@ -157,9 +157,9 @@ public final class WorkerLine extends WindowLine {
         }
       }
       publish(claim.worker().number(), claim.window(), expiryNanos);
-      return new Supply.Held();
+      return new ReservationResult.Held();
     }
-    return Supply.without(proposal);
+    return ReservationResult.without(proposal);
   }
 
   /**
@@ -177,7 +177,7 @@ public final class WorkerLine extends WindowLine {
 
   /** Claims a new number, because another process claimed this one after its window ended. */
   @Override
-  CompletableFuture<Supply> lost(String detail) {
+  CompletableFuture<ReservationResult> lost(String detail) {
     worker = null;
     return next();
   }

@@ -69,7 +69,7 @@ public final class Proposer {
   private long queuedWeight;
   private int inFlight;
 
-  /** How often {@link #hurry} was called. */
+  /** How often {@link #tick} was called. */
   private long ticks;
 
   /** The commands in flight that were sent since the last tick. Only these delay the next batch. */
@@ -142,7 +142,7 @@ public final class Proposer {
   }
 
   /** Proposes a command without ever blocking the caller, which submitting to the log may do. */
-  public CompletableFuture<Proposal> proposeLater(Command command, RequestContext context) {
+  public CompletableFuture<Proposal> proposeAsync(Command command, RequestContext context) {
     Pending pending = new Pending(command, nextNonce(), context);
     if (queue(pending)) {
       Thread.startVirtualThread(this::flush);
@@ -175,7 +175,7 @@ public final class Proposer {
    * Stops holding back queued commands for the entries in flight, which may be stalled. Called at
    * short intervals.
    */
-  public void hurry() {
+  public void tick() {
     synchronized (lock) {
       ticks++;
       commandsInFlight = 0;

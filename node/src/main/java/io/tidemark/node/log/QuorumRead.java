@@ -13,10 +13,10 @@ public final class QuorumRead {
   private static final long RETRY_NANOS = 10_000_000;
 
   private final ReplicatedLog log;
-  private final LeaderSight leaderTracker;
+  private final LeaderTracker leaderTracker;
 
   /** Creates an instance that fails fast while no leader is known. */
-  public QuorumRead(ReplicatedLog log, LeaderSight leaderTracker) {
+  public QuorumRead(ReplicatedLog log, LeaderTracker leaderTracker) {
     this.log = log;
     this.leaderTracker = leaderTracker;
   }

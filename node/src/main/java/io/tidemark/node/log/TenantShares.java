@@ -135,7 +135,7 @@ public final class TenantShares {
   /** Returns the number of free rows if a tenant could have reached its share; otherwise 0. */
   private static long left(View view, Share<?> share) {
     long rows = view.table(share.id()).rows();
-    long left = share.id().rowsForPeopleMax() - rows;
+    long left = share.id().userRowsMax() - rows;
     return rows >= left && left > 0 && TenantRecord.areSeveral(view) && !share.evicts().test(view)
         ? left
         : 0;

@@ -72,9 +72,9 @@ final class AddressCheck {
       return true;
     }
     return new ProbeRounds(config.name(), new TreeMap<>(Map.of(name, given)), client)
-                .ask()
+                .probeAll()
                 .get(name)
-            instanceof ProbeRounds.Response.Answered(Probe.Answer response)
+            instanceof ProbeRounds.ProbeResult.Responded(Probe.Response response)
         && identity.clusterId().equals(response.clusterId());
   }
 

@@ -33,7 +33,7 @@ final class AddressUpdate {
     this.applied = applied;
   }
 
-  void look() {
+  void poll() {
     long index = division.configurationIndex();
     List<RaftPeer> peers = division.configuredPeers();
     boolean raised = peers.stream().anyMatch(peer -> peer.getPriority() != 0);

@@ -37,13 +37,14 @@ final class CatchUp {
   CatchUp(AppliedWaits waits, LongSupplier appliedIndex, Leader leader) {
     this.waits = waits;
     this.appliedIndex = appliedIndex;
-    this.pollLeader = () -> leader.ask().whenComplete((response, thrown) -> publishAppliedIndex());
+    this.pollLeader =
+        () -> leader.requestCommitIndex().whenComplete((response, thrown) -> publishAppliedIndex());
   }
 
   /** Makes the leader send its commit index. */
   @FunctionalInterface
   interface Leader {
-    CompletableFuture<?> ask();
+    CompletableFuture<?> requestCommitIndex();
   }
 
   /**

@@ -1,7 +1,7 @@
 package io.tidemark.node.member;
 
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.peer.CertificateTerm;
+import io.tidemark.node.peer.CertificateValidity;
 import io.tidemark.node.tls.PeerTransport;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -23,10 +23,10 @@ final class CertificateWatch {
     this.wall = wall;
   }
 
-  void look() {
-    Instant end = transport.certificateEnd().orElse(Instant.MAX);
-    CertificateTerm term = new CertificateTerm(end, wall.instant());
-    if (!end.equals(Instant.MAX) && term.isShort()) {
+  void poll() {
+    Instant end = transport.certificateExpiry().orElse(Instant.MAX);
+    CertificateValidity term = new CertificateValidity(end, wall.instant());
+    if (!end.equals(Instant.MAX) && term.isRenewalDue()) {
       LOG.warn("this node's peer certificate {}; renew it: tidemark certs renew {}", term, node);
     }
   }

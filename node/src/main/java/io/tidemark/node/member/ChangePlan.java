@@ -31,10 +31,10 @@ final class ChangePlan {
 
   private final NodeName self;
   private final IntSupplier featureLevel;
-  private final Surroundings cluster;
+  private final ClusterAccess cluster;
 
   /** Requests to other nodes that planning needs. Every method may block for a bounded time. */
-  interface Surroundings {
+  interface ClusterAccess {
 
     /** Returns how many entries each responding member lags behind the commit index. */
     SortedMap<NodeName, Long> lagEntries();
@@ -84,7 +84,7 @@ final class ChangePlan {
    */
   record Joining(NodeName node, HostPort address, long admittedAtIndex) implements Admission {}
 
-  ChangePlan(NodeName self, IntSupplier featureLevel, Surroundings cluster) {
+  ChangePlan(NodeName self, IntSupplier featureLevel, ClusterAccess cluster) {
     this.featureLevel = featureLevel;
     this.self = self;
     this.cluster = cluster;

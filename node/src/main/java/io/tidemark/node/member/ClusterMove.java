@@ -67,11 +67,11 @@ final class ClusterMove {
     SortedSet<NodeName> omitted = new TreeSet<>(identity.peers().keySet());
     omitted.removeAll(config.peers().keySet());
     while (true) {
-      SortedMap<NodeName, Probe.Answer> agreeing =
+      SortedMap<NodeName, Probe.Response> agreeing =
           probeAll(config.peers(), probe -> proposes(probe, plan) || hasCommitted(probe, plan));
       long latest =
           agreeing.values().stream()
-              .mapToLong(Probe.Answer::membersIndex)
+              .mapToLong(Probe.Response::membersIndex)
               .reduce(identity.membersIndex(), Math::max);
       // This node may have missed a removal; then a member that knows more vouches for the list.
       if (!omitted.isEmpty() && latest == identity.membersIndex()) {
@@ -110,7 +110,7 @@ final class ClusterMove {
     }
     SortedMap<NodeName, HostPort> members = move.members();
     while (true) {
-      SortedMap<NodeName, Probe.Answer> committed =
+      SortedMap<NodeName, Probe.Response> committed =
           probeAll(members, probe -> hasCommitted(probe, move.addresses()));
       SortedSet<NodeName> missing = missing(members, committed);
       // A later configuration proves that Raft has run since, which needed everyone's commitment.
@@ -138,7 +138,7 @@ final class ClusterMove {
 
   private void requireOldAddressesSilent(Identity identity) throws StartRefusedException {
     for (int round = 0; round < SILENT_ROUNDS; round++) {
-      SortedMap<NodeName, Probe.Answer> running = probeAll(identity.peers(), _ -> true);
+      SortedMap<NodeName, Probe.Response> running = probeAll(identity.peers(), _ -> true);
       if (!running.isEmpty()) {
         throw new StartRefusedException(
             Kind.CONFLICT,
@@ -151,12 +151,12 @@ final class ClusterMove {
     }
   }
 
-  private static boolean proposes(Probe.Answer probe, SortedMap<String, String> plan) {
+  private static boolean proposes(Probe.Response probe, SortedMap<String, String> plan) {
     return probe.phase() == Probe.Phase.STARTING && probe.peers().equals(plan);
   }
 
   /** Returns whether a member has recorded the planned addresses, for itself and for this node. */
-  private boolean hasCommitted(Probe.Answer probe, SortedMap<String, String> plan) {
+  private boolean hasCommitted(Probe.Response probe, SortedMap<String, String> plan) {
     Predicate<String> asPlanned =
         name -> !probe.peers().containsKey(name) || probe.peers().get(name).equals(plan.get(name));
     return probe.phase() == Probe.Phase.FORMED
@@ -165,14 +165,14 @@ final class ClusterMove {
   }
 
   /** Probes the members and returns the responses from this cluster that pass a test. */
-  private SortedMap<NodeName, Probe.Answer> probeAll(
-      SortedMap<NodeName, HostPort> members, Predicate<Probe.Answer> test) {
-    SortedMap<NodeName, Probe.Answer> probes = new TreeMap<>();
+  private SortedMap<NodeName, Probe.Response> probeAll(
+      SortedMap<NodeName, HostPort> members, Predicate<Probe.Response> test) {
+    SortedMap<NodeName, Probe.Response> probes = new TreeMap<>();
     new ProbeRounds(config.name(), members, client)
-        .ask()
+        .probeAll()
         .forEach(
             (name, response) -> {
-              if (response instanceof ProbeRounds.Response.Answered(Probe.Answer probe)
+              if (response instanceof ProbeRounds.ProbeResult.Responded(Probe.Response probe)
                   && identity().clusterId().equals(probe.clusterId())
                   && test.test(probe)) {
                 probes.put(name, probe);

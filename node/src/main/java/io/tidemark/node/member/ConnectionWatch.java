@@ -40,7 +40,7 @@ final class ConnectionWatch {
      * On a leader, returns how long each follower has been silent. On a candidate, returns for each
      * other voter how long this node has been a candidate. Otherwise returns an empty map.
      */
-    SortedMap<NodeName, Long> unansweredMillis();
+    SortedMap<NodeName, Long> unresponsiveMillis();
 
     /** Drops the connection to a peer; the next request opens a new one. Does not block. */
     void reconnect(NodeName peer);
@@ -71,9 +71,9 @@ final class ConnectionWatch {
     this.nanoTicker = nanoTicker;
   }
 
-  void look() {
+  void poll() {
     long now = nanoTicker.getAsLong();
-    SortedMap<NodeName, Long> silent = raft.unansweredMillis();
+    SortedMap<NodeName, Long> silent = raft.unresponsiveMillis();
     last.keySet().retainAll(silent.keySet());
     silent.forEach(
         (peer, millis) -> {

@@ -131,7 +131,7 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
   }
 
   @Override
-  public long leadsMillis() {
+  public long leaderForMillis() {
     RoleInfoProto info = division.getInfo().getRoleInfoProto();
     return info.getRole() == RaftPeerRole.LEADER ? info.getRoleElapsedTimeMs() : 0;
   }
@@ -148,7 +148,7 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
   }
 
   @Override
-  public SortedMap<NodeName, Long> unansweredMillis() {
+  public SortedMap<NodeName, Long> unresponsiveMillis() {
     RoleInfoProto info = division.getInfo().getRoleInfoProto();
     if (info.getRole() != RaftPeerRole.CANDIDATE) {
       return silentMillis();

@@ -64,7 +64,7 @@ final class FirstStart {
     Formation formation =
         new Formation(config.name(), peers, new DirectoryDisk(directory), uuids, rootKey);
     while (!isFormed()) {
-      Step step = formation.advance(rounds.sights(rounds.ask(), formation.rootKey()));
+      Step step = formation.advance(rounds.observations(rounds.probeAll(), formation.rootKey()));
       LOG.debug("forming: {}", step);
       switch (step) {
         case Step.Wait(String reason) -> {
@@ -73,7 +73,7 @@ final class FirstStart {
           TimeUnit.MILLISECONDS.sleep(MemberStart.ROUND_PAUSE_MILLIS);
         }
         case Step.Refuse(String reason) -> throw new StartRefusedException(Kind.CONFLICT, reason);
-        case Step.Draw ignored -> {}
+        case Step.GenerateId ignored -> {}
         case Step.Adopt ignored -> {}
         case Step.Form ignored -> {}
       }
@@ -101,10 +101,10 @@ final class FirstStart {
       throws IOException, StartRefusedException, InterruptedException {
     ProbeRounds rounds = new ProbeRounds(config.name(), config.peers(), client);
     @Nullable String wanted = join.equals(NodeConfig.JOIN_EXISTING) ? null : join;
-    exchange.want(wanted);
+    exchange.setClusterToJoin(wanted);
     while (!isFormed()) {
-      wanted = clusterOfPeers(wanted, rounds.ask());
-      exchange.want(wanted);
+      wanted = clusterOfPeers(wanted, rounds.probeAll());
+      exchange.setClusterToJoin(wanted);
       directory.claim();
       progress.waiting(
           wanted == null
@@ -119,11 +119,11 @@ final class FirstStart {
 
   /** Returns the cluster to join. All peers that have a cluster must agree on it. */
   private @Nullable String clusterOfPeers(
-      @Nullable String wanted, SortedMap<NodeName, ProbeRounds.Response> responses)
+      @Nullable String wanted, SortedMap<NodeName, ProbeRounds.ProbeResult> responses)
       throws StartRefusedException {
     @Nullable String found = wanted;
-    for (Map.Entry<NodeName, ProbeRounds.Response> entry : responses.entrySet()) {
-      if (entry.getValue() instanceof ProbeRounds.Response.Answered(Probe.Answer probe)
+    for (Map.Entry<NodeName, ProbeRounds.ProbeResult> entry : responses.entrySet()) {
+      if (entry.getValue() instanceof ProbeRounds.ProbeResult.Responded(Probe.Response probe)
           && probe.phase() == Probe.Phase.FORMED) {
         if (found != null && !found.equals(probe.clusterId())) {
           throw new StartRefusedException(

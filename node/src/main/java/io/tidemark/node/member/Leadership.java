@@ -2,9 +2,9 @@ package io.tidemark.node.member;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
-import io.tidemark.node.exchange.Call;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.HandOver;
+import io.tidemark.node.exchange.PeerRpc;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -30,7 +30,7 @@ final class Leadership {
   }
 
   /** Sends the request to the current leader. Completes normally within the timeout. */
-  CompletableFuture<HandOver.Answer> handOver(@Nullable NodeName to, long timeoutMillis) {
+  CompletableFuture<HandOver.Response> handOver(@Nullable NodeName to, long timeoutMillis) {
     @Nullable NodeName leader = division.leader();
     if (leader == null) {
       return notDone("no leader is known");
@@ -45,14 +45,14 @@ final class Leadership {
     HandOver.Request request =
         new HandOver.Request(division.clusterId(), to == null ? null : to.value(), timeoutMillis);
     return client
-        .call(leader, address, Call.HAND_OVER, request, timeoutMillis)
+        .call(leader, address, PeerRpc.HAND_OVER, request, timeoutMillis)
         .exceptionally(
             thrown ->
                 failed("leader %s did not respond: %s".formatted(leader, thrown.getMessage())));
   }
 
   /** Transfers leadership away from this node. Completes normally within the timeout. */
-  CompletableFuture<HandOver.Answer> handOverHere(@Nullable NodeName to, long timeoutMillis) {
+  CompletableFuture<HandOver.Response> handOverHere(@Nullable NodeName to, long timeoutMillis) {
     if (!division.self().equals(division.leader())) {
       return notDone("node %s is not the leader".formatted(division.self()));
     }
@@ -73,7 +73,7 @@ final class Leadership {
             TimeUnit.MILLISECONDS);
   }
 
-  private static HandOver.Answer toResponse(RaftClientReply reply, NodeName target) {
+  private static HandOver.Response toResponse(RaftClientReply reply, NodeName target) {
     if (reply.isSuccess()) {
       return done(target);
     }
@@ -81,12 +81,12 @@ final class Leadership {
     return failed(refusal == null ? "Raft refused it" : String.valueOf(refusal.getMessage()));
   }
 
-  private static HandOver.Answer done(NodeName leader) {
-    return new HandOver.Answer(leader.value(), "");
+  private static HandOver.Response done(NodeName leader) {
+    return new HandOver.Response(leader.value(), "");
   }
 
-  private static HandOver.Answer failed(String detail) {
-    return new HandOver.Answer(null, detail);
+  private static HandOver.Response failed(String detail) {
+    return new HandOver.Response(null, detail);
   }
 
   /** Returns the responsive voter with the most up-to-date log. */
@@ -99,7 +99,7 @@ final class Leadership {
         .max(Comparator.comparing(voter -> held.getOrDefault(voter, -1L)));
   }
 
-  private static CompletableFuture<HandOver.Answer> notDone(String detail) {
+  private static CompletableFuture<HandOver.Response> notDone(String detail) {
     return CompletableFuture.completedFuture(failed(detail));
   }
 }

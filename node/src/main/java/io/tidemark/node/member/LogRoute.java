@@ -6,8 +6,8 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.encoding.ReplyEncoding;
 import io.tidemark.node.config.HostPort;
-import io.tidemark.node.exchange.Call;
 import io.tidemark.node.exchange.ExchangeClient;
+import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.exchange.Propose;
 import io.tidemark.node.exchange.WrongPeerException;
 import io.tidemark.node.log.Submission;
@@ -24,9 +24,10 @@ final class LogRoute {
   private final Division division;
   private final Submitter submitter;
   private final ExchangeClient client;
-  private final LeaderAnswers pending;
+  private final PendingSubmissions pending;
 
-  LogRoute(Division division, Submitter submitter, ExchangeClient client, LeaderAnswers pending) {
+  LogRoute(
+      Division division, Submitter submitter, ExchangeClient client, PendingSubmissions pending) {
     this.division = division;
     this.submitter = submitter;
     this.client = client;
@@ -57,16 +58,16 @@ final class LogRoute {
   private CompletableFuture<Submission> send(
       NodeName leader, HostPort address, byte[] entry, long timeoutMillis) {
     Propose.Request request = new Propose.Request(division.clusterId(), entry, timeoutMillis);
-    return pending.of(
+    return pending.track(
         leader,
         client
-            .call(leader, address, Call.PROPOSE, request, timeoutMillis)
+            .call(leader, address, PeerRpc.PROPOSE, request, timeoutMillis)
             .thenApply(LogRoute::toSubmission)
             .exceptionally(thrown -> failed(leader, thrown)),
         timeoutMillis);
   }
 
-  private static Submission toSubmission(Propose.Answer response) {
+  private static Submission toSubmission(Propose.Response response) {
     byte @Nullable [] replies = response.replies();
     return switch (response.verdict()) {
       case COMMITTED ->

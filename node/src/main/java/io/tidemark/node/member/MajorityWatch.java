@@ -28,7 +28,7 @@ final class MajorityWatch {
     NodeName self();
 
     /** Returns how long this node has been the leader, or 0 if it is not. */
-    long leadsMillis();
+    long leaderForMillis();
 
     /** Returns how long each follower has been silent; empty if this node is not the leader. */
     SortedMap<NodeName, Long> silentMillis();
@@ -51,9 +51,9 @@ final class MajorityWatch {
     this.silenceMillisMax = silenceMillisMax;
   }
 
-  void look() {
+  void poll() {
     // // A new leader's followers appear silent until it has contacted them.
-    if (raft.leadsMillis() <= silenceMillisMax || raft.isMajority(reachable())) {
+    if (raft.leaderForMillis() <= silenceMillisMax || raft.isMajority(reachable())) {
       failedPolls = 0;
       return;
     }

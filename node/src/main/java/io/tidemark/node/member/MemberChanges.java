@@ -3,17 +3,17 @@ package io.tidemark.node.member;
 import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
-import io.tidemark.node.exchange.Call;
 import io.tidemark.node.exchange.ChangeMembers;
 import io.tidemark.node.exchange.Dismiss;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.Inquiry;
+import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.MemberChange.Result;
 import io.tidemark.node.peer.MemberChange.Verdict;
 import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.MembershipChanger;
 import io.tidemark.node.peer.PendingMember;
-import io.tidemark.node.peer.Roster;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A change is refused if fewer than a majority of the resulting voters respond.
  * </ol>
  */
-final class MemberChanges implements Roster {
+final class MemberChanges implements MembershipChanger {
 
   private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
 
@@ -99,12 +99,13 @@ final class MemberChanges implements Roster {
       return not(Verdict.NO_LEADER, "the address of leader %s is not known yet".formatted(leader));
     }
     return client
-        .call(leader, address, Call.CHANGE_MEMBERS, request(change, timeoutMillis), timeoutMillis)
+        .call(
+            leader, address, PeerRpc.CHANGE_MEMBERS, request(change, timeoutMillis), timeoutMillis)
         .thenApply(
             response -> new Result(response.verdict(), response.membersIndex(), response.detail()))
         .exceptionally(
             thrown ->
-                Result.not(
+                Result.notDone(
                     Verdict.UNKNOWN,
                     "leader %s did not respond: %s".formatted(leader, thrown.getMessage())));
   }
@@ -149,7 +150,7 @@ final class MemberChanges implements Roster {
     return result
         .copy()
         .completeOnTimeout(
-            Result.not(Verdict.RUNNING, "%s is in progress".formatted(change.text())),
+            Result.notDone(Verdict.RUNNING, "%s is in progress".formatted(change.text())),
             timeoutMillis,
             TimeUnit.MILLISECONDS);
   }
@@ -170,7 +171,7 @@ final class MemberChanges implements Roster {
         .call(
             newcomer.node(),
             newcomer.address(),
-            Call.STATUS,
+            PeerRpc.STATUS,
             new Inquiry.Request(division.clusterId()),
             timeoutMillis)
         .thenApply(
@@ -206,14 +207,14 @@ final class MemberChanges implements Roster {
       return result;
     } catch (RuntimeException e) {
       LOG.warn("{} failed", change.text(), e);
-      return Result.not(Verdict.UNKNOWN, "it failed: " + e.getMessage());
+      return Result.notDone(Verdict.UNKNOWN, "it failed: " + e.getMessage());
     }
   }
 
   private Result run(MemberChange change) {
     long confirmed = indexes.confirm(STEP_MILLIS_MAX).join();
     if (confirmed == ReadIndexes.UNCONFIRMED || !catchUp.await(confirmed, STEP_MILLIS_MAX).join()) {
-      return Result.not(
+      return Result.notDone(
           Verdict.NO_LEADER,
           "no majority confirms that node %s is the leader".formatted(division.self()));
     }
@@ -230,7 +231,7 @@ final class MemberChanges implements Roster {
   /** Transfers leadership first, because a removed leader would halt before it could respond. */
   private Result leaveFirst(MemberChange change) {
     var response = leadership.handOverHere(null, STEP_MILLIS_MAX).join();
-    return Result.not(
+    return Result.notDone(
         Verdict.NO_LEADER,
         response.leader() == null
             ? "%s is the leader, and leadership could not be handed over: %s"
@@ -250,7 +251,7 @@ final class MemberChanges implements Roster {
               .thenApply(this::toResult)
               .exceptionally(thrown -> refused(thrown))
               .completeOnTimeout(
-                  Result.not(Verdict.UNKNOWN, "it took too long"),
+                  Result.notDone(Verdict.UNKNOWN, "it took too long"),
                   CHANGE_MILLIS_MAX,
                   TimeUnit.MILLISECONDS)
               .join();
@@ -268,11 +269,11 @@ final class MemberChanges implements Roster {
               .call(
                   change.node(),
                   left,
-                  Call.DISMISS,
+                  PeerRpc.DISMISS,
                   new Dismiss.Request(
                       division.clusterId(), change.node().value(), division.configurationIndex()),
                   DISMISS_MILLIS_MAX)
-              .exceptionally(thrown -> new Dismiss.Answer(false))
+              .exceptionally(thrown -> new Dismiss.Response(false))
               .join();
     }
     return result;
@@ -283,7 +284,7 @@ final class MemberChanges implements Roster {
       return new Result(Verdict.DONE, division.configurationIndex(), "");
     }
     Exception refusal = reply.getException();
-    return refusal == null ? Result.not(Verdict.UNKNOWN, "Raft refused it") : refused(refusal);
+    return refusal == null ? Result.notDone(Verdict.UNKNOWN, "Raft refused it") : refused(refusal);
   }
 
   private Result refused(Throwable thrown) {
@@ -293,18 +294,19 @@ final class MemberChanges implements Roster {
     }
     return switch (cause) {
       case ReconfigurationInProgressException e ->
-          Result.not(Verdict.CONFLICT, "another change is in progress; wait until it completes");
+          Result.notDone(
+              Verdict.CONFLICT, "another change is in progress; wait until it completes");
       case ReconfigurationTimeoutException e ->
-          Result.not(
+          Result.notDone(
               Verdict.NOT_YET,
               "the new node made no progress for %d s; see its log"
                   .formatted(RaftServers.STAGING_MILLIS_MAX / 1000));
       case SetConfigurationException e ->
-          Result.not(
+          Result.notDone(
               Verdict.CONFLICT,
               "the membership has changed in the meantime; check the members and retry");
       default ->
-          Result.not(
+          Result.notDone(
               Verdict.UNKNOWN,
               "the leader may have changed in the meantime (%s); check the members"
                   .formatted(cause.getMessage()));
@@ -312,6 +314,6 @@ final class MemberChanges implements Roster {
   }
 
   private static CompletableFuture<Result> not(Verdict verdict, String detail) {
-    return CompletableFuture.completedFuture(Result.not(verdict, detail));
+    return CompletableFuture.completedFuture(Result.notDone(verdict, detail));
   }
 }

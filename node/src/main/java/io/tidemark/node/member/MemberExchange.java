@@ -19,9 +19,9 @@ import io.tidemark.node.exchange.TakeSnapshot;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
 import io.tidemark.node.log.Submission;
-import io.tidemark.node.peer.Duty;
+import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.MemberChange;
-import io.tidemark.node.peer.SnapshotTake;
+import io.tidemark.node.peer.SnapshotResult;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +34,8 @@ final class MemberExchange implements PeerExchange {
   private final DataDirectory directory;
   private final String httpAddress;
   private final SelfReport self;
-  private final Duty drainControl;
-  private final SightingBook book;
+  private final DrainControl drainControl;
+  private final PeerProgressStore book;
   private final Probe.Skips skips;
   private volatile @Nullable Running running;
 
@@ -48,7 +48,7 @@ final class MemberExchange implements PeerExchange {
       Leadership leadership,
       MemberChanges changes,
       MembershipWatch membership,
-      OwnSnapshot snapshot) {}
+      OnDemandSnapshots snapshot) {}
 
   /**
    * @param directory must have an identity
@@ -57,8 +57,8 @@ final class MemberExchange implements PeerExchange {
       DataDirectory directory,
       String httpAddress,
       SelfReport self,
-      Duty drainControl,
-      SightingBook book,
+      DrainControl drainControl,
+      PeerProgressStore book,
       Probe.Skips skips) {
     this.directory = directory;
     this.httpAddress = httpAddress;
@@ -73,13 +73,13 @@ final class MemberExchange implements PeerExchange {
   }
 
   @Override
-  public CompletableFuture<Probe.Answer> probe(Probe.Request request) {
+  public CompletableFuture<Probe.Response> probe(Probe.Request request) {
     return CompletableFuture.completedFuture(
         StartExchange.recorded(identity(), book.of(new NodeName(request.node())), skips));
   }
 
   @Override
-  public CompletableFuture<Propose.Answer> propose(Propose.Request request) {
+  public CompletableFuture<Propose.Response> propose(Propose.Request request) {
     Running now = running;
     if (now == null || !request.clusterId().equals(identity().clusterId())) {
       return CompletableFuture.completedFuture(
@@ -93,7 +93,7 @@ final class MemberExchange implements PeerExchange {
   }
 
   @Override
-  public CompletableFuture<Inquiry.Answer> status(Inquiry.Request request) {
+  public CompletableFuture<Inquiry.Response> status(Inquiry.Request request) {
     Running now = running;
     return CompletableFuture.completedFuture(
         now == null
@@ -107,31 +107,31 @@ final class MemberExchange implements PeerExchange {
   }
 
   @Override
-  public CompletableFuture<ReadIndex.Answer> readIndex(ReadIndex.Request request) {
+  public CompletableFuture<ReadIndex.Response> readIndex(ReadIndex.Request request) {
     Running now = running;
     if (now == null || !request.clusterId().equals(identity().clusterId())) {
-      return CompletableFuture.completedFuture(new ReadIndex.Answer(ReadIndexes.UNCONFIRMED));
+      return CompletableFuture.completedFuture(new ReadIndex.Response(ReadIndexes.UNCONFIRMED));
     }
-    return now.indexes().confirm(request.timeoutMillis()).thenApply(ReadIndex.Answer::new);
+    return now.indexes().confirm(request.timeoutMillis()).thenApply(ReadIndex.Response::new);
   }
 
   @Override
-  public CompletableFuture<Applied.Answer> applied(Applied.Request request) {
+  public CompletableFuture<Applied.Response> applied(Applied.Request request) {
     Running now = running;
     if (now == null || !request.clusterId().equals(identity().clusterId())) {
-      return CompletableFuture.completedFuture(new Applied.Answer(false, -1));
+      return CompletableFuture.completedFuture(new Applied.Response(false, -1));
     }
     return now.catchUp()
         .await(request.index(), request.timeoutMillis())
-        .thenApply(reached -> new Applied.Answer(reached, now.division().appliedIndex()));
+        .thenApply(reached -> new Applied.Response(reached, now.division().appliedIndex()));
   }
 
   @Override
-  public CompletableFuture<HandOver.Answer> handOver(HandOver.Request request) {
+  public CompletableFuture<HandOver.Response> handOver(HandOver.Request request) {
     Running now = running;
     if (now == null || !request.clusterId().equals(identity().clusterId())) {
       return CompletableFuture.completedFuture(
-          new HandOver.Answer(
+          new HandOver.Response(
               null,
               "node %s of cluster %s can't hand over leadership of cluster %s now"
                   .formatted(identity().node(), identity().clusterId(), request.clusterId())));
@@ -142,14 +142,14 @@ final class MemberExchange implements PeerExchange {
   }
 
   @Override
-  public CompletableFuture<Admit.Answer> admit(Admit.Request request) {
+  public CompletableFuture<Admit.Response> admit(Admit.Request request) {
     Identity identity = identity();
     boolean admitted =
         identity.phase() == Identity.Phase.JOINING
             && identity.clusterId().equals(request.clusterId())
             && identity.node().value().equals(request.node());
     return CompletableFuture.completedFuture(
-        new Admit.Answer(
+        new Admit.Response(
             admitted,
             admitted
                 ? ""
@@ -158,11 +158,11 @@ final class MemberExchange implements PeerExchange {
   }
 
   @Override
-  public CompletableFuture<ChangeMembers.Answer> changeMembers(ChangeMembers.Request request) {
+  public CompletableFuture<ChangeMembers.Response> changeMembers(ChangeMembers.Request request) {
     Running now = running;
     if (now == null || !request.clusterId().equals(identity().clusterId())) {
       return CompletableFuture.completedFuture(
-          new ChangeMembers.Answer(
+          new ChangeMembers.Response(
               MemberChange.Verdict.NO_LEADER,
               -1,
               "node %s of cluster %s can't change cluster %s now"
@@ -181,58 +181,59 @@ final class MemberExchange implements PeerExchange {
             request.timeoutMillis())
         .thenApply(
             result ->
-                new ChangeMembers.Answer(result.verdict(), result.membersIndex(), result.detail()));
+                new ChangeMembers.Response(
+                    result.verdict(), result.membersIndex(), result.detail()));
   }
 
   @Override
-  public CompletableFuture<Dismiss.Answer> dismiss(Dismiss.Request request) {
+  public CompletableFuture<Dismiss.Response> dismiss(Dismiss.Request request) {
     Running now = running;
     return CompletableFuture.completedFuture(
-        now == null ? new Dismiss.Answer(false) : now.membership().dismiss(request));
+        now == null ? new Dismiss.Response(false) : now.membership().dismiss(request));
   }
 
   @Override
-  public CompletableFuture<Drain.Answer> drain(Drain.Request request) {
+  public CompletableFuture<Drain.Response> drain(Drain.Request request) {
     if (!request.clusterId().equals(identity().clusterId())) {
       return CompletableFuture.completedFuture(
-          new Drain.Answer(
-              Duty.Verdict.NOT_SERVING,
+          new Drain.Response(
+              DrainControl.Verdict.NOT_SERVING,
               "node %s belongs to cluster %s, not to %s"
                   .formatted(identity().node(), identity().clusterId(), request.clusterId())));
     }
-    return (request.drained() ? drainControl.leave(request.force()) : drainControl.resume())
-        .thenApply(Drain.Answer::of);
+    return (request.drained() ? drainControl.drain(request.force()) : drainControl.resume())
+        .thenApply(Drain.Response::of);
   }
 
   @Override
-  public CompletableFuture<TakeSnapshot.Answer> takeSnapshot(TakeSnapshot.Request request) {
+  public CompletableFuture<TakeSnapshot.Response> takeSnapshot(TakeSnapshot.Request request) {
     Running now = running;
     if (now == null || !request.clusterId().equals(identity().clusterId())) {
       return CompletableFuture.completedFuture(
-          new TakeSnapshot.Answer(
-              SnapshotTake.not(
-                  SnapshotTake.Verdict.NOT_SERVING,
+          new TakeSnapshot.Response(
+              SnapshotResult.notTaken(
+                  SnapshotResult.Verdict.NOT_SERVING,
                   "node %s of cluster %s can't take a snapshot for cluster %s now"
                       .formatted(identity().node(), identity().clusterId(), request.clusterId()))));
     }
-    return now.snapshot().take().thenApply(TakeSnapshot.Answer::new);
+    return now.snapshot().take().thenApply(TakeSnapshot.Response::new);
   }
 
   @Override
-  public CompletableFuture<Pending.Answer> pending(Pending.Request request) {
+  public CompletableFuture<Pending.Response> pending(Pending.Request request) {
     Running now = running;
     return now == null || !request.clusterId().equals(identity().clusterId())
-        ? CompletableFuture.completedFuture(Pending.Answer.NONE)
-        : now.changes().pending(request.timeoutMillis()).thenApply(Pending.Answer::of);
+        ? CompletableFuture.completedFuture(Pending.Response.NONE)
+        : now.changes().pending(request.timeoutMillis()).thenApply(Pending.Response::of);
   }
 
   private Identity identity() {
     return directory.identity().orElseThrow();
   }
 
-  private Inquiry.Answer statusResponse(
+  private Inquiry.Response statusResponse(
       @Nullable String role, @Nullable NodeName leader, long term, long commit, long applied) {
-    return new Inquiry.Answer(
+    return new Inquiry.Response(
         identity().clusterId(),
         httpAddress,
         role,
@@ -246,10 +247,10 @@ final class MemberExchange implements PeerExchange {
         self.vitals());
   }
 
-  private static Propose.Answer toResponse(Submission submission) {
+  private static Propose.Response toResponse(Submission submission) {
     return switch (submission) {
       case Submission.Committed committed ->
-          new Propose.Answer(
+          new Propose.Response(
               Propose.Verdict.COMMITTED,
               committed.position().term(),
               committed.position().index(),
@@ -257,11 +258,11 @@ final class MemberExchange implements PeerExchange {
               "");
       case Submission.Refused(String detail) -> refused(detail);
       case Submission.Unknown(String detail) ->
-          new Propose.Answer(Propose.Verdict.UNKNOWN, -1, -1, null, detail);
+          new Propose.Response(Propose.Verdict.UNKNOWN, -1, -1, null, detail);
     };
   }
 
-  private static Propose.Answer refused(String detail) {
-    return new Propose.Answer(Propose.Verdict.REFUSED, -1, -1, null, detail);
+  private static Propose.Response refused(String detail) {
+    return new Propose.Response(Propose.Verdict.REFUSED, -1, -1, null, detail);
   }
 }

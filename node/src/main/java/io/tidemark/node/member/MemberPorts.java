@@ -1,7 +1,7 @@
 package io.tidemark.node.member;
 
 import io.tidemark.core.fault.FaultHandler;
-import io.tidemark.node.peer.Duty;
+import io.tidemark.node.peer.DrainControl;
 import io.tidemark.replica.AppliedListener;
 import io.tidemark.replica.RaftEvents;
 import io.tidemark.replica.StoreFactory;
@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
  * @param listener is notified of applied entries
  * @param events is notified of Raft events
  * @param self the status that the node reports to peers
- * @param duty drains and resumes the node
+ * @param drainControl drains and resumes the node
  * @param nanoTicker elapsed time in nanoseconds
  * @param random generates ids that must be unpredictable and unique
  */
@@ -26,6 +26,6 @@ public record MemberPorts(
     AppliedListener listener,
     RaftEvents events,
     SelfReport self,
-    Duty duty,
+    DrainControl drainControl,
     LongSupplier nanoTicker,
     RandomGenerator random) {}

@@ -129,10 +129,10 @@ public final class MemberStart {
         peerIdentity.setCluster(existing.get().clusterId());
       }
     }
-    SightingBook book = SightingBook.open(directory.sightings());
+    PeerProgressStore book = PeerProgressStore.open(directory.peerProgress());
     boolean founding = existing.isEmpty() && config.join() == null;
     RootKey rootKey = founding ? rootKey() : null;
-    exchange.found(rootKey);
+    exchange.setRootKey(rootKey);
     if (move != Move.NONE) {
       requireNoDuplicate(directory.identity().orElseThrow(), exchange, client);
     }
@@ -141,7 +141,7 @@ public final class MemberStart {
       exchange.applyAgain(directory.identity().orElseThrow().clusterId());
     }
     exchange.open(directory, book);
-    new TlsSteps(config, client)
+    new TlsModeCheck(config, client)
         .require(
             move == Move.CLUSTER
                 ? config.peers()
@@ -184,11 +184,11 @@ public final class MemberStart {
             config.skipEntry(),
             files.snapshotIndex());
     skips.require();
-    exchange.tell(skips.told());
+    exchange.setSkips(skips.report());
     requireNoDuplicate(identity, exchange, client);
-    StandingCheck membership =
+    MembershipCheck membership =
         checkMembership(identity, files.lastIndex(log), skips, directory, client);
-    exchange.tell(skips.told());
+    exchange.setSkips(skips.report());
     if (identity.phase() == Identity.Phase.JOINING) {
       Identity joining = directory.update(known -> membership.joining());
       if (files.lastIndex(log) < joining.membersIndex()) {
@@ -197,7 +197,7 @@ public final class MemberStart {
       }
     }
     directory.update(known -> known.withProcess(randomUuid().toString()));
-    if (!log.isWhole()) {
+    if (!log.isIntact()) {
       LOG.info(
           "the log's end is torn, or a purge was interrupted; repairing it; the last intact entry"
               + " is {}",
@@ -247,12 +247,14 @@ public final class MemberStart {
       return;
     }
     ProbeRounds rounds = new ProbeRounds(config.name(), identity.peers(), client);
-    ProbeRounds.Response response = rounds.askAt(known);
-    for (int i = 1; i < DUPLICATE_PROBES && response instanceof ProbeRounds.Response.Failed; i++) {
-      response = rounds.askAt(known); // // A busy machine may not respond in time.
+    ProbeRounds.ProbeResult response = rounds.probeSelfAt(known);
+    for (int i = 1;
+        i < DUPLICATE_PROBES && response instanceof ProbeRounds.ProbeResult.Failed;
+        i++) {
+      response = rounds.probeSelfAt(known); // // A busy machine may not respond in time.
     }
-    if (response instanceof ProbeRounds.Response.Answered(Probe.Answer probe)
-        && !exchange.wasAskedBySelf()
+    if (response instanceof ProbeRounds.ProbeResult.Responded(Probe.Response probe)
+        && !exchange.wasProbedBySelf()
         && identity.clusterId().equals(probe.clusterId())) {
       throw new StartRefusedException(
           Kind.CONFLICT,
@@ -276,15 +278,15 @@ public final class MemberStart {
   }
 
   /** Probes the peers until it is known whether this node may run Raft. */
-  private StandingCheck checkMembership(
+  private MembershipCheck checkMembership(
       Identity identity,
       long lastIndex,
       SkipAgreement skips,
       DataDirectory directory,
       ExchangeClient client)
       throws IOException, StartRefusedException, InterruptedException {
-    StandingCheck check = new StandingCheck(config, identity, lastIndex, skips, client);
-    while (check.ask() instanceof StandingCheck.Verdict.Waiting(String reason)) {
+    MembershipCheck check = new MembershipCheck(config, identity, lastIndex, skips, client);
+    while (check.runRound() instanceof MembershipCheck.Verdict.Waiting(String reason)) {
       directory.claim();
       progress.waiting(reason);
       TimeUnit.MILLISECONDS.sleep(ROUND_PAUSE_MILLIS);
@@ -302,7 +304,7 @@ public final class MemberStart {
       throws IOException {
     LOG.info("node {} has not caught up yet, and starts over with an empty log", config.name());
     files.startOver(RaftSettings.of(directory.raft()).toProperties());
-    skips.recordAnew();
+    skips.rewrite();
   }
 
   private UUID randomUuid() {

@@ -40,7 +40,7 @@ final class MembershipWatch {
   }
 
   /** Handles the membership in the applied state. Called on the apply thread. */
-  void see(ClusterRecord cluster) {
+  void onMembership(ClusterRecord cluster) {
     addresses(cluster.members()).forEach(transport::expect);
     try {
       book.catchUp(addresses(cluster.members()), cluster.members().index());
@@ -63,7 +63,7 @@ final class MembershipWatch {
   }
 
   /** Handles the leader's notice that this node was removed. */
-  Dismiss.Answer dismiss(Dismiss.Request request) {
+  Dismiss.Response dismiss(Dismiss.Request request) {
     Identity identity = directory.identity().orElseThrow();
     boolean meant =
         identity.clusterId().equals(request.clusterId())
@@ -72,7 +72,7 @@ final class MembershipWatch {
     if (meant) {
       halt(identity, request.membersIndex());
     }
-    return new Dismiss.Answer(meant);
+    return new Dismiss.Response(meant);
   }
 
   private void halt(Identity identity, long membersIndex) {

@@ -4,20 +4,20 @@ import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.exchange.Applied;
-import io.tidemark.node.exchange.Call;
 import io.tidemark.node.exchange.Drain;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.HandOver;
 import io.tidemark.node.exchange.Inquiry;
 import io.tidemark.node.exchange.PeerExchange;
+import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.exchange.Pending;
 import io.tidemark.node.exchange.TakeSnapshot;
-import io.tidemark.node.peer.Duty;
+import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.LeadershipTransfer;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.peer.PendingMember;
-import io.tidemark.node.peer.SnapshotTake;
+import io.tidemark.node.peer.SnapshotResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +60,7 @@ final class PeerSurvey implements Peers {
     return leadership.handOver(to.orElse(null), timeoutMillis).thenApply(PeerSurvey::toTransfer);
   }
 
-  private static LeadershipTransfer toTransfer(HandOver.Answer response) {
+  private static LeadershipTransfer toTransfer(HandOver.Response response) {
     @Nullable String leader = response.leader();
     return leader == null
         ? new LeadershipTransfer.Failed(response.detail())
@@ -92,7 +92,8 @@ final class PeerSurvey implements Peers {
   public Map<NodeName, CompletableFuture<Long>> voterClocks(long timeoutMillis) {
     Map<NodeName, CompletableFuture<Long>> clocks = new TreeMap<>();
     inquireOthers(timeoutMillis)
-        .forEach((name, status) -> clocks.put(name, status.thenApply(Inquiry.Answer::clockMillis)));
+        .forEach(
+            (name, status) -> clocks.put(name, status.thenApply(Inquiry.Response::clockMillis)));
     if (division.voters().containsKey(division.self())) {
       clocks.put(division.self(), CompletableFuture.completedFuture(0L));
     }
@@ -107,10 +108,10 @@ final class PeerSurvey implements Peers {
     everyone()
         .forEach(
             (name, address) -> {
-              CompletableFuture<Applied.Answer> response =
+              CompletableFuture<Applied.Response> response =
                   name.equals(division.self())
                       ? local.applied(request)
-                      : client.call(name, address, Call.APPLIED, request, timeoutMillis);
+                      : client.call(name, address, PeerRpc.APPLIED, request, timeoutMillis);
               reached.add(
                   response
                       .thenApply(a -> a.reached() ? List.of(name) : List.<NodeName>of())
@@ -120,26 +121,26 @@ final class PeerSurvey implements Peers {
   }
 
   @Override
-  public CompletableFuture<Duty.Result> drain(
+  public CompletableFuture<DrainControl.Result> drain(
       NodeName member, boolean drained, boolean force, long timeoutMillis) {
     return send(
             member,
-            Call.DRAIN,
+            PeerRpc.DRAIN,
             new Drain.Request(division.clusterId(), drained, force),
             local::drain,
             timeoutMillis)
-        .thenApply(response -> new Duty.Result(response.verdict(), response.detail()));
+        .thenApply(response -> new DrainControl.Result(response.verdict(), response.detail()));
   }
 
   @Override
-  public CompletableFuture<SnapshotTake> takeSnapshot(NodeName member, long timeoutMillis) {
+  public CompletableFuture<SnapshotResult> takeSnapshot(NodeName member, long timeoutMillis) {
     return send(
             member,
-            Call.TAKE_SNAPSHOT,
+            PeerRpc.TAKE_SNAPSHOT,
             new TakeSnapshot.Request(division.clusterId()),
             local::takeSnapshot,
             timeoutMillis)
-        .thenApply(TakeSnapshot.Answer::take);
+        .thenApply(TakeSnapshot.Response::take);
   }
 
   @Override
@@ -150,12 +151,12 @@ final class PeerSurvey implements Peers {
     }
     return send(
             leader,
-            Call.PENDING,
+            PeerRpc.PENDING,
             // // Leaves time for the leader's own response.
             new Pending.Request(division.clusterId(), timeoutMillis / 2),
             local::pending,
             timeoutMillis)
-        .thenApply(Pending.Answer::member)
+        .thenApply(Pending.Response::member)
         .exceptionally(silent -> Optional.empty());
   }
 
@@ -166,7 +167,7 @@ final class PeerSurvey implements Peers {
    */
   private <Q, A> CompletableFuture<A> send(
       NodeName member,
-      Call<Q, A> call,
+      PeerRpc<Q, A> call,
       Q request,
       Function<Q, CompletableFuture<A>> here,
       long timeoutMillis) {
@@ -185,8 +186,8 @@ final class PeerSurvey implements Peers {
   }
 
   /** Requests the status of every other voter. A future fails if its node is in another cluster. */
-  SortedMap<NodeName, CompletableFuture<Inquiry.Answer>> inquireOthers(long timeoutMillis) {
-    SortedMap<NodeName, CompletableFuture<Inquiry.Answer>> inquiries = new TreeMap<>();
+  SortedMap<NodeName, CompletableFuture<Inquiry.Response>> inquireOthers(long timeoutMillis) {
+    SortedMap<NodeName, CompletableFuture<Inquiry.Response>> inquiries = new TreeMap<>();
     division
         .voters()
         .forEach(
@@ -200,7 +201,7 @@ final class PeerSurvey implements Peers {
     return inquiries;
   }
 
-  private Inquiry.Answer requireSameCluster(Inquiry.Answer response) {
+  private Inquiry.Response requireSameCluster(Inquiry.Response response) {
     if (!division.clusterId().equals(response.clusterId())) {
       throw new IllegalStateException("it belongs to cluster " + response.clusterId());
     }
@@ -213,12 +214,12 @@ final class PeerSurvey implements Peers {
     return everyone;
   }
 
-  private CompletableFuture<Inquiry.Answer> inquire(
+  private CompletableFuture<Inquiry.Response> inquire(
       NodeName name, HostPort address, long timeoutMillis) {
     Inquiry.Request request = new Inquiry.Request(division.clusterId());
     return name.equals(division.self())
         ? local.status(request)
-        : client.call(name, address, Call.STATUS, request, timeoutMillis);
+        : client.call(name, address, PeerRpc.STATUS, request, timeoutMillis);
   }
 
   private long sinceMillis(long nanos) {
@@ -232,7 +233,7 @@ final class PeerSurvey implements Peers {
       NodeName name,
       MemberStatus.Role role,
       HostPort address,
-      Inquiry.Answer response,
+      Inquiry.Response response,
       long ageMillis) {
     @Nullable String leader = response.leader();
     return new MemberStatus(

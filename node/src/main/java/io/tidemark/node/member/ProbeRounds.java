@@ -4,12 +4,12 @@ import io.tidemark.core.access.RootKey;
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
-import io.tidemark.node.exchange.Call;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.PeerId;
+import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.exchange.Probe;
 import io.tidemark.node.exchange.WrongPeerException;
-import io.tidemark.node.formation.Sight;
+import io.tidemark.node.formation.PeerObservation;
 import io.tidemark.node.formation.Stage;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -27,13 +27,13 @@ final class ProbeRounds {
   private final ExchangeClient client;
 
   /** A peer's response to a probe, or the reason why there is none. */
-  sealed interface Response {
-    record Answered(Probe.Answer probe) implements Response {}
+  sealed interface ProbeResult {
+    record Responded(Probe.Response probe) implements ProbeResult {}
 
     /** The address leads to a node with another name. */
-    record WrongNode(PeerId actual) implements Response {}
+    record WrongNode(PeerId actual) implements ProbeResult {}
 
-    record Failed(String reason) implements Response {}
+    record Failed(String reason) implements ProbeResult {}
   }
 
   ProbeRounds(NodeName self, SortedMap<NodeName, HostPort> peers, ExchangeClient client) {
@@ -43,21 +43,21 @@ final class ProbeRounds {
   }
 
   /** Probes every peer once. Blocks until each has responded or timed out. */
-  SortedMap<NodeName, Response> ask() {
-    SortedMap<NodeName, CompletableFuture<Response>> calls = new TreeMap<>();
+  SortedMap<NodeName, ProbeResult> probeAll() {
+    SortedMap<NodeName, CompletableFuture<ProbeResult>> calls = new TreeMap<>();
     peers.forEach(
         (name, address) -> {
           if (!name.equals(self)) {
             calls.put(name, probeOne(name, address));
           }
         });
-    SortedMap<NodeName, Response> responses = new TreeMap<>();
+    SortedMap<NodeName, ProbeResult> responses = new TreeMap<>();
     calls.forEach((name, call) -> responses.put(name, call.join()));
     return responses;
   }
 
   /** Probes an address for a node with this node's own name. */
-  Response askAt(HostPort address) {
+  ProbeResult probeSelfAt(HostPort address) {
     return probeOne(self, address).join();
   }
 
@@ -66,56 +66,58 @@ final class ProbeRounds {
    *
    * @param rootKey this node's root key, or null
    */
-  SortedMap<NodeName, Sight> sights(
-      SortedMap<NodeName, Response> responses, @Nullable RootKey rootKey) {
-    SortedMap<NodeName, Sight> sights = new TreeMap<>();
+  SortedMap<NodeName, PeerObservation> observations(
+      SortedMap<NodeName, ProbeResult> responses, @Nullable RootKey rootKey) {
+    SortedMap<NodeName, PeerObservation> sights = new TreeMap<>();
     responses.forEach((name, response) -> sights.put(name, observe(response, rootKey)));
     return sights;
   }
 
-  private CompletableFuture<Response> probeOne(NodeName name, HostPort address) {
+  private CompletableFuture<ProbeResult> probeOne(NodeName name, HostPort address) {
     return client
-        .call(name, address, Call.PROBE, new Probe.Request(self.value()), PROBE_MILLIS_MAX)
-        .<Response>thenApply(Response.Answered::new)
+        .call(name, address, PeerRpc.PROBE, new Probe.Request(self.value()), PROBE_MILLIS_MAX)
+        .<ProbeResult>thenApply(ProbeResult.Responded::new)
         .exceptionally(ProbeRounds::failed);
   }
 
-  private static Response failed(Throwable thrown) {
+  private static ProbeResult failed(Throwable thrown) {
     return thrown.getCause() instanceof WrongPeerException wrong
-        ? new Response.WrongNode(wrong.actual())
-        : new Response.Failed(RootCause.message(thrown));
+        ? new ProbeResult.WrongNode(wrong.actual())
+        : new ProbeResult.Failed(RootCause.message(thrown));
   }
 
-  private Sight observe(Response response, @Nullable RootKey rootKey) {
+  private PeerObservation observe(ProbeResult response, @Nullable RootKey rootKey) {
     return switch (response) {
-      case Response.Failed(String reason) -> new Sight.Silent(reason);
-      case Response.WrongNode(PeerId actual) ->
-          new Sight.Stranger("responds as node " + actual.node());
-      case Response.Answered(Probe.Answer probe) -> observe(probe, rootKey);
+      case ProbeResult.Failed(String reason) -> new PeerObservation.Silent(reason);
+      case ProbeResult.WrongNode(PeerId actual) ->
+          new PeerObservation.Mismatch("responds as node " + actual.node());
+      case ProbeResult.Responded(Probe.Response probe) -> observe(probe, rootKey);
     };
   }
 
-  private Sight observe(Probe.Answer probe, @Nullable RootKey rootKey) {
+  private PeerObservation observe(Probe.Response probe, @Nullable RootKey rootKey) {
     String id = String.valueOf(probe.clusterId());
     return switch (probe.phase()) {
-      case FORMED -> new Sight.At(new Stage.Formed(id), sawRaft(probe.seen()));
-      case APPLICANT, JOINING -> new Sight.Stranger("is configured to join cluster " + id);
-      case STARTING -> ifSamePeers(probe, new Sight.Starting());
+      case FORMED -> new PeerObservation.At(new Stage.Formed(id), sawRaft(probe.seen()));
+      case APPLICANT, JOINING ->
+          new PeerObservation.Mismatch("is configured to join cluster " + id);
+      case STARTING -> ifSamePeers(probe, new PeerObservation.Starting());
       case EMPTY -> ifSamePeers(probe, founder(new Stage.Empty(), probe, rootKey));
       case PREPARED -> ifSamePeers(probe, founder(new Stage.Prepared(id), probe, rootKey));
-      case RESTORED -> ifSamePeers(probe, new Sight.At(new Stage.Restored(id)));
+      case RESTORED -> ifSamePeers(probe, new PeerObservation.At(new Stage.Restored(id)));
     };
   }
 
-  private static Sight founder(Stage stage, Probe.Answer probe, @Nullable RootKey rootKey) {
+  private static PeerObservation founder(
+      Stage stage, Probe.Response probe, @Nullable RootKey rootKey) {
     String theirs = probe.rootKey();
-    return Sight.ofFounder(stage, theirs == null ? null : RootKey.parse(theirs), rootKey);
+    return PeerObservation.ofFounder(stage, theirs == null ? null : RootKey.parse(theirs), rootKey);
   }
 
-  private Sight ifSamePeers(Probe.Answer probe, Sight observe) {
+  private PeerObservation ifSamePeers(Probe.Response probe, PeerObservation observe) {
     return probe.peers().equals(StartExchange.texts(peers))
         ? observe
-        : new Sight.Stranger(
+        : new PeerObservation.Mismatch(
             "is configured with peers %s, this node with %s"
                 .formatted(probe.peers(), StartExchange.texts(peers)));
   }
@@ -123,7 +125,7 @@ final class ProbeRounds {
   /**
    * Every node of a restored cluster starts with the initial index, so that index proves nothing.
    */
-  private static boolean sawRaft(Probe.Sighting seen) {
+  private static boolean sawRaft(Probe.ObservedProgress seen) {
     return seen.incarnation() > 0 || seen.heldIndex() > Restoration.BEGIN.index();
   }
 }

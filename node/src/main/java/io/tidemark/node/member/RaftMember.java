@@ -15,8 +15,8 @@ import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.peer.MembershipChanger;
 import io.tidemark.node.peer.Peers;
-import io.tidemark.node.peer.Roster;
 import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.tls.PeerTransport;
 import io.tidemark.replica.ReplicaStateMachine;
@@ -55,12 +55,12 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
 
   private final DataDirectory directory;
   private final MemberFiles files;
-  private final SightingBook book;
+  private final PeerProgressStore book;
   private final RaftServer server;
   private final ReplicaStateMachine stateMachine;
   private final ExchangeClient client;
   private final Division division;
-  private final LeaderAnswers pending;
+  private final PendingSubmissions pending;
   private final LogRoute route;
   private final ReadPoints readPoints;
   private final Leadership leadership;
@@ -69,7 +69,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   private final LeaderWatch leaders;
   private final MajorityWatch majority;
   private final ConnectionWatch connections;
-  private final SightingWatch progress;
+  private final PeerProgressWatch progress;
   private final AddressUpdate addressUpdate;
   private final PeerTransport transport;
   private final PeerIdentity peerIdentity;
@@ -85,7 +85,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
       NodeConfig config,
       MemberPorts ports,
       DataDirectory directory,
-      SightingBook book,
+      PeerProgressStore book,
       AddressBook addresses,
       PeerTransport transport,
       PeerIdentity peerIdentity) {
@@ -116,7 +116,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     this.division =
         new Division(server, RaftServers.groupIdOf(setup.identity()), setup.addresses());
     this.addressUpdate = new AddressUpdate(division, setup.addresses(), stateMachine::applied);
-    this.pending = new LeaderAnswers(setup.ports().nanoTicker());
+    this.pending = new PendingSubmissions(setup.ports().nanoTicker());
     Submitter submitter = new Submitter(division, pending);
     this.route = new LogRoute(division, submitter, client, pending);
     this.leadership = new Leadership(division, client, setup.config().limits().electionMillisMax());
@@ -124,7 +124,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
         new PeerSurvey(division, client, exchange, leadership, setup.ports().nanoTicker());
     this.peers = survey;
     CatchUp catchUp = new CatchUp(waits, () -> stateMachine.applied().index(), division::catchUp);
-    ReadIndexes indexes = new ReadIndexes(new VotersAsked(division, survey));
+    ReadIndexes indexes = new ReadIndexes(new ReadIndexQuorum(division, survey));
     ReadRounds rounds = new ReadRounds(division, client, indexes, catchUp, stateMachine::applied);
     this.readPoints = new ReadPoints(rounds::round);
     this.leaders = new LeaderWatch(division::leader, setup.ports().nanoTicker());
@@ -144,11 +144,11 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
             new ChangePlan(
                 division.self(),
                 () -> stateMachine.read(view -> view.cluster().featureLevel()),
-                new LeaderSurroundings(
+                new ClusterInspector(
                     division,
                     survey,
                     client,
-                    SkipAgreement.told(SkippedEntries.open(setup.directory().replica()), null)
+                    SkipAgreement.report(SkippedEntries.open(setup.directory().replica()), null)
                         .agreed())));
     exchange.open(
         new MemberExchange.Running(
@@ -159,8 +159,8 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
             leadership,
             changes,
             membership,
-            new OwnSnapshot(
-                new OwnSnapshotSource(stateMachine, files), setup.ports().nanoTicker())));
+            new OnDemandSnapshots(
+                new ReplicaSnapshotSource(stateMachine, files), setup.ports().nanoTicker())));
     this.transport = setup.transport();
     this.peerIdentity = setup.peerIdentity();
     this.certificate =
@@ -168,7 +168,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
             division.self(),
             transport,
             () -> Instant.ofEpochMilli(setup.ports().self().clockMillis()));
-    this.progress = new SightingWatch(stateMachine::read, division::heldIndexes, book);
+    this.progress = new PeerProgressWatch(stateMachine::read, division::heldIndexes, book);
     this.timer =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("tidemark-member").factory());
@@ -193,9 +193,9 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
             setup.directory(),
             setup.config().httpAddress().toString(),
             new TransportReport(setup.ports().self(), setup.transport()),
-            setup.ports().duty(),
+            setup.ports().drainControl(),
             setup.book(),
-            SkipAgreement.told(SkippedEntries.open(setup.directory().replica()), null));
+            SkipAgreement.report(SkippedEntries.open(setup.directory().replica()), null));
     RaftResponderCheck.register(setup.peerIdentity());
     RaftServer server = RaftServers.build(setup, stateMachine, exchange);
     setup
@@ -255,7 +255,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   }
 
   /** Returns the interface for membership changes. */
-  public Roster roster() {
+  public MembershipChanger roster() {
     return changes;
   }
 
@@ -270,8 +270,8 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   }
 
   /** Returns when this node's peer certificate expires; empty if peers don't use TLS. */
-  public Optional<Instant> certificateEnd() {
-    return transport.certificateEnd();
+  public Optional<Instant> certificateExpiry() {
+    return transport.certificateExpiry();
   }
 
   /** Returns the position of the newest durable snapshot, or {@link LogPosition#NOTHING}. */
@@ -339,7 +339,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     return leadership.handOverHere(null, timeoutMillis).thenApply(RaftMember::isDone);
   }
 
-  private static boolean isDone(HandOver.Answer response) {
+  private static boolean isDone(HandOver.Response response) {
     boolean done = response.leader() != null;
     if (!done) {
       LOG.info("leadership was not handed over: {}", response.detail());
@@ -367,7 +367,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     } catch (IOException e) {
       LOG.warn("{} was not closed cleanly", directory.root(), e);
     } finally {
-      pending.end();
+      pending.abandonAll();
     }
   }
 
@@ -383,11 +383,11 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   private void scheduleChecks() {
     Recurring.run(timer, "check the leader", POLL_MILLIS, leaders::leaderlessSinceNanos);
     Recurring.run(
-        timer, "time out submissions", POLL_MILLIS, () -> pending.look(division.leader()));
-    Recurring.run(timer, "check the quorum", POLL_MILLIS, majority::look);
-    Recurring.run(timer, "reconnect to silent peers", POLL_MILLIS, connections::look);
-    Recurring.run(timer, "check certificate expiry", CERTIFICATE_MILLIS, certificate::look);
-    Recurring.run(timer, "finish a move", MOVE_MILLIS, addressUpdate::look);
-    Recurring.run(timer, "record the members' progress", PROGRESS_MILLIS, progress::look);
+        timer, "time out submissions", POLL_MILLIS, () -> pending.poll(division.leader()));
+    Recurring.run(timer, "check the quorum", POLL_MILLIS, majority::poll);
+    Recurring.run(timer, "reconnect to silent peers", POLL_MILLIS, connections::poll);
+    Recurring.run(timer, "check certificate expiry", CERTIFICATE_MILLIS, certificate::poll);
+    Recurring.run(timer, "finish a move", MOVE_MILLIS, addressUpdate::poll);
+    Recurring.run(timer, "record the members' progress", PROGRESS_MILLIS, progress::poll);
   }
 }

@@ -48,7 +48,7 @@ final class RaftServers {
     Parameters parameters = new Parameters();
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters, ExchangeService.customizer(exchange, setup.transport(), setup.peerIdentity()));
-    setup.transport().call(parameters);
+    setup.transport().configureClient(parameters);
     PeerRoutes.setAddresses(parameters, setup.addresses());
     return RaftServer.newBuilder()
         .setServerId(RaftPeerId.valueOf(identity.node().value()))

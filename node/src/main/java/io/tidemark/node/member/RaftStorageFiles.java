@@ -55,7 +55,7 @@ final class RaftStorageFiles {
       meta.force(true);
     }
     for (Path directory : List.of(current(), raft.resolve(clusterId), raft)) {
-      DurableFile.forceDirectory(directory);
+      DurableFile.fsyncDirectory(directory);
     }
   }
 

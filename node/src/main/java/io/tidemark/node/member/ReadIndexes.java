@@ -46,7 +46,7 @@ final class ReadIndexes {
     boolean isMajority(Set<NodeName> members);
 
     /** Requests the status of every other voter. A future fails if its voter does not respond. */
-    SortedMap<NodeName, CompletableFuture<Inquiry.Answer>> inquireOthers(long timeoutMillis);
+    SortedMap<NodeName, CompletableFuture<Inquiry.Response>> inquireOthers(long timeoutMillis);
   }
 
   ReadIndexes(Raft raft) {
@@ -70,13 +70,13 @@ final class ReadIndexes {
       result.complete(commitIndex);
       return result;
     }
-    SortedMap<NodeName, CompletableFuture<Inquiry.Answer>> inquiries =
+    SortedMap<NodeName, CompletableFuture<Inquiry.Response>> inquiries =
         raft.inquireOthers(timeoutMillis);
     // // Wait for the counting stages rather than for the responses. Dependents of one future run
     // in no fixed order,
     // so the last response could be counted too late.
     List<CompletableFuture<?>> counted = new ArrayList<>();
-    for (Map.Entry<NodeName, CompletableFuture<Inquiry.Answer>> inquiry : inquiries.entrySet()) {
+    for (Map.Entry<NodeName, CompletableFuture<Inquiry.Response>> inquiry : inquiries.entrySet()) {
       counted.add(
           inquiry
               .getValue()

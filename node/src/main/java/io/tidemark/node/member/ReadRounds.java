@@ -3,8 +3,8 @@ package io.tidemark.node.member;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
-import io.tidemark.node.exchange.Call;
 import io.tidemark.node.exchange.ExchangeClient;
+import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.exchange.ReadIndex;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import java.util.concurrent.CompletableFuture;
@@ -57,10 +57,10 @@ final class ReadRounds {
             .call(
                 leader,
                 address,
-                Call.READ_INDEX,
+                PeerRpc.READ_INDEX,
                 new ReadIndex.Request(division.clusterId(), PART_MILLIS_MAX),
                 PART_MILLIS_MAX)
-            .thenApply(ReadIndex.Answer::index);
+            .thenApply(ReadIndex.Response::index);
   }
 
   private CompletableFuture<ReadPoint> reach(long index) {

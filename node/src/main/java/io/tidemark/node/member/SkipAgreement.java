@@ -78,16 +78,16 @@ final class SkipAgreement {
   }
 
   /** Records the skipped entries again after the replica's directory was emptied. */
-  void recordAnew() throws IOException {
-    entries.recordAnew();
+  void rewrite() throws IOException {
+    entries.rewrite();
   }
 
   /** Returns the offered and agreed skips, as reported to peers. */
-  Probe.Skips told() {
-    return told(entries, wanted.orElse(null));
+  Probe.Skips report() {
+    return report(entries, wanted.orElse(null));
   }
 
-  static Probe.Skips told(SkippedEntries entries, @Nullable LogPosition offered) {
+  static Probe.Skips report(SkippedEntries entries, @Nullable LogPosition offered) {
     return new Probe.Skips(
         offered == null ? null : text(offered),
         entries.skipped().stream().map(SkipAgreement::text).toList());
@@ -101,7 +101,7 @@ final class SkipAgreement {
    * @throws StartRefusedException if this node's snapshot may include an entry that the members
    *     skip
    */
-  Optional<String> settle(SortedMap<NodeName, ProbeRounds.Response> responses)
+  Optional<String> settle(SortedMap<NodeName, ProbeRounds.ProbeResult> responses)
       throws IOException, StartRefusedException {
     SortedMap<NodeName, Probe.Skips> members = members(responses);
     for (Probe.Skips skips : members.values()) {
@@ -139,11 +139,12 @@ final class SkipAgreement {
     entries.skip(agreed);
   }
 
-  private SortedMap<NodeName, Probe.Skips> members(Map<NodeName, ProbeRounds.Response> responses) {
+  private SortedMap<NodeName, Probe.Skips> members(
+      Map<NodeName, ProbeRounds.ProbeResult> responses) {
     SortedMap<NodeName, Probe.Skips> members = new TreeMap<>();
     responses.forEach(
         (name, response) -> {
-          if (response instanceof ProbeRounds.Response.Answered(Probe.Answer probe)
+          if (response instanceof ProbeRounds.ProbeResult.Responded(Probe.Response probe)
               && clusterId.equals(probe.clusterId())
               && probe.skips() != null) {
             members.put(name, probe.skips());

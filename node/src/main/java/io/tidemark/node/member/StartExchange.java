@@ -20,9 +20,9 @@ import io.tidemark.node.exchange.ReadIndex;
 import io.tidemark.node.exchange.TakeSnapshot;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
-import io.tidemark.node.peer.Duty;
+import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.MemberChange;
-import io.tidemark.node.peer.SnapshotTake;
+import io.tidemark.node.peer.SnapshotResult;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
@@ -45,7 +45,7 @@ final class StartExchange implements PeerExchange {
   private volatile Move move = Move.NONE;
   private volatile @Nullable RootKey founding;
 
-  private record Opened(DataDirectory directory, SightingBook book) {}
+  private record Opened(DataDirectory directory, PeerProgressStore book) {}
 
   StartExchange(NodeConfig config, SelfReport self) {
     this.config = config;
@@ -55,17 +55,17 @@ final class StartExchange implements PeerExchange {
   /**
    * Starts responding from the directory. Until then, probes only report that the node is starting.
    */
-  void open(DataDirectory directory, SightingBook book) {
+  void open(DataDirectory directory, PeerProgressStore book) {
     opened = new Opened(directory, book);
   }
 
   /** Sets the root key for a cluster that this node founds. Must be called before {@link #open}. */
-  void found(@Nullable RootKey rootKey) {
+  void setRootKey(@Nullable RootKey rootKey) {
     founding = rootKey;
   }
 
   /** Sets the cluster that this node wants to join; null while that is unknown. */
-  void want(@Nullable String clusterId) {
+  void setClusterToJoin(@Nullable String clusterId) {
     wanted = clusterId;
   }
 
@@ -88,17 +88,17 @@ final class StartExchange implements PeerExchange {
   /**
    * Returns whether this node received its own probe, which proves that its address leads to it.
    */
-  boolean wasAskedBySelf() {
+  boolean wasProbedBySelf() {
     return probedBySelf;
   }
 
   /** Sets the offered and agreed skips that are reported to peers. */
-  void tell(Probe.Skips found) {
+  void setSkips(Probe.Skips found) {
     skips = found;
   }
 
   @Override
-  public CompletableFuture<Probe.Answer> probe(Probe.Request request) {
+  public CompletableFuture<Probe.Response> probe(Probe.Request request) {
     probedBySelf |= request.node().equals(config.name().value());
     Opened now = opened;
     if (now == null) {
@@ -122,29 +122,30 @@ final class StartExchange implements PeerExchange {
   }
 
   /** Builds a probe response from the node's configuration rather than its identity file. */
-  private CompletableFuture<Probe.Answer> fromConfig(
+  private CompletableFuture<Probe.Response> fromConfig(
       Probe.Phase phase, @Nullable String clusterId) {
     return fromConfig(phase, clusterId, -1);
   }
 
-  private CompletableFuture<Probe.Answer> fromConfig(
+  private CompletableFuture<Probe.Response> fromConfig(
       Probe.Phase phase, @Nullable String clusterId, long membersIndex) {
     return CompletableFuture.completedFuture(
-        new Probe.Answer(
+        new Probe.Response(
             config.name().value(),
             phase,
             clusterId,
             texts(config.peers()),
             new TreeSet<>(),
             membersIndex,
-            Probe.Sighting.NOTHING,
+            Probe.ObservedProgress.NOTHING,
             skips,
             text(founding)));
   }
 
   /** Builds a probe response from the identity file. */
-  static Probe.Answer recorded(Identity identity, Probe.Sighting seen, Probe.Skips skips) {
-    return new Probe.Answer(
+  static Probe.Response recorded(
+      Identity identity, Probe.ObservedProgress seen, Probe.Skips skips) {
+    return new Probe.Response(
         identity.node().value(),
         switch (identity.phase()) {
           case PREPARED -> Probe.Phase.PREPARED;
@@ -166,19 +167,19 @@ final class StartExchange implements PeerExchange {
   }
 
   @Override
-  public CompletableFuture<Propose.Answer> propose(Propose.Request request) {
+  public CompletableFuture<Propose.Response> propose(Propose.Request request) {
     return CompletableFuture.completedFuture(
-        new Propose.Answer(
+        new Propose.Response(
             Propose.Verdict.REFUSED, -1, -1, null, "node %s is starting".formatted(config.name())));
   }
 
   @Override
-  public CompletableFuture<Inquiry.Answer> status(Inquiry.Request request) {
+  public CompletableFuture<Inquiry.Response> status(Inquiry.Request request) {
     Opened now = opened;
     @Nullable String clusterId =
         now == null ? null : now.directory().identity().map(Identity::clusterId).orElse(null);
     return CompletableFuture.completedFuture(
-        new Inquiry.Answer(
+        new Inquiry.Response(
             clusterId,
             config.httpAddress().toString(),
             null,
@@ -193,24 +194,24 @@ final class StartExchange implements PeerExchange {
   }
 
   @Override
-  public CompletableFuture<ReadIndex.Answer> readIndex(ReadIndex.Request request) {
-    return CompletableFuture.completedFuture(new ReadIndex.Answer(-1));
+  public CompletableFuture<ReadIndex.Response> readIndex(ReadIndex.Request request) {
+    return CompletableFuture.completedFuture(new ReadIndex.Response(-1));
   }
 
   @Override
-  public CompletableFuture<Applied.Answer> applied(Applied.Request request) {
-    return CompletableFuture.completedFuture(new Applied.Answer(false, -1));
+  public CompletableFuture<Applied.Response> applied(Applied.Request request) {
+    return CompletableFuture.completedFuture(new Applied.Response(false, -1));
   }
 
   @Override
-  public CompletableFuture<HandOver.Answer> handOver(HandOver.Request request) {
+  public CompletableFuture<HandOver.Response> handOver(HandOver.Request request) {
     return CompletableFuture.completedFuture(
-        new HandOver.Answer(null, "node %s is starting".formatted(config.name())));
+        new HandOver.Response(null, "node %s is starting".formatted(config.name())));
   }
 
   /** Records that the leader has admitted this node, which may then run Raft. */
   @Override
-  public CompletableFuture<Admit.Answer> admit(Admit.Request request) {
+  public CompletableFuture<Admit.Response> admit(Admit.Request request) {
     Opened now = opened;
     if (now == null) {
       return notAdmitted("it is starting");
@@ -220,7 +221,7 @@ final class StartExchange implements PeerExchange {
       if (identity != null && !isRemovedForMove(identity, request)) {
         return identity.phase() == Identity.Phase.JOINING
                 && identity.clusterId().equals(request.clusterId())
-            ? CompletableFuture.completedFuture(new Admit.Answer(true, ""))
+            ? CompletableFuture.completedFuture(new Admit.Response(true, ""))
             : notAdmitted("its directory belongs to cluster " + identity.clusterId());
       }
       if (!request.clusterId().equals(wanted) || !request.node().equals(config.name().value())) {
@@ -232,7 +233,7 @@ final class StartExchange implements PeerExchange {
         return notAdmitted("its directory can't be written: " + e.getMessage());
       }
     }
-    return CompletableFuture.completedFuture(new Admit.Answer(true, ""));
+    return CompletableFuture.completedFuture(new Admit.Response(true, ""));
   }
 
   /** Only a configuration that is newer than the directory's own shows that it was removed. */
@@ -266,39 +267,41 @@ final class StartExchange implements PeerExchange {
   }
 
   @Override
-  public CompletableFuture<Drain.Answer> drain(Drain.Request request) {
+  public CompletableFuture<Drain.Response> drain(Drain.Request request) {
     return CompletableFuture.completedFuture(
-        new Drain.Answer(Duty.Verdict.NOT_SERVING, "node %s is starting".formatted(config.name())));
+        new Drain.Response(
+            DrainControl.Verdict.NOT_SERVING, "node %s is starting".formatted(config.name())));
   }
 
   @Override
-  public CompletableFuture<TakeSnapshot.Answer> takeSnapshot(TakeSnapshot.Request request) {
+  public CompletableFuture<TakeSnapshot.Response> takeSnapshot(TakeSnapshot.Request request) {
     return CompletableFuture.completedFuture(
-        new TakeSnapshot.Answer(
-            SnapshotTake.not(
-                SnapshotTake.Verdict.NOT_SERVING, "node %s is starting".formatted(config.name()))));
+        new TakeSnapshot.Response(
+            SnapshotResult.notTaken(
+                SnapshotResult.Verdict.NOT_SERVING,
+                "node %s is starting".formatted(config.name()))));
   }
 
   @Override
-  public CompletableFuture<Pending.Answer> pending(Pending.Request request) {
-    return CompletableFuture.completedFuture(Pending.Answer.NONE);
+  public CompletableFuture<Pending.Response> pending(Pending.Request request) {
+    return CompletableFuture.completedFuture(Pending.Response.NONE);
   }
 
-  private CompletableFuture<Admit.Answer> notAdmitted(String why) {
+  private CompletableFuture<Admit.Response> notAdmitted(String why) {
     return CompletableFuture.completedFuture(
-        new Admit.Answer(false, "node %s can't be admitted: %s".formatted(config.name(), why)));
+        new Admit.Response(false, "node %s can't be admitted: %s".formatted(config.name(), why)));
   }
 
   @Override
-  public CompletableFuture<ChangeMembers.Answer> changeMembers(ChangeMembers.Request request) {
+  public CompletableFuture<ChangeMembers.Response> changeMembers(ChangeMembers.Request request) {
     return CompletableFuture.completedFuture(
-        new ChangeMembers.Answer(
+        new ChangeMembers.Response(
             MemberChange.Verdict.NO_LEADER, -1, "node %s is starting".formatted(config.name())));
   }
 
   @Override
-  public CompletableFuture<Dismiss.Answer> dismiss(Dismiss.Request request) {
-    return CompletableFuture.completedFuture(new Dismiss.Answer(false));
+  public CompletableFuture<Dismiss.Response> dismiss(Dismiss.Request request) {
+    return CompletableFuture.completedFuture(new Dismiss.Response(false));
   }
 
   /** Converts names and addresses to their wire format. */

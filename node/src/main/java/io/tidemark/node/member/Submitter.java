@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class Submitter {
 
   private final Division division;
-  private final LeaderAnswers pending;
+  private final PendingSubmissions pending;
 
-  Submitter(Division division, LeaderAnswers pending) {
+  Submitter(Division division, PendingSubmissions pending) {
     this.division = division;
     this.pending = pending;
   }
@@ -38,7 +38,7 @@ final class Submitter {
       return CompletableFuture.completedFuture(
           new Submission.Refused("node %s is not the leader".formatted(division.self())));
     }
-    return pending.of(
+    return pending.track(
         division.self(),
         division
             .write(Message.valueOf(ByteString.copyFrom(entry)))

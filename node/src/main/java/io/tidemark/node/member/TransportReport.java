@@ -31,6 +31,6 @@ record TransportReport(SelfReport node, PeerTransport transport) implements Self
   private TlsState state() {
     return new TlsState(
         transport.mode().toString(),
-        transport.certificateEnd().map(Instant::toEpochMilli).orElse(0L));
+        transport.certificateExpiry().map(Instant::toEpochMilli).orElse(0L));
   }
 }

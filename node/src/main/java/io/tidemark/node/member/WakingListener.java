@@ -21,13 +21,13 @@ record WakingListener(AppliedListener next, AppliedWaits waits, MembershipWatch 
   @Override
   public void stateReplaced(ClusterRecord cluster) {
     next.stateReplaced(cluster);
-    membership.see(cluster);
+    membership.onMembership(cluster);
   }
 
   @Override
   public void membersChanged(ClusterRecord cluster) {
     next.membersChanged(cluster);
-    membership.see(cluster);
+    membership.onMembership(cluster);
   }
 
   @Override

@@ -2,8 +2,8 @@ package io.tidemark.node.meter;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tidemark.core.state.AnswerBatch;
-import io.tidemark.core.state.AnswerCount;
+import io.tidemark.core.state.IdempotencyBatch;
+import io.tidemark.core.state.IdempotencyCount;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NodeName;
@@ -83,7 +83,7 @@ public final class RaftMeters {
             "tidemark.peer.certificate.seconds",
             member,
             m ->
-                m.certificateEnd()
+                m.certificateExpiry()
                     .map(end -> (end.toEpochMilli() - wall.millis()) / 1e3)
                     .orElse(Double.NaN))
         .description("Time until this node's peer certificate expires")
@@ -104,7 +104,9 @@ public final class RaftMeters {
 
   /** Idempotency records are batched into rows, but their limit counts records. */
   private static long countOf(View view, TableId<?, ?> table) {
-    return table.equals(AnswerBatch.TABLE) ? AnswerCount.of(view) : view.table(table).rows();
+    return table.equals(IdempotencyBatch.TABLE)
+        ? IdempotencyCount.of(view)
+        : view.table(table).rows();
   }
 
   private static void gauge(

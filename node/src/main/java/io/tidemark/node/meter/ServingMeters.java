@@ -8,8 +8,8 @@ import io.tidemark.node.issue.Confirmation;
 import io.tidemark.node.issue.Issuers;
 import io.tidemark.node.issue.PeriodClock;
 import io.tidemark.node.log.StateReader;
-import io.tidemark.node.namespace.LineOutlook;
-import io.tidemark.node.service.Namespaces.Standing;
+import io.tidemark.node.namespace.SequenceForecast;
+import io.tidemark.node.service.Namespaces.LineStatus;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,7 +23,7 @@ public final class ServingMeters {
   private final Issuers opened;
   private final PeriodClock periodClock;
   private final StateReader state;
-  private final LineOutlook outlook;
+  private final SequenceForecast outlook;
   private final InstantSource wall;
 
   /**
@@ -36,7 +36,7 @@ public final class ServingMeters {
       Issuers opened,
       PeriodClock periodClock,
       StateReader state,
-      LineOutlook outlook,
+      SequenceForecast outlook,
       InstantSource wall) {
     this.opened = opened;
     this.periodClock = periodClock;
@@ -85,7 +85,7 @@ public final class ServingMeters {
   }
 
   private double leastLeft() {
-    return statuses().mapToDouble(Standing::leftShare).min().orElse(1);
+    return statuses().mapToDouble(LineStatus::leftShare).min().orElse(1);
   }
 
   private double soonestExhaustionSeconds() {
@@ -97,7 +97,7 @@ public final class ServingMeters {
   }
 
   /** Returns the status of a bounded sample of the sequences in use, which may be very many. */
-  private Stream<Standing> statuses() {
+  private Stream<LineStatus> statuses() {
     return opened.keysInUse().stream()
         .limit(SEQUENCES_MAX)
         .flatMap(

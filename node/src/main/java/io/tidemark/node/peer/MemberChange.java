@@ -68,7 +68,7 @@ public record MemberChange(
   public record Result(Verdict verdict, long membersIndex, String detail) {
 
     /** Returns the result of a change that failed or whose outcome is unknown. */
-    public static Result not(Verdict verdict, String detail) {
+    public static Result notDone(Verdict verdict, String detail) {
       return new Result(verdict, -1, detail);
     }
   }

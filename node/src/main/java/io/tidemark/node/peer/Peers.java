@@ -51,7 +51,7 @@ public interface Peers {
    * @param force drain even if no other member is serving
    * @return completes within the timeout; fails if the member did not respond
    */
-  CompletableFuture<Duty.Result> drain(
+  CompletableFuture<DrainControl.Result> drain(
       NodeName member, boolean drained, boolean force, long timeoutMillis);
 
   /**
@@ -59,7 +59,7 @@ public interface Peers {
    *
    * @return completes within the timeout; fails if the member did not respond
    */
-  CompletableFuture<SnapshotTake> takeSnapshot(NodeName member, long timeoutMillis);
+  CompletableFuture<SnapshotResult> takeSnapshot(NodeName member, long timeoutMillis);
 
   /**
    * Requests from the leader the node that it is currently adding.

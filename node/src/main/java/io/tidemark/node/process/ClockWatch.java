@@ -47,7 +47,7 @@ public final class ClockWatch {
   }
 
   /** Requests all members' clocks. Blocks until they respond or time out. */
-  public void look() {
+  public void poll() {
     List<MemberStatus> members = peers.statuses(STATUS_MILLIS_MAX).join();
     Optional<MemberStatus> own =
         members.stream().filter(member -> member.name().equals(self)).findFirst();

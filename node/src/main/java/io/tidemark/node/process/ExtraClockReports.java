@@ -9,7 +9,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.StateReader;
-import io.tidemark.node.peer.Roster;
+import io.tidemark.node.peer.MembershipChanger;
 import io.tidemark.node.service.RequestContext;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -64,7 +64,7 @@ public final class ExtraClockReports {
   }
 
   /** Wraps membership changes so that replicated time is current before and during each one. */
-  public Roster around(Roster roster) {
+  public MembershipChanger around(MembershipChanger roster) {
     return (change, timeoutMillis) -> {
       // A report that arrived after this node's removal would halt it before it has responded.
       int running = change.node().equals(self) ? 0 : 1;
@@ -82,7 +82,7 @@ public final class ExtraClockReports {
    *
    * @param majorityMillis this node's estimate of the majority's time
    */
-  public void look(long majorityMillis) {
+  public void poll(long majorityMillis) {
     long now = nanos.getAsLong();
     if (!lastReport.isDone() || now - lastNanos < PAUSE_NANOS_MIN) {
       return;
@@ -103,7 +103,7 @@ public final class ExtraClockReports {
   }
 
   private CompletableFuture<Proposal> report() {
-    return proposer.proposeLater(new IncarnationCommand.ReportClock(), RequestContext.ofNode());
+    return proposer.proposeAsync(new IncarnationCommand.ReportClock(), RequestContext.ofNode());
   }
 
   /** Returns the earliest deadline of an open transaction, if it has passed. */

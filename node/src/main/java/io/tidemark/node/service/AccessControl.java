@@ -33,17 +33,17 @@ public interface AccessControl {
   Path proofFile();
 
   /** Returns the status of access control. */
-  Answer<Standing> access(RequestContext context);
+  Result<AccessStatus> access(RequestContext context);
 
   /** Sets the access mode, which decides what happens to unauthorized requests. */
-  Answer<Changed<AccessMode>> setMode(RequestContext context, AccessMode mode);
+  Result<Changed<AccessMode>> setMode(RequestContext context, AccessMode mode);
 
   /**
    * Replaces all root keys with a new one, for a caller that can read this node's data directory.
    *
    * @param proof the content of {@link #proofFile}
    */
-  Answer<Issued> resetRootKey(RequestContext context, String proof);
+  Result<Issued> resetRootKey(RequestContext context, String proof);
 
   /**
    * Creates an API key.
@@ -52,7 +52,7 @@ public interface AccessControl {
    * @param idsPerSecond the key's rate limit on each node; 0 for unlimited
    * @param life how long the key is valid; empty if it never expires
    */
-  Answer<Issued> createKey(
+  Result<Issued> createKey(
       RequestContext context,
       String description,
       Grants grants,
@@ -61,32 +61,32 @@ public interface AccessControl {
       Optional<Duration> life);
 
   /** Gives a key a new secret. The previous secret stays valid during the overlap. */
-  Answer<Issued> rotateKey(RequestContext context, KeyId id, Duration overlap);
+  Result<Issued> rotateKey(RequestContext context, KeyId id, Duration overlap);
 
   /** Revokes a key immediately and permanently. */
-  Answer<Changed<KeyId>> revokeKey(RequestContext context, KeyId id);
+  Result<Changed<KeyId>> revokeKey(RequestContext context, KeyId id);
 
   /** Returns one of the tenant's keys, without its secret. */
-  Answer<KeyRecord> key(RequestContext context, KeyId id);
+  Result<KeyRecord> key(RequestContext context, KeyId id);
 
   /** Returns the tenant's keys, ordered by id. */
-  Answer<List<KeyRecord>> keys(RequestContext context, @Nullable KeyId after, int limit);
+  Result<List<KeyRecord>> keys(RequestContext context, @Nullable KeyId after, int limit);
 
   /** Checks whether a key has a permission, and through which grant. */
-  Answer<Verdict> check(
+  Result<Verdict> check(
       RequestContext context, KeyId id, Permission permission, Optional<NamespaceName> namespace);
 
   /** Creates a tenant or changes its limits. */
-  Answer<TenantChange> putTenant(RequestContext context, TenantId name, TenantLimits limits);
+  Result<TenantChange> putTenant(RequestContext context, TenantId name, TenantLimits limits);
 
   /** Deletes an empty tenant. */
-  Answer<Changed<TenantId>> deleteTenant(RequestContext context, TenantId name);
+  Result<Changed<TenantId>> deleteTenant(RequestContext context, TenantId name);
 
   /** Returns the tenant with this name. */
-  Answer<TenantRecord> tenant(RequestContext context, TenantId name);
+  Result<TenantRecord> tenant(RequestContext context, TenantId name);
 
   /** Returns all tenants, ordered by name. */
-  Answer<List<TenantRecord>> tenants(RequestContext context);
+  Result<List<TenantRecord>> tenants(RequestContext context);
 
   /**
    * The status of access control.
@@ -94,7 +94,7 @@ public interface AccessControl {
    * @param rootKeys the number of root keys
    * @param denials recent unauthorized requests on this node, newest first
    */
-  record Standing(AccessMode mode, int rootKeys, List<Denial> denials) {}
+  record AccessStatus(AccessMode mode, int rootKeys, List<Denial> denials) {}
 
   /**
    * A group of identical unauthorized requests.
@@ -116,13 +116,13 @@ public interface AccessControl {
    *
    * @param key the secret, which is returned only this once
    */
-  record Issued(KeyText key, KeyRecord record, InForce inForce) {}
+  record Issued(KeyText key, KeyRecord record, Propagation inForce) {}
 
   /** A committed change. */
-  record Changed<T>(T value, InForce inForce) {}
+  record Changed<T>(T value, Propagation inForce) {}
 
   /** A tenant that was created or changed. */
-  record TenantChange(TenantRecord tenant, boolean created, InForce inForce) {}
+  record TenantChange(TenantRecord tenant, boolean created, Propagation inForce) {}
 
   /**
    * The result of a permission check.
@@ -138,5 +138,5 @@ public interface AccessControl {
    * @param others the members that may still use the previous state
    * @param until when those members stop using it at the latest; null if there are none
    */
-  record InForce(List<NodeName> on, List<NodeName> others, @Nullable Instant until) {}
+  record Propagation(List<NodeName> on, List<NodeName> others, @Nullable Instant until) {}
 }

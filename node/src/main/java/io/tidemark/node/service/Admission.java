@@ -11,9 +11,9 @@ public interface Admission {
   /**
    * Authenticates a credential from memory.
    *
-   * @return null if that requires a quorum read; call {@link #identify} then
+   * @return null if that requires a quorum read; call {@link #authenticate} then
    */
-  @Nullable Caller known(Credential credential);
+  @Nullable Caller authenticateCached(Credential credential);
 
   /**
    * Authenticates a credential. If this node doesn't know it, the call can block until the request
@@ -21,10 +21,10 @@ public interface Admission {
    *
    * @return a failure only if the credential can't be checked right now
    */
-  Answer<Caller> identify(Credential credential);
+  Result<Caller> authenticate(Credential credential);
 
   /** Returns the caller acting in the given tenant. Only a root key may act in another tenant. */
-  Answer<Caller> into(Caller caller, TenantId tenant);
+  Result<Caller> switchTenant(Caller caller, TenantId tenant);
 
   /**
    * Returns why the caller may not perform an operation, or null if it may.

@@ -10,7 +10,7 @@ public interface Backups {
    * Creates a backup that contains everything acknowledged before the call. Blocks while the state
    * is copied, so call it from a virtual thread.
    */
-  Answer<Backup> backup(RequestContext context);
+  Result<Backup> backup(RequestContext context);
 
   /**
    * A finished backup, in the snapshot file format.

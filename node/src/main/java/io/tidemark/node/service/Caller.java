@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *     not enforced
  * @param fault why the presented credential is invalid; empty if it is valid or absent
  * @param from the client address; empty if it is not needed
- * @param allowance the caller's ID quota
+ * @param quota the caller's ID quota
  * @param pending the credential, if authenticating it requires a quorum read; otherwise null
  */
 public record Caller(
@@ -26,7 +26,7 @@ public record Caller(
     boolean open,
     String fault,
     String from,
-    IdAllowance allowance,
+    IdQuota quota,
     @Nullable Credential pending) {
 
   /** A caller without credentials while access control is off. */
@@ -40,26 +40,20 @@ public record Caller(
       boolean open,
       String fault,
       String from,
-      IdAllowance allowance) {
-    this(principal, tenant, grants, open, fault, from, allowance, null);
+      IdQuota quota) {
+    this(principal, tenant, grants, open, fault, from, quota, null);
   }
 
   /** Returns an unrestricted caller that has only a name. */
   static Caller named(TenantId tenant, String principal) {
     return new Caller(
-        new Principal(principal), tenant, Grants.NONE, true, "", "", IdAllowance.UNLIMITED);
+        new Principal(principal), tenant, Grants.NONE, true, "", "", IdQuota.UNLIMITED);
   }
 
   /** Returns a caller without a valid credential. */
   public static Caller unknown(boolean open, String fault, String from) {
     return new Caller(
-        Principal.ANONYMOUS,
-        TenantId.DEFAULT,
-        Grants.NONE,
-        open,
-        fault,
-        from,
-        IdAllowance.UNLIMITED);
+        Principal.ANONYMOUS, TenantId.DEFAULT, Grants.NONE, open, fault, from, IdQuota.UNLIMITED);
   }
 
   /** Returns a caller whose credential this node doesn't know yet. */
@@ -71,20 +65,14 @@ public record Caller(
         false,
         "",
         "",
-        IdAllowance.UNLIMITED,
+        IdQuota.UNLIMITED,
         credential);
   }
 
   /** Returns a caller that proved read access to this node's data directory. */
   public static Caller ofDisk(String node) {
     return new Caller(
-        Principal.ofDisk(node),
-        TenantId.DEFAULT,
-        Grants.NONE,
-        false,
-        "",
-        "",
-        IdAllowance.UNLIMITED);
+        Principal.ofDisk(node), TenantId.DEFAULT, Grants.NONE, false, "", "", IdQuota.UNLIMITED);
   }
 
   /** Returns whether the caller is unauthenticated. */
@@ -110,17 +98,17 @@ public record Caller(
         false,
         fault,
         from,
-        allowance,
+        quota,
         pending == null ? null : pending.in(other));
   }
 
   /** Returns a copy with another quota. */
-  public Caller with(IdAllowance other) {
+  public Caller with(IdQuota other) {
     return new Caller(principal, tenant, grants, open, fault, from, other, pending);
   }
 
   /** Returns a copy with the given client address. */
   public Caller at(String address) {
-    return new Caller(principal, tenant, grants, open, fault, address, allowance);
+    return new Caller(principal, tenant, grants, open, fault, address, quota);
   }
 }

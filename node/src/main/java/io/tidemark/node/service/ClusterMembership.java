@@ -13,7 +13,7 @@ public interface ClusterMembership {
    *
    * @return a success even while the change is still in progress
    */
-  Answer<Changed> change(RequestContext context, MemberChange change);
+  Result<Changed> change(RequestContext context, MemberChange change);
 
   /**
    * An accepted membership change.

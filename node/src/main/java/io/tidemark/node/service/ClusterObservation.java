@@ -51,7 +51,7 @@ public interface ClusterObservation {
      * Returns the median of the clocks that voters reported (the lower one for an even count), or
      * empty if no voter reported one.
      */
-    public OptionalLong middleClockMillis() {
+    public OptionalLong medianClockMillis() {
       long[] clocks =
           members.stream()
               .filter(member -> member.role() == MemberStatus.Role.VOTER)

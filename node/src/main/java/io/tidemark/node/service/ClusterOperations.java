@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 public interface ClusterOperations {
 
   /** Commits a no-op entry to verify that a quorum is available. */
-  Answer<Commit> commit(RequestContext context);
+  Result<Commit> commit(RequestContext context);
 
   /**
    * Transfers leadership to another voter.
    *
    * @param to empty for the voter with the most complete log
    */
-  Answer<Transfer> transferLeadership(RequestContext context, Optional<NodeName> to);
+  Result<Transfer> transferLeadership(RequestContext context, Optional<NodeName> to);
 
   /**
    * Drains or undrains a member. A drained member issues no IDs and does not lead, but it still
@@ -28,13 +28,14 @@ public interface ClusterOperations {
    * @param drained true to drain, false to undrain
    * @param force whether to drain even if no other member is serving
    */
-  Answer<DutyChange> drain(RequestContext context, NodeName member, boolean drained, boolean force);
+  Result<DrainChange> drain(
+      RequestContext context, NodeName member, boolean drained, boolean force);
 
   /**
    * Makes a member write a snapshot now, as it also does periodically, so that its log can be
    * truncated. For backups, see {@link Backups}. Can block for up to a minute.
    */
-  Answer<Snapshot> takeSnapshot(RequestContext context, NodeName member);
+  Result<Snapshot> takeSnapshot(RequestContext context, NodeName member);
 
   /**
    * A member's newest snapshot.
@@ -52,7 +53,7 @@ public interface ClusterOperations {
    * @param leader the current leader; null if this node knows none
    * @param detail what went wrong; empty if nothing did
    */
-  record DutyChange(NodeName member, boolean drained, @Nullable NodeName leader, String detail) {}
+  record DrainChange(NodeName member, boolean drained, @Nullable NodeName leader, String detail) {}
 
   /**
    * A committed entry.

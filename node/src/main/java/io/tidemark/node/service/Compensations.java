@@ -23,23 +23,23 @@ public interface Compensations {
    *
    * @param attempt the attempt that the transaction must be in, or {@link TransactionAttempts#NONE}
    */
-  Answer<Standing> register(
+  Result<CompensationStatus> register(
       RequestContext context, String transaction, Compensation call, long attempt);
 
   /** Returns the status of a compensation. */
-  Answer<Standing> get(RequestContext context, String id);
+  Result<CompensationStatus> get(RequestContext context, String id);
 
   /** Schedules an immediate call of a compensation that is dead or backing off after a failure. */
-  Answer<Standing> retry(RequestContext context, String id);
+  Result<CompensationStatus> retry(RequestContext context, String id);
 
   /** Marks a compensation as unnecessary or as performed manually. */
-  Answer<Standing> dismiss(RequestContext context, String id, String reason);
+  Result<CompensationStatus> dismiss(RequestContext context, String id, String reason);
 
   /**
    * Returns the namespaces of the compensation's transaction, or none if the compensation doesn't
    * exist. They are used for authorization, and never change.
    */
-  Answer<List<NamespaceName>> namespaces(RequestContext context, String id);
+  Result<List<NamespaceName>> namespaces(RequestContext context, String id);
 
   /**
    * Lists the compensations that the caller may read, grouped by transaction.
@@ -49,7 +49,7 @@ public interface Compensations {
    * @param limit 1 to {@link #PAGE_MAX}
    * @param pageToken the previous page's {@link Page#nextPageToken}
    */
-  Answer<Page> list(
+  Result<Page> list(
       RequestContext context,
       @Nullable Phase phase,
       @Nullable String transaction,
@@ -77,9 +77,9 @@ public interface Compensations {
    * @param status the HTTP status of the last response; 0 if there was none
    * @param detail why the last call failed or the compensation was dismissed; may be empty
    * @param by the principal that retried or dismissed it; may be empty
-   * @param again whether the request was a replay and changed nothing
+   * @param replayed whether the request was a replay and changed nothing
    */
-  record Standing(
+  record CompensationStatus(
       String id,
       String transaction,
       int step,
@@ -91,12 +91,12 @@ public interface Compensations {
       String detail,
       Instant changed,
       String by,
-      boolean again) {}
+      boolean replayed) {}
 
   /**
    * A page of compensations.
    *
    * @param nextPageToken empty on the last page
    */
-  record Page(List<Standing> compensations, Optional<String> nextPageToken) {}
+  record Page(List<CompensationStatus> compensations, Optional<String> nextPageToken) {}
 }

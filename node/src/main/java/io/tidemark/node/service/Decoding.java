@@ -20,7 +20,7 @@ public interface Decoding {
    *
    * @return all possible interpretations: at least one, and exactly one with a namespace
    */
-  Answer<List<Reading>> decode(
+  Result<List<Reading>> decode(
       RequestContext context, String id, Optional<NamespaceName> namespace);
 
   /** One interpretation of an ID. */

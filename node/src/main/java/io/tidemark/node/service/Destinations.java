@@ -17,17 +17,17 @@ public interface Destinations {
    *
    * @param secret the new signing secret; empty to keep the current one or to generate the first
    */
-  Answer<Put> put(
+  Result<Put> put(
       RequestContext context, NamespaceName name, String url, Optional<WebhookSecret> secret);
 
   /** Generates a new secret. For a day, calls are also signed with the previous one. */
-  Answer<Put> rotate(RequestContext context, NamespaceName name);
+  Result<Put> rotate(RequestContext context, NamespaceName name);
 
   /** Deletes a destination, so that it no longer allows calls. */
-  Answer<NamespaceName> delete(RequestContext context, NamespaceName name);
+  Result<NamespaceName> delete(RequestContext context, NamespaceName name);
 
   /** Returns all destinations, ordered by name. */
-  Answer<List<Destination>> all(RequestContext context);
+  Result<List<Destination>> all(RequestContext context);
 
   /**
    * An allowed URL prefix.

@@ -11,13 +11,13 @@ import java.util.Optional;
 public interface Documents {
 
   /** Returns the number assigned to a document. */
-  Answer<Document> find(RequestContext context, NamespaceName namespace, String ref);
+  Result<Document> find(RequestContext context, NamespaceName namespace, String ref);
 
   /**
    * Permanently erases the text of a document's ref. The document keeps its number, and a caller
    * that knows the ref can still look it up.
    */
-  Answer<Boolean> erase(RequestContext context, NamespaceName namespace, String ref);
+  Result<Boolean> erase(RequestContext context, NamespaceName namespace, String ref);
 
   /**
    * A document that has a number.

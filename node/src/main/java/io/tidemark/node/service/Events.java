@@ -26,17 +26,17 @@ public interface Events {
    * @param limit 1 to {@link #PAGE_MAX}
    * @param wait how long to wait if there is no event yet, at most {@link #WAIT_MAX}
    */
-  Answer<Page> after(RequestContext context, Optional<String> after, int limit, Duration wait);
+  Result<Page> after(RequestContext context, Optional<String> after, int limit, Duration wait);
 
   /**
    * Resolves a {@code person:...} pseudonym used in events. Can block until the request deadline.
    *
    * @return the principal, as it appears in a node's log
    */
-  Answer<String> person(RequestContext context, String name);
+  Result<String> person(RequestContext context, String name);
 
   /** Permanently erases the principal behind a pseudonym. Can block until the request deadline. */
-  Answer<Boolean> erase(RequestContext context, String name);
+  Result<Boolean> erase(RequestContext context, String name);
 
   /**
    * Signs a checkpoint that covers all events up to the given one. Can block until the request
@@ -44,7 +44,7 @@ public interface Events {
    *
    * @param event the event's id; empty for the newest
    */
-  Answer<Checkpoint> checkpoint(RequestContext context, Optional<String> event);
+  Result<Checkpoint> checkpoint(RequestContext context, Optional<String> event);
 
   /**
    * A page of events.

@@ -20,7 +20,7 @@ public interface Gaps {
    * @param limit 1 to {@link #PAGE_MAX}
    * @param pageToken the previous page's {@link Report#nextPageToken}
    */
-  Answer<Report> report(
+  Result<Report> report(
       RequestContext context,
       NamespaceName namespace,
       Optional<String> period,

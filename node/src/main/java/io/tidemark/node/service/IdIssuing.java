@@ -16,7 +16,7 @@ public interface IdIssuing {
    * @return the buffer or a failure; null if the request would have to wait and the caller must use
    *     {@link #issue}
    */
-  @Nullable Answer<IdText> tryIssue(IssueRequest request, IdText text);
+  @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text);
 
   /**
    * Issues IDs, waiting for a reservation until the request deadline if necessary. Blocks, so call
@@ -25,7 +25,7 @@ public interface IdIssuing {
    * @return the requested number of IDs, or a failure; IDs already taken for a failed request are
    *     burned
    */
-  Answer<List<String>> issue(IssueRequest request);
+  Result<List<String>> issue(IssueRequest request);
 
   /**
    * Issues IDs that need a reservation first, without blocking a thread.
@@ -33,7 +33,7 @@ public interface IdIssuing {
    * @return a future that completes within the request deadline, with a writer of the IDs or a
    *     failure, on a thread that must not be blocked; null if the caller must use {@link #issue}
    */
-  default @Nullable CompletableFuture<Answer<Consumer<IdText>>> issueLater(IssueRequest request) {
+  default @Nullable CompletableFuture<Result<Consumer<IdText>>> issueAsync(IssueRequest request) {
     return null;
   }
 
@@ -41,25 +41,26 @@ public interface IdIssuing {
    * Issues IDs for an idempotent request, or replays the IDs that it received before. Blocks, so
    * call it from a virtual thread.
    *
-   * @param request must have a {@link IssueRequest#repetition}
+   * @param request must have a {@link IssueRequest#idempotency}
    */
-  Answer<OnceIds> issueOnce(IssueRequest request);
+  Result<IdempotentIds> issueIdempotent(IssueRequest request);
 
   /**
-   * Does the same as {@link #issueOnce} without blocking a thread.
+   * Does the same as {@link #issueIdempotent} without blocking a thread.
    *
    * @return a future that completes within the request deadline, on a thread that must not be
-   *     blocked; null if the caller must use {@link #issueOnce}
+   *     blocked; null if the caller must use {@link #issueIdempotent}
    */
-  default @Nullable CompletableFuture<Answer<OnceIds>> issueOnceLater(IssueRequest request) {
+  default @Nullable CompletableFuture<Result<IdempotentIds>> issueIdempotentAsync(
+      IssueRequest request) {
     return null;
   }
 
-  /** Converts a result of {@link #issue} to the form that {@link #issueLater} returns. */
-  static Answer<Consumer<IdText>> written(Answer<List<String>> result) {
+  /** Converts a result of {@link #issue} to the form that {@link #issueAsync} returns. */
+  static Result<Consumer<IdText>> written(Result<List<String>> result) {
     return switch (result) {
-      case Answer.Granted<List<String>>(var ids) -> Answer.of(text -> text.addAll(ids));
-      case Answer.Denied<List<String>>(var problem) -> Answer.denied(problem);
+      case Result.Success<List<String>>(var ids) -> Result.of(text -> text.addAll(ids));
+      case Result.Failure<List<String>>(var problem) -> Result.failure(problem);
     };
   }
 }

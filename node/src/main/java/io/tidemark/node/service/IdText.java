@@ -27,7 +27,7 @@ public final class IdText {
   /** The most delimiter bytes per ID: two quotation marks and a comma. */
   private static final int DELIMITER_LENGTH_MAX = 3;
 
-  private final Answer<IdText> granted = Answer.of(this);
+  private final Result<IdText> success = Result.of(this);
   private byte[] bytes = new byte[INITIAL_BYTES];
   private Shape shape = Shape.LINES;
   private int length;
@@ -51,8 +51,8 @@ public final class IdText {
   }
 
   /** Returns a preallocated successful result that wraps this buffer. */
-  public Answer<IdText> granted() {
-    return granted;
+  public Result<IdText> success() {
+    return success;
   }
 
   /**

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param context the caller. It may lack a request id, so that equal requests can share this object
  * @param count 1 to {@link #COUNT_MAX}
  * @param date the date of the document that the IDs are for; null for the current period
- * @param repetition what identifies a retry of the request; null if it gets new IDs every time
+ * @param idempotency what identifies a retry of the request; null if it gets new IDs every time
  */
 public record IssueRequest(
     RequestContext context,
     Source source,
     int count,
     @Nullable DocumentDate date,
-    @Nullable Repetition repetition) {
+    @Nullable Idempotency idempotency) {
 
   /** The maximum number of IDs per request. */
   public static final int COUNT_MAX = 10_000;
@@ -42,7 +42,7 @@ public record IssueRequest(
   }
 
   /** Returns a copy with the given idempotency key or ref. */
-  public IssueRequest repeatedBy(@Nullable Repetition name) {
+  public IssueRequest withIdempotency(@Nullable Idempotency name) {
     return new IssueRequest(context, source, count, date, name);
   }
 
@@ -54,12 +54,12 @@ public record IssueRequest(
   /** Returns a copy with the authenticated caller. */
   public IssueRequest by(Caller caller) {
     return new IssueRequest(
-        new RequestContext(caller, context.requestId()), source, count, date, repetition);
+        new RequestContext(caller, context.requestId()), source, count, date, idempotency);
   }
 
   /** Returns a copy with a request id. */
   public IssueRequest named(String requestId) {
-    return new IssueRequest(context.named(requestId), source, count, date, repetition);
+    return new IssueRequest(context.named(requestId), source, count, date, idempotency);
   }
 
   /** Selects the rule that generates the IDs. */

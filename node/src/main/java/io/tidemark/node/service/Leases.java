@@ -15,13 +15,13 @@ public interface Leases {
   Duration WAIT_MAX = Duration.ofSeconds(30);
 
   /** Acquires a free lease, or renews it for its current holder. */
-  Answer<Held> acquire(RequestContext context, NamespaceName lease, String holder, Duration life);
+  Result<Held> acquire(RequestContext context, NamespaceName lease, String holder, Duration life);
 
   /** Releases a lease if the token still holds it. */
-  Answer<Boolean> release(RequestContext context, NamespaceName lease, long token);
+  Result<Boolean> release(RequestContext context, NamespaceName lease, long token);
 
   /** Returns the holder of a lease, or empty if it is free. */
-  Answer<Optional<Held>> holder(RequestContext context, NamespaceName lease);
+  Result<Optional<Held>> holder(RequestContext context, NamespaceName lease);
 
   /**
    * Waits until a lease is free or has another holder, and returns the holder.
@@ -29,7 +29,7 @@ public interface Leases {
    * @param token the token of the holder that the caller knows
    * @param wait the maximum wait, capped at {@link #WAIT_MAX}
    */
-  Answer<Optional<Held>> watch(
+  Result<Optional<Held>> watch(
       RequestContext context, NamespaceName lease, long token, Duration wait);
 
   /**
@@ -38,7 +38,7 @@ public interface Leases {
    * @param holder identifies one run of a generator
    * @param bits the width of a worker number
    */
-  Answer<WorkerNumber> claimNumber(
+  Result<WorkerNumber> claimNumber(
       RequestContext context, NamespaceName pool, String holder, int bits, Duration life);
 
   /**

@@ -29,7 +29,7 @@ public interface Namespaces {
    * @param neverIssued whether the caller asserts that the cluster from which this one was restored
    *     never issued IDs under this name, so that a sequence can begin at its start value
    */
-  Answer<Change> put(
+  Result<Change> put(
       RequestContext context,
       NamespaceName name,
       NamespaceRule rule,
@@ -37,13 +37,13 @@ public interface Namespaces {
       boolean neverIssued);
 
   /** Creates or changes a namespace, with {@code neverIssued} false. */
-  default Answer<Change> put(
+  default Result<Change> put(
       RequestContext context, NamespaceName name, NamespaceRule rule, Precondition precondition) {
     return put(context, name, rule, precondition, false);
   }
 
   /** Deletes a namespace, leaving a tombstone. */
-  Answer<Change> delete(RequestContext context, NamespaceName name, Precondition precondition);
+  Result<Change> delete(RequestContext context, NamespaceName name, Precondition precondition);
 
   /**
    * Raises a high-water mark.
@@ -51,7 +51,7 @@ public interface Namespaces {
    * @param period the label of the line; empty for a namespace that never resets
    * @param key the idempotency key; null if there is none
    */
-  Answer<Raised> raise(
+  Result<Raised> raise(
       RequestContext context,
       NamespaceName name,
       Optional<String> period,
@@ -59,7 +59,7 @@ public interface Namespaces {
       @Nullable String key);
 
   /** Raises a high-water mark without an idempotency key. */
-  default Answer<Raised> raise(
+  default Result<Raised> raise(
       RequestContext context, NamespaceName name, Optional<String> period, long to) {
     return raise(context, name, period, to, null);
   }
@@ -71,20 +71,20 @@ public interface Namespaces {
    * @param rule the rule to preview; empty for the namespace's own
    * @param neverIssued as in {@link #put}
    */
-  Answer<Preview> preview(
+  Result<Preview> preview(
       RequestContext context,
       NamespaceName name,
       Optional<NamespaceRule> rule,
       boolean neverIssued);
 
   /** Returns example IDs, with {@code neverIssued} false. */
-  default Answer<Preview> preview(
+  default Result<Preview> preview(
       RequestContext context, NamespaceName name, Optional<NamespaceRule> rule) {
     return preview(context, name, rule, false);
   }
 
   /** Returns a namespace that is not deleted. */
-  Answer<Listed> get(RequestContext context, NamespaceName name, Consistency consistency);
+  Result<Listed> get(RequestContext context, NamespaceName name, Consistency consistency);
 
   /**
    * Lists the namespaces that are not deleted, ordered by name.
@@ -92,7 +92,7 @@ public interface Namespaces {
    * @param limit 1 to {@link #PAGE_MAX}
    * @param pageToken the previous page's {@link Page#nextPageToken}
    */
-  Answer<Page> list(
+  Result<Page> list(
       RequestContext context, int limit, Optional<String> pageToken, Consistency consistency);
 
   /** How fresh a read must be. */
@@ -109,7 +109,7 @@ public interface Namespaces {
    * @param highWaterMark the first value never reserved; empty for kinds without a line
    * @param line the remaining capacity; empty for kinds without a line
    */
-  record Listed(NamespaceRecord namespace, OptionalLong highWaterMark, Optional<Standing> line) {
+  record Listed(NamespaceRecord namespace, OptionalLong highWaterMark, Optional<LineStatus> line) {
 
     /** Creates an entry without capacity information. */
     public Listed(NamespaceRecord namespace, OptionalLong highWaterMark) {
@@ -126,7 +126,7 @@ public interface Namespaces {
    * @param exhausted when the line runs out at the recent rate; empty if unknown, or if the period
    *     ends first
    */
-  record Standing(Optional<String> period, long left, long all, Optional<Instant> exhausted) {
+  record LineStatus(Optional<String> period, long left, long all, Optional<Instant> exhausted) {
 
     /** Returns the remaining fraction of the line, from 1 to 0. */
     public double leftShare() {
@@ -170,9 +170,9 @@ public interface Namespaces {
   /**
    * A high-water mark that was raised.
    *
-   * @param again whether the request was a replay and changed nothing
+   * @param replayed whether the request was a replay and changed nothing
    */
-  record Raised(long from, long to, boolean again) {
+  record Raised(long from, long to, boolean replayed) {
 
     /** Creates the result of a request that is not a replay. */
     public Raised(long from, long to) {

@@ -18,5 +18,5 @@ public interface NodeServices extends IdIssuing, ClusterObservation {
    * @return a failure while the node starts or stops; the problem says which, and what the node is
    *     waiting for
    */
-  Answer<ServingNode> serving();
+  Result<ServingNode> serving();
 }

@@ -17,14 +17,14 @@ public interface TokenIssuers {
    *
    * @param keys a JWK set; empty to fetch the keys from the issuer
    */
-  Answer<Changed<Entry>> put(
+  Result<Changed<Entry>> put(
       RequestContext context, IssuerName name, TokenIssuer trusted, String keys);
 
   /** Stops trusting an issuer. */
-  Answer<Changed<IssuerName>> delete(RequestContext context, IssuerName name);
+  Result<Changed<IssuerName>> delete(RequestContext context, IssuerName name);
 
   /** Returns all trusted issuers, ordered by name. */
-  Answer<List<Entry>> all(RequestContext context);
+  Result<List<Entry>> all(RequestContext context);
 
   /**
    * A trusted issuer.

@@ -17,7 +17,7 @@ public interface Tokens {
    *
    * @param life the requested lifetime, at most {@link #LIFE_MAX}; the token never outlives the key
    */
-  Answer<Token> create(Credential credential, Duration life);
+  Result<Token> create(Credential credential, Duration life);
 
   /** Returns the public signing keys as JWKs, from this node's local state. */
   List<String> publicKeys();

@@ -21,19 +21,22 @@ public interface Transactions {
   int PAGE_MAX = 1_000;
 
   /** Opens a transaction, or reopens one that expired. */
-  Answer<Standing> reserve(RequestContext context, Opening opening);
+  Result<TransactionStatus> reserve(RequestContext context, OpenRequest opening);
 
   /**
    * Commits a transaction and returns its numbers, which now belong to documents.
    *
    * @param afterRestore for a transaction that was open when the cluster was restored: whether the
    *     caller has verified that the original cluster assigned it no numbers
-   * @param attempt the only {@link Standing#attempt} to commit, or {@link TransactionAttempts#NONE}
+   * @param attempt the only {@link TransactionStatus#attempt} to commit, or {@link
+   *     TransactionAttempts#NONE}
    */
-  Answer<Standing> commit(RequestContext context, String id, boolean afterRestore, long attempt);
+  Result<TransactionStatus> commit(
+      RequestContext context, String id, boolean afterRestore, long attempt);
 
   /** Commits whichever attempt is current. */
-  default Answer<Standing> commit(RequestContext context, String id, boolean afterRestore) {
+  default Result<TransactionStatus> commit(
+      RequestContext context, String id, boolean afterRestore) {
     return commit(context, id, afterRestore, TransactionAttempts.NONE);
   }
 
@@ -41,26 +44,27 @@ public interface Transactions {
    * Voids a transaction. If it was not opened yet, it can no longer be opened in the namespaces in
    * which the caller may issue.
    *
-   * @param attempt the only {@link Standing#attempt} to void, or {@link TransactionAttempts#NONE}
+   * @param attempt the only {@link TransactionStatus#attempt} to void, or {@link
+   *     TransactionAttempts#NONE}
    */
-  Answer<Standing> annul(RequestContext context, String id, String reason, long attempt);
+  Result<TransactionStatus> annul(RequestContext context, String id, String reason, long attempt);
 
   /** Voids whichever attempt is current. */
-  default Answer<Standing> annul(RequestContext context, String id, String reason) {
+  default Result<TransactionStatus> annul(RequestContext context, String id, String reason) {
     return annul(context, id, reason, TransactionAttempts.NONE);
   }
 
   /** Cancels a committed transaction, marking its documents as void. */
-  Answer<Standing> cancel(RequestContext context, String id, String reason);
+  Result<TransactionStatus> cancel(RequestContext context, String id, String reason);
 
   /** Returns the status of a transaction. */
-  Answer<Standing> get(RequestContext context, String id);
+  Result<TransactionStatus> get(RequestContext context, String id);
 
   /**
    * Returns the namespaces of a transaction, or none if it doesn't exist. They are used for
    * authorization, and change only if the transaction is reopened.
    */
-  Answer<List<NamespaceName>> namespaces(RequestContext context, String id);
+  Result<List<NamespaceName>> namespaces(RequestContext context, String id);
 
   /**
    * Lists transactions, ordered by id.
@@ -70,7 +74,7 @@ public interface Transactions {
    * @param limit 1 to {@link #PAGE_MAX}
    * @param pageToken the previous page's {@link Page#nextPageToken}
    */
-  Answer<Page> list(
+  Result<Page> list(
       RequestContext context,
       @Nullable TransactionState state,
       @Nullable NamespaceName namespace,
@@ -85,10 +89,10 @@ public interface Transactions {
    * @param life how long it may stay open
    * @param compensations called in reverse order if the transaction is aborted
    */
-  record Opening(
+  record OpenRequest(
       Name name, List<Item> items, String ref, Duration life, List<Compensation> compensations) {
 
-    public Opening {
+    public OpenRequest {
       items = List.copyOf(items);
       compensations = List.copyOf(compensations);
     }
@@ -104,7 +108,7 @@ public interface Transactions {
     record ByKey(String key) implements Name {}
 
     /** The node generates the id, so a retry opens another transaction. */
-    record Drawn() implements Name {}
+    record Generated() implements Name {}
   }
 
   /**
@@ -122,9 +126,9 @@ public interface Transactions {
    * @param ended when it ended, in replicated time
    * @param reason why it was voided or cancelled; may be empty
    * @param by the principal that ended it or, until then, the one that opened it
-   * @param again whether the request was a replay and changed nothing
+   * @param replayed whether the request was a replay and changed nothing
    */
-  record Standing(
+  record TransactionStatus(
       String id,
       long attempt,
       TransactionState state,
@@ -135,7 +139,7 @@ public interface Transactions {
       String reason,
       String by,
       List<Numbers> numbers,
-      boolean again) {}
+      boolean replayed) {}
 
   /**
    * The numbers of one namespace.
@@ -155,5 +159,5 @@ public interface Transactions {
    *
    * @param nextPageToken empty on the last page
    */
-  record Page(List<Standing> transactions, Optional<String> nextPageToken) {}
+  record Page(List<TransactionStatus> transactions, Optional<String> nextPageToken) {}
 }

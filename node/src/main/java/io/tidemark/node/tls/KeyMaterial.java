@@ -1,10 +1,10 @@
 package io.tidemark.node.tls;
 
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.config.Authorities;
 import io.tidemark.node.config.NodeUri;
 import io.tidemark.node.config.PeerTls;
 import io.tidemark.node.config.TlsFiles;
+import io.tidemark.node.config.TrustedCas;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,14 +29,14 @@ final class KeyMaterial {
   private final TlsFiles own;
   private final Path caFile;
   private List<Object> seen;
-  private volatile Held loaded;
+  private volatile Loaded loaded;
 
   /**
    * The material from one load.
    *
    * @param chain starts with the node's own certificate
    */
-  record Held(PrivateKey key, List<X509Certificate> chain, Authorities authorities) {}
+  record Loaded(PrivateKey key, List<X509Certificate> chain, TrustedCas authorities) {}
 
   /**
    * @param settings must enable TLS
@@ -50,7 +50,7 @@ final class KeyMaterial {
   }
 
   /** Returns the current material, reloading it if a file has changed. */
-  Held now() {
+  Loaded current() {
     List<Object> fingerprints = fingerprints();
     synchronized (this) {
       if (!fingerprints.equals(seen)) {
@@ -63,7 +63,7 @@ final class KeyMaterial {
 
   private void reload() {
     try {
-      Held found = read();
+      Loaded found = read();
       requireSameNode(found);
       if (!found.equals(loaded)) {
         loaded = found;
@@ -81,7 +81,7 @@ final class KeyMaterial {
   }
 
   /** Peers would refuse another node's certificate, or one for HTTPS. */
-  private void requireSameNode(Held found) {
+  private void requireSameNode(Loaded found) {
     Optional<NodeName> node = NodeUri.in(loaded.chain().getFirst());
     if (node.isPresent() && !node.equals(NodeUri.in(found.chain().getFirst()))) {
       throw new IllegalArgumentException(
@@ -90,9 +90,9 @@ final class KeyMaterial {
     }
   }
 
-  private Held read() {
+  private Loaded read() {
     TlsFiles.Identity identity = own.identity();
-    return new Held(identity.key(), identity.chain(), Authorities.read(caFile));
+    return new Loaded(identity.key(), identity.chain(), TrustedCas.read(caFile));
   }
 
   /** Returns attributes that change when a file is replaced or deleted. */

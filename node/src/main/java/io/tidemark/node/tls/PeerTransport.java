@@ -42,13 +42,13 @@ public final class PeerTransport {
   private static final long SESSION_SECONDS_MAX = 1;
 
   private final PeerTlsMode mode;
-  private final Whereabouts expectedPeers = new Whereabouts();
+  private final ExpectedPeers expectedPeers = new ExpectedPeers();
   private final @Nullable Secure secure;
 
   /** The state that exists only with TLS. */
   private record Secure(
       KeyMaterial keyMaterial,
-      OwnKey key,
+      ReloadingKeyManager key,
       PeerTrust trust,
       SslContext serverContext,
       SslContext clientContext,
@@ -67,17 +67,17 @@ public final class PeerTransport {
    */
   public PeerTransport(PeerTls settings, InstantSource wall, Runnable mismatchCounter) {
     this.mode = settings.mode();
-    this.secure = mode.takesTls() ? secure(settings, wall, mismatchCounter) : null;
+    this.secure = mode.acceptsTls() ? secure(settings, wall, mismatchCounter) : null;
   }
 
   /** Returns a plaintext transport. */
-  public static PeerTransport clear() {
+  public static PeerTransport plaintext() {
     return new PeerTransport(PeerTls.OFF, InstantSource.system());
   }
 
   private Secure secure(PeerTls settings, InstantSource wall, Runnable mismatchCounter) {
     KeyMaterial keyMaterial = new KeyMaterial(settings);
-    OwnKey key = new OwnKey(keyMaterial);
+    ReloadingKeyManager key = new ReloadingKeyManager(keyMaterial);
     RefusedConnections log = new RefusedConnections(wall);
     PeerTrust trust = new PeerTrust(keyMaterial, expectedPeers, wall, log, mismatchCounter);
     return new Secure(
@@ -109,27 +109,27 @@ public final class PeerTransport {
   }
 
   /** Configures a server for this node's TLS mode. */
-  public NettyServerBuilder take(NettyServerBuilder server) {
+  public NettyServerBuilder configureServer(NettyServerBuilder server) {
     if (secure == null) {
       return server;
     }
     return server.protocolNegotiator(
-        new FirstBytes(secure.serverContext(), mode.takesClear(), secure.log()));
+        new TlsDetectingNegotiator(secure.serverContext(), mode.acceptsPlaintext(), secure.log()));
   }
 
   /** Configures an outgoing channel for this node's TLS mode. */
-  public NettyChannelBuilder call(NettyChannelBuilder channel) {
-    return secure == null || !mode.callsByTls()
+  public NettyChannelBuilder configureClient(NettyChannelBuilder channel) {
+    return secure == null || !mode.connectsWithTls()
         ? channel.usePlaintext()
         : channel.sslContext(secure.clientContext());
   }
 
   /**
    * Configures Ratis' outgoing connections for this node's TLS mode. Ratis applies the same
-   * settings to its server, where {@link #take} then replaces them.
+   * settings to its server, where {@link #configureServer} then replaces them.
    */
-  public void call(Parameters raft) {
-    if (secure != null && mode.callsByTls()) {
+  public void configureClient(Parameters raft) {
+    if (secure != null && mode.connectsWithTls()) {
       GrpcTlsConfig.Builder tls =
           GrpcTlsConfig.newBuilder()
               .setKeyManager(secure.key())
@@ -167,8 +167,8 @@ public final class PeerTransport {
   }
 
   /** Returns when the current certificate expires; empty for plaintext. */
-  public Optional<Instant> certificateEnd() {
+  public Optional<Instant> certificateExpiry() {
     return Optional.ofNullable(secure)
-        .map(with -> with.keyMaterial().now().chain().getFirst().getNotAfter().toInstant());
+        .map(with -> with.keyMaterial().current().chain().getFirst().getNotAfter().toInstant());
   }
 }

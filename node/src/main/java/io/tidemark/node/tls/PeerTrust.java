@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
 final class PeerTrust extends X509ExtendedTrustManager {
 
   private final KeyMaterial keyMaterial;
-  private final Whereabouts expectedPeers;
+  private final ExpectedPeers expectedPeers;
   private final InstantSource wall;
   private final RefusedConnections log;
   private final Runnable mismatchCounter;
 
   PeerTrust(
       KeyMaterial keyMaterial,
-      Whereabouts expectedPeers,
+      ExpectedPeers expectedPeers,
       InstantSource wall,
       RefusedConnections log,
       Runnable mismatchCounter) {
@@ -81,7 +81,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
               .formatted(presenter, node, own.getNotAfter().toInstant(), node));
     }
     try {
-      keyMaterial.now().authorities().requireVouched(List.of(chain), now);
+      keyMaterial.current().authorities().requireTrusted(List.of(chain), now);
     } catch (CertificateException e) {
       throw refused(
           "%s has a certificate of node %s that no CA trusted by this node has issued"

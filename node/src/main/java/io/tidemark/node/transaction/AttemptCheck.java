@@ -5,12 +5,12 @@ import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.FeatureLevel;
-import io.tidemark.node.log.LeaderSight;
+import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
@@ -23,9 +23,9 @@ public final class AttemptCheck {
 
   private final StateReader state;
   private final QuorumRead quorumRead;
-  private final LeaderSight sight;
+  private final LeaderTracker sight;
 
-  public AttemptCheck(StateReader state, QuorumRead quorumRead, LeaderSight sight) {
+  public AttemptCheck(StateReader state, QuorumRead quorumRead, LeaderTracker sight) {
     this.state = state;
     this.quorumRead = quorumRead;
     this.sight = sight;
@@ -37,8 +37,8 @@ public final class AttemptCheck {
    *
    * @param proposal receives the attempt that its command must carry
    */
-  public <T> Answer<T> guard(
-      RequestContext context, String id, long attempt, LongFunction<Answer<T>> proposal) {
+  public <T> Result<T> guard(
+      RequestContext context, String id, long attempt, LongFunction<Result<T>> proposal) {
     if (attempt == TransactionAttempts.NONE || !TransactionKey.isId(id)) {
       return proposal.apply(TransactionAttempts.NONE);
     }
@@ -48,17 +48,17 @@ public final class AttemptCheck {
     }
     Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
     if (readFailure != null) {
-      return Answer.denied(readFailure);
+      return Result.failure(readFailure);
     }
     Optional<TransactionRecord> current = stored(key);
     if (current.isEmpty()) {
-      return Answer.denied(
+      return Result.failure(
           TransactionIds.missing(id, state.read(view -> view.cluster().replicatedTimeMillis())));
     }
     Rejected stale = TransactionAttempts.refusal(current.get(), attempt);
     return stale == null
         ? proposal.apply(isReplicated() ? attempt : TransactionAttempts.NONE)
-        : Answer.denied(Problem.of(stale));
+        : Result.failure(Problem.of(stale));
   }
 
   /** Returns whether all members understand commands that carry an attempt or a scope. */

@@ -31,13 +31,14 @@ final class TransactionIds {
       case Name.Given(String id) -> id;
       case Name.ByKey(String key) ->
           "tk_" + RequestHash.of(List.of(context.principal(), "transactions", key)).hex();
-      case Name.Drawn _ -> "tx_" + HEX.toHexDigits(nowMillis, 12) + HEX.toHexDigits(random.next());
+      case Name.Generated _ ->
+          "tx_" + HEX.toHexDigits(nowMillis, 12) + HEX.toHexDigits(random.next());
     };
   }
 
   /** Returns the problem for an id that has no row. */
   static Problem missing(String id, long nowMillis) {
-    return mayBeForgotten(id, nowMillis)
+    return mayBeDeleted(id, nowMillis)
         ? Problem.refused(
             Problem.Code.TRANSACTION_FORGOTTEN,
             "transaction %s ended so long ago that its outcome is no longer stored".formatted(id))
@@ -46,7 +47,7 @@ final class TransactionIds {
   }
 
   /** Returns whether an unknown transaction is old enough to have been deleted. */
-  static boolean mayBeForgotten(String id, long nowMillis) {
+  static boolean mayBeDeleted(String id, long nowMillis) {
     Matcher generated = GENERATED.matcher(id);
     return generated.matches()
         && Long.parseLong(generated.group(1), 16) + TransactionRecord.KEPT_MILLIS < nowMillis;

@@ -13,7 +13,7 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.SequencePrinting;
 import io.tidemark.node.service.Transactions.Numbers;
-import io.tidemark.node.service.Transactions.Standing;
+import io.tidemark.node.service.Transactions.TransactionStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -40,11 +40,11 @@ final class TransactionPrinting {
         .allMatch(namespace -> namespace != null && namespace.isFrozen());
   }
 
-  Standing standing(View view, TenantId tenant, TransactionRecord row, boolean again) {
+  TransactionStatus status(View view, TenantId tenant, TransactionRecord row, boolean again) {
     long served = AgeRecord.servedMillis(view);
     TransactionState state = row.stateAt(served);
     long now = view.cluster().replicatedTimeMillis();
-    return new Standing(
+    return new TransactionStatus(
         row.id(),
         row.attempt(),
         state,
@@ -57,7 +57,7 @@ final class TransactionPrinting {
             ? Optional.empty()
             : Optional.of(Instant.ofEpochMilli(row.endedMillis())),
         row.reason(),
-        PersonRecord.shown(view, row.by()),
+        PersonRecord.resolve(view, row.by()),
         row.items().stream().map(item -> numbers(view, tenant, item)).toList(),
         again);
   }

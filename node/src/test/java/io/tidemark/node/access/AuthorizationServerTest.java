@@ -15,9 +15,9 @@ import io.tidemark.access.Role;
 import io.tidemark.core.access.IssuerName;
 import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.node.outbound.OutboundTrust;
-import io.tidemark.node.service.AccessControl.InForce;
-import io.tidemark.node.service.Answer;
+import io.tidemark.node.service.AccessControl.Propagation;
 import io.tidemark.node.service.Caller;
+import io.tidemark.node.service.Result;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,25 +27,25 @@ final class AuthorizationServerTest {
 
   private final TokenCluster cluster = new TokenCluster();
   private final StoredTokens stored = new StoredTokens(cluster.state);
-  private final TokenIssuerDesk desk =
-      new TokenIssuerDesk(
+  private final TokenIssuerService desk =
+      new TokenIssuerService(
           cluster.commands(),
           stored,
           () -> null,
-          position -> new InForce(List.of(), List.of(), null),
-          new KeyFetch(new OutboundTrust(null)));
+          position -> new Propagation(List.of(), List.of(), null),
+          new KeyFetcher(new OutboundTrust(null)));
   private final IssuerKeys keys =
       new IssuerKeys(
           stored,
-          cluster.gate.outsideTokens(),
+          cluster.gate.externalTokens(),
           () -> true,
-          new KeyFetch(new OutboundTrust(null)),
+          new KeyFetcher(new OutboundTrust(null)),
           cluster.node.proposer,
           cluster.node.ticker);
 
   private void trust(JsonNode discovery) {
     assertInstanceOf(
-        Answer.Granted.class,
+        Result.Success.class,
         desk.put(
             cluster.rootContext(),
             new IssuerName("corp"),
@@ -89,7 +89,7 @@ final class AuthorizationServerTest {
       String young = token(server, "shop");
       cluster.passMillis(61_000);
       assertWrong(young, "has not published");
-      keys.look();
+      keys.poll();
       await().until(() -> !caller(cluster.gate(), young).isAnonymous());
       assertWrong(token, "has not published");
 

@@ -43,11 +43,11 @@ final class FakeAccessState implements AccessState, TokenState, Freshness {
 
   /** A key of the cluster that has no row yet. */
   KeyText draw() {
-    return new KeyDraw(SECRET, random).draw();
+    return new ApiKeyGenerator(SECRET, random).generate();
   }
 
   KeyText rotated(KeyText key) {
-    return KeyDraw.secretFor(key.id(), random);
+    return ApiKeyGenerator.secretFor(key.id(), random);
   }
 
   /** A key that this node knows. */

@@ -16,15 +16,15 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Caller;
 import io.tidemark.node.service.Credential;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.IdempotentIds;
 import io.tidemark.node.service.IssueRequest;
-import io.tidemark.node.service.OnceIds;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,13 +42,13 @@ final class GuardedIssuingTest {
       new Grants(List.of(new Grant(Role.ISSUER, List.of(new NamePattern("orders*")))));
 
   private final FakeAccessState state = new FakeAccessState();
-  private final Gate gate =
-      new Gate(
+  private final Authorizer gate =
+      new Authorizer(
           state,
           state,
           state::read,
           state,
-          tenant -> (min, wanted) -> Answer.of(new DayAllowance.Share(0, wanted)),
+          tenant -> (min, wanted) -> Result.of(new DailyQuota.Share(0, wanted)),
           new TestingTicker(),
           new TestingClock());
   private final FakeIssuing issuing = new FakeIssuing();
@@ -58,11 +58,11 @@ final class GuardedIssuingTest {
   private static final class FakeIssuing implements IdIssuing {
 
     @Override
-    public Answer<OnceIds> issueOnce(IssueRequest request) {
+    public Result<IdempotentIds> issueIdempotent(IssueRequest request) {
       return switch (issue(request)) {
-        case Answer.Denied<List<String>>(Problem problem) -> Answer.denied(problem);
-        case Answer.Granted<List<String>>(List<String> ids) ->
-            Answer.of(new OnceIds(ids, false, Optional.empty()));
+        case Result.Failure<List<String>>(Problem problem) -> Result.failure(problem);
+        case Result.Success<List<String>>(List<String> ids) ->
+            Result.of(new IdempotentIds(ids, false, Optional.empty()));
       };
     }
 
@@ -70,24 +70,24 @@ final class GuardedIssuingTest {
     boolean broken;
 
     @Override
-    public Answer<IdText> tryIssue(IssueRequest request, IdText text) {
+    public Result<IdText> tryIssue(IssueRequest request, IdText text) {
       asked.add(request);
-      return broken ? denied() : Answer.of(text);
+      return broken ? denied() : Result.of(text);
     }
 
     @Override
-    public Answer<List<String>> issue(IssueRequest request) {
+    public Result<List<String>> issue(IssueRequest request) {
       asked.add(request);
-      return broken ? denied() : Answer.of(Collections.nCopies(request.count(), "id"));
+      return broken ? denied() : Result.of(Collections.nCopies(request.count(), "id"));
     }
 
     @Override
-    public CompletableFuture<Answer<Consumer<IdText>>> issueLater(IssueRequest request) {
+    public CompletableFuture<Result<Consumer<IdText>>> issueAsync(IssueRequest request) {
       return CompletableFuture.completedFuture(IdIssuing.written(issue(request)));
     }
 
-    private static <T> Answer<T> denied() {
-      return Answer.denied(Problem.unavailable(Problem.Code.NO_QUORUM, "nothing is held"));
+    private static <T> Result<T> denied() {
+      return Result.failure(Problem.unavailable(Problem.Code.NO_QUORUM, "nothing is held"));
     }
   }
 
@@ -107,14 +107,14 @@ final class GuardedIssuingTest {
         count);
   }
 
-  private static Problem.@Nullable Code code(@Nullable Answer<?> answer) {
-    return Objects.requireNonNull(answer) instanceof Answer.Denied<?>(Problem problem)
+  private static Problem.@Nullable Code code(@Nullable Result<?> answer) {
+    return Objects.requireNonNull(answer) instanceof Result.Failure<?>(Problem problem)
         ? problem.code()
         : null;
   }
 
   private Caller known(KeyText key) {
-    return Objects.requireNonNull(gate.known(shown(key)));
+    return Objects.requireNonNull(gate.authenticateCached(shown(key)));
   }
 
   @Test
@@ -123,7 +123,7 @@ final class GuardedIssuingTest {
     assertEquals(Problem.Code.NOT_ALLOWED, code(guarded.tryIssue(request, new IdText())));
     assertEquals(Problem.Code.NOT_ALLOWED, code(guarded.issue(request)));
     assertEquals(
-        Problem.Code.NOT_ALLOWED, code(Objects.requireNonNull(guarded.issueLater(request)).join()));
+        Problem.Code.NOT_ALLOWED, code(Objects.requireNonNull(guarded.issueAsync(request)).join()));
     assertEquals(List.of(), issuing.asked);
   }
 
@@ -133,7 +133,7 @@ final class GuardedIssuingTest {
     state.commit(() -> state.put(FakeAccessState.record(key, ACME, ISSUER, 0, List.of())));
     Caller pending = Caller.pending(shown(key));
     assertNull(guarded.tryIssue(request(pending, "orders", 1), new IdText()));
-    assertNull(guarded.issueLater(request(pending, "orders", 1)));
+    assertNull(guarded.issueAsync(request(pending, "orders", 1)));
     assertNull(code(guarded.issue(request(pending, "orders", 1))));
     assertEquals(ACME, issuing.asked.getFirst().tenant());
   }
@@ -157,7 +157,7 @@ final class GuardedIssuingTest {
       assertEquals(Problem.Code.NO_QUORUM, code(guarded.tryIssue(request, new IdText())));
       assertEquals(Problem.Code.NO_QUORUM, code(guarded.issue(request)));
       assertEquals(
-          Problem.Code.NO_QUORUM, code(Objects.requireNonNull(guarded.issueLater(request)).join()));
+          Problem.Code.NO_QUORUM, code(Objects.requireNonNull(guarded.issueAsync(request)).join()));
     }
     issuing.broken = false;
     assertNull(code(guarded.tryIssue(request, new IdText())));
@@ -171,7 +171,7 @@ final class GuardedIssuingTest {
     state.live = false;
     state.reachable = false;
     assertNull(guarded.tryIssue(request, new IdText()));
-    assertNull(guarded.issueLater(request));
+    assertNull(guarded.issueAsync(request));
     assertEquals(Problem.Code.NO_QUORUM, code(guarded.issue(request)));
 
     state.reachable = true;

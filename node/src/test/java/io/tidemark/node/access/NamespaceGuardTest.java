@@ -13,11 +13,11 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Compensations;
 import io.tidemark.node.service.Credential;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import io.tidemark.node.service.Transactions;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
@@ -42,20 +42,20 @@ final class NamespaceGuardTest {
   private static final int OPERATIONS = 10;
 
   private final FakeAccessState state = new FakeAccessState();
-  private final Gate gate =
-      new Gate(
+  private final Authorizer gate =
+      new Authorizer(
           state,
           state,
           state::read,
           state,
-          _ -> (_, wanted) -> Answer.of(new DayAllowance.Share(state.millis, wanted)),
+          _ -> (_, wanted) -> Result.of(new DailyQuota.Share(state.millis, wanted)),
           new TestingTicker(),
           new TestingClock());
   private final List<String> executed = new ArrayList<>();
   private final Transactions transactions = new GuardedTransactions(fake(Transactions.class), gate);
   private final Compensations compensations =
       new GuardedCompensations(fake(Compensations.class), fake(Transactions.class), gate);
-  private Answer<List<NamespaceName>> lookup = Answer.of(BOTH);
+  private Result<List<NamespaceName>> lookup = Result.of(BOTH);
 
   /** Returns a service that records its changes and responds with the same transaction to all. */
   private <T> T fake(Class<T> service) {
@@ -67,12 +67,12 @@ final class NamespaceGuardTest {
               if (CHANGES.contains(method.getName())) {
                 executed.add(method.getName());
               }
-              return method.getName().equals("namespaces") ? lookup : Answer.of(transaction());
+              return method.getName().equals("namespaces") ? lookup : Result.of(transaction());
             }));
   }
 
-  private static Transactions.Standing transaction() {
-    return new Transactions.Standing(
+  private static Transactions.TransactionStatus transaction() {
+    return new Transactions.TransactionStatus(
         "t",
         1,
         TransactionState.OPEN,
@@ -93,20 +93,20 @@ final class NamespaceGuardTest {
     String key = state.make(TenantId.DEFAULT, grants).reveal();
     gate.renew();
     Credential credential = new Credential(key, InetAddress.getLoopbackAddress());
-    return new RequestContext(Objects.requireNonNull(gate.known(credential)), "");
+    return new RequestContext(Objects.requireNonNull(gate.authenticateCached(credential)), "");
   }
 
   /** Tries every operation, and returns the names of those that were allowed. */
   private List<String> allowed(RequestContext context) {
-    Transactions.Opening opening =
-        new Transactions.Opening(
+    Transactions.OpenRequest opening =
+        new Transactions.OpenRequest(
             new Transactions.Name.Given("t"),
             BOTH.stream().map(name -> new Transactions.Item(name, 1, false)).toList(),
             "",
             Duration.ofMinutes(1),
             List.of());
     Compensation call = new Compensation("https://shop.example/undo", "{}");
-    Map<String, Answer<?>> results = new LinkedHashMap<>();
+    Map<String, Result<?>> results = new LinkedHashMap<>();
     results.put("reserve", transactions.reserve(context, opening));
     results.put("commit", transactions.commit(context, "t", false));
     results.put("annul", transactions.annul(context, "t", ""));
@@ -120,7 +120,7 @@ final class NamespaceGuardTest {
     List<String> allowed = new ArrayList<>();
     results.forEach(
         (name, result) -> {
-          if (result instanceof Answer.Denied<?>(Problem problem)) {
+          if (result instanceof Result.Failure<?>(Problem problem)) {
             assertEquals(Problem.Code.NOT_ALLOWED, problem.code(), name);
           } else {
             allowed.add(name);
@@ -179,9 +179,9 @@ final class NamespaceGuardTest {
   @Test
   void aFailedLookupOfTheNamespacesFailsTheRequest() {
     RequestContext admin = caller(Role.ADMIN, "*");
-    lookup = Answer.denied(Problem.unavailable(Problem.Code.NO_QUORUM, "no quorum"));
-    assertEquals(lookup, (Answer<?>) transactions.commit(admin, "t", false));
-    assertEquals(lookup, (Answer<?>) compensations.retry(admin, "c"));
+    lookup = Result.failure(Problem.unavailable(Problem.Code.NO_QUORUM, "no quorum"));
+    assertEquals(lookup, (Result<?>) transactions.commit(admin, "t", false));
+    assertEquals(lookup, (Result<?>) compensations.retry(admin, "c"));
     assertEquals(List.of(), executed);
   }
 }

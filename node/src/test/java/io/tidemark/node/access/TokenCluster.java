@@ -15,14 +15,14 @@ import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.TestingNode;
-import io.tidemark.node.log.CallerCommands;
+import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Caller;
 import io.tidemark.node.service.Credential;
-import io.tidemark.node.service.IdAllowance;
+import io.tidemark.node.service.IdQuota;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.util.List;
@@ -35,8 +35,8 @@ final class TokenCluster {
   final TestingNode node = new TestingNode();
   final AtomicInteger looks = new AtomicInteger();
   final KeyText root;
-  final Gate gate;
-  final TokenDesk desk;
+  final Authorizer gate;
+  final TokenService desk;
   final StateReader state =
       new StateReader() {
         @Override
@@ -58,9 +58,9 @@ final class TokenCluster {
   }
 
   /** Another process of the cluster. */
-  Gate gate() {
-    Gate made =
-        new Gate(
+  Authorizer gate() {
+    Authorizer made =
+        new Authorizer(
             access,
             new StoredTokens(state),
             () -> {
@@ -68,29 +68,31 @@ final class TokenCluster {
               return null;
             },
             new FakeAccessState(),
-            tenant -> (min, wanted) -> Answer.of(new DayAllowance.Share(0, wanted)),
+            tenant -> (min, wanted) -> Result.of(new DailyQuota.Share(0, wanted)),
             node.ticker,
             node.clock);
     node.log.onApplied(
         (entry, replies) -> {
           if (replies.stream()
-              .anyMatch(reply -> reply.outcome() instanceof AccessOutcome o && o.isOfAccess())) {
+              .anyMatch(
+                  reply ->
+                      reply.outcome() instanceof AccessOutcome o && o.affectsAuthorization())) {
             made.renew();
           }
         });
     return made;
   }
 
-  TokenDesk desk(Gate judge) {
-    return new TokenDesk(commands(), access, new StoredTokens(state), judge, random, node.clock);
+  TokenService desk(Authorizer judge) {
+    return new TokenService(commands(), access, new StoredTokens(state), judge, random, node.clock);
   }
 
-  CallerCommands commands() {
-    return new CallerCommands(node.proposer, node.sight);
+  ClientCommands commands() {
+    return new ClientCommands(node.proposer, node.sight);
   }
 
   KeyText draw() {
-    return new KeyDraw(access.secret(), random).draw();
+    return new ApiKeyGenerator(access.secret(), random).generate();
   }
 
   /** A new key that may get IDs. */
@@ -109,7 +111,7 @@ final class TokenCluster {
   }
 
   KeyText rotate(KeyId id, long overlapMillis) {
-    KeyText next = KeyDraw.secretFor(id, random);
+    KeyText next = ApiKeyGenerator.secretFor(id, random);
     byRoot(new AccessCommand.RotateKey(id, next.hash(), overlapMillis));
     return next;
   }
@@ -128,7 +130,7 @@ final class TokenCluster {
             false,
             "",
             "",
-            IdAllowance.UNLIMITED),
+            IdQuota.UNLIMITED),
         "r");
   }
 
@@ -153,8 +155,8 @@ final class TokenCluster {
   }
 
   /** Whoever shows this, once the majority was asked. */
-  static Caller caller(Gate judge, String text) {
-    if (judge.identify(shown(text)) instanceof Answer.Granted<Caller>(Caller caller)) {
+  static Caller caller(Authorizer judge, String text) {
+    if (judge.authenticate(shown(text)) instanceof Result.Success<Caller>(Caller caller)) {
       return caller;
     }
     throw new AssertionError("nobody can say who it is");

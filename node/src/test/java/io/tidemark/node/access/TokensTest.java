@@ -23,9 +23,9 @@ import io.tidemark.access.KeyText;
 import io.tidemark.access.Principal;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.value.ClusterSecret;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Caller;
 import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
 import io.tidemark.node.service.Tokens.Token;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -40,10 +40,10 @@ final class TokensTest {
   private static final long HOUR = 3_600_000;
 
   private final TokenCluster cluster = new TokenCluster();
-  private final Gate gate = cluster.gate;
+  private final Authorizer gate = cluster.gate;
 
   private Token token(KeyText key, Duration life) {
-    if (cluster.desk.create(shown(key.reveal()), life) instanceof Answer.Granted<Token>(var made)) {
+    if (cluster.desk.create(shown(key.reveal()), life) instanceof Result.Success<Token>(var made)) {
       return made;
     }
     throw new AssertionError("no token was made");
@@ -60,7 +60,7 @@ final class TokensTest {
     KeyText key = cluster.key(0);
     Token token = token(key, Duration.ofMinutes(10));
     Caller asKey = caller(gate, key.reveal());
-    for (Gate judge : new Gate[] {gate, cluster.gate()}) {
+    for (Authorizer judge : new Authorizer[] {gate, cluster.gate()}) {
       Caller asToken = caller(judge, token.text());
       assertEquals(Principal.of(key.id()), asToken.principal());
       assertEquals(asKey.tenant(), asToken.tenant());
@@ -172,7 +172,7 @@ final class TokensTest {
     ECKey own = new ECKeyGenerator(Curve.P_256).generate();
     for (int i = 0; i < 1_000; i++) {
       ECKey named = new ECKey.Builder(own).keyID("%016d".formatted(i)).build();
-      Caller caller = gate.known(shown(signed(named, claims)));
+      Caller caller = gate.authenticateCached(shown(signed(named, claims)));
       assertNotEquals(null, caller);
       assertTrue(caller.fault().contains("never had"), caller.fault());
     }
@@ -185,9 +185,9 @@ final class TokensTest {
     JWTClaimsSet claims =
         SignedJWT.parse(token(cluster.key(0), Duration.ofHours(1)).text()).getJWTClaimsSet();
     ClusterSecret secret = new StoredAccess(cluster.state).secret();
-    String kid = KeyDraw.signingKeyId(secret, new SecureRandom()).value();
+    String kid = ApiKeyGenerator.signingKeyId(secret, new SecureRandom()).value();
     String text = signed(new ECKeyGenerator(Curve.P_256).keyID(kid).generate(), claims);
-    assertEquals(null, gate.known(shown(text)));
+    assertEquals(null, gate.authenticateCached(shown(text)));
     assertWrong(text, "has expired");
     assertEquals(1, cluster.looks.get());
   }

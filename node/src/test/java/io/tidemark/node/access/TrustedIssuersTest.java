@@ -22,11 +22,11 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.node.service.AccessControl.Changed;
-import io.tidemark.node.service.AccessControl.InForce;
-import io.tidemark.node.service.Answer;
+import io.tidemark.node.service.AccessControl.Propagation;
 import io.tidemark.node.service.Caller;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import io.tidemark.node.service.TokenIssuers.Entry;
 import java.time.Instant;
 import java.util.Date;
@@ -44,13 +44,13 @@ final class TrustedIssuersTest {
 
   private final TokenCluster cluster = new TokenCluster();
   private final StoredTokens stored = new StoredTokens(cluster.state);
-  private final TokenIssuerDesk desk =
-      new TokenIssuerDesk(
+  private final TokenIssuerService desk =
+      new TokenIssuerService(
           cluster.commands(),
           stored,
           () -> null,
-          position -> new InForce(List.of(), List.of(), null),
-          new KeyFetch(new OutboundTrust(null)));
+          position -> new Propagation(List.of(), List.of(), null),
+          new KeyFetcher(new OutboundTrust(null)));
 
   @BeforeAll
   static void generateKey() throws JOSEException {
@@ -72,14 +72,14 @@ final class TrustedIssuersTest {
         ISSUER, "tidemark", List.of("RS256"), List.of(subjects), keysFrom, grants);
   }
 
-  private static <T> T granted(Answer<T> answer) {
-    if (answer instanceof Answer.Granted<T>(T value)) {
+  private static <T> T granted(Result<T> answer) {
+    if (answer instanceof Result.Success<T>(T value)) {
       return value;
     }
     throw new AssertionError("not granted: " + answer);
   }
 
-  private Answer<Changed<Entry>> put(String name, Role role, String subject, String jwks) {
+  private Result<Changed<Entry>> put(String name, Role role, String subject, String jwks) {
     return desk.put(cluster.rootContext(), new IssuerName(name), trusted(role, "", subject), jwks);
   }
 
@@ -191,21 +191,21 @@ final class TrustedIssuersTest {
     IssuerKeys refresh =
         new IssuerKeys(
             stored,
-            cluster.gate.outsideTokens(),
+            cluster.gate.externalTokens(),
             () -> true,
             address -> PublishedKeys.in(jwks(26)),
             cluster.node.proposer,
             cluster.node.ticker);
-    refresh.look();
+    refresh.poll();
     FeatureLevels.set(cluster.node, FeatureLevel.ACCESS);
     cluster.passMillis(600_000);
-    refresh.look();
+    refresh.poll();
     await().until(() -> stored.issuers().getFirst().keys().size() == 16);
     assertContains("upgrade every member", warningsOfFirst());
 
     FeatureLevels.set(cluster.node, FeatureLevel.REGISTRY);
     cluster.passMillis(600_000);
-    refresh.look();
+    refresh.poll();
     await().until(() -> stored.issuers().getFirst().keys().size() == 26);
     assertEquals("", warningsOfFirst());
   }

@@ -59,7 +59,7 @@ final class ScheduledBackupTest {
   private ScheduledBackup schedule(@Nullable Path encryptTo) {
     return new ScheduledBackup(
         new BackupSchedule(backups, 60_000, 2, encryptTo),
-        new BackupDesk(
+        new BackupService(
             state,
             new QuorumRead(node.log, node.sight),
             node.sight,

@@ -16,19 +16,19 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.TestingNode;
-import io.tidemark.node.log.CallerCommands;
+import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Answer;
+import io.tidemark.node.service.Compensations.CompensationStatus;
 import io.tidemark.node.service.Compensations.Page;
 import io.tidemark.node.service.Compensations.Phase;
-import io.tidemark.node.service.Compensations.Standing;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import io.tidemark.node.service.Transactions.Item;
 import io.tidemark.node.service.Transactions.Name;
-import io.tidemark.node.service.Transactions.Opening;
-import io.tidemark.node.transaction.TransactionDesk;
+import io.tidemark.node.service.Transactions.OpenRequest;
+import io.tidemark.node.transaction.TransactionService;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -59,12 +59,12 @@ final class CompensationCallsTest {
           return node.log.store().read(query);
         }
       };
-  private final CallerCommands commands = new CallerCommands(node.proposer, node.sight);
+  private final ClientCommands commands = new ClientCommands(node.proposer, node.sight);
   private final QuorumRead quorumRead = new QuorumRead(node.log, node.sight);
-  private final CompensationDesk desk =
-      new CompensationDesk(commands, state, quorumRead, node.sight);
-  private final TransactionDesk transactions =
-      new TransactionDesk(
+  private final CompensationsService desk =
+      new CompensationsService(commands, state, quorumRead, node.sight);
+  private final TransactionService transactions =
+      new TransactionService(
           commands,
           state,
           quorumRead,
@@ -122,8 +122,8 @@ final class CompensationCallsTest {
     }
   }
 
-  private static <T> T granted(Answer<T> answer) {
-    if (answer instanceof Answer.Granted<T>(T value)) {
+  private static <T> T granted(Result<T> answer) {
+    if (answer instanceof Result.Success<T>(T value)) {
       return value;
     }
     throw new AssertionError("not granted: " + answer);
@@ -140,7 +140,7 @@ final class CompensationCallsTest {
     granted(
         transactions.reserve(
             CONTEXT,
-            new Opening(
+            new OpenRequest(
                 new Name.Given(id),
                 List.of(new Item(INVOICES, 1, false)),
                 "",
@@ -157,7 +157,7 @@ final class CompensationCallsTest {
     await()
         .until(
             () -> {
-              calls.look();
+              calls.poll();
               return list(phase).compensations().size() == count;
             });
     await().until(() -> calls.underway().isEmpty());
@@ -171,7 +171,7 @@ final class CompensationCallsTest {
   void theStepsAreUndoneFromTheLastToTheFirst() {
     undo("a", "stock", "payment", "parcel");
     leads = false;
-    calls.look();
+    calls.poll();
     assertTrue(calls.underway().isEmpty(), "another node leads");
     leads = true;
     lookUntil(Phase.DONE, 3);
@@ -187,13 +187,13 @@ final class CompensationCallsTest {
       await()
           .until(
               () -> {
-                calls.look();
+                calls.poll();
                 return called.size() == wanted && calls.underway().isEmpty();
               });
       node.clock.stepMillis(10_000);
     }
     assertEquals(1, called.stream().distinct().count(), called::toString);
-    Standing done = list(Phase.DONE).compensations().getFirst();
+    CompensationStatus done = list(Phase.DONE).compensations().getFirst();
     assertEquals(4, done.attempts());
     assertEquals(200, done.status());
   }
@@ -205,7 +205,7 @@ final class CompensationCallsTest {
     await()
         .until(
             () -> {
-              calls.look();
+              calls.poll();
               return called.size() == 1 && calls.underway().isEmpty();
             });
     long pause =
@@ -227,17 +227,17 @@ final class CompensationCallsTest {
   void whatIsNotCommittedIsNotCalledAndALostAnswerIsNoLostCompensation() {
     undo("a", "payment");
     node.log.next(Fate.LOSE_ENTRY);
-    calls.look();
+    calls.poll();
     await().until(() -> calls.underway().isEmpty());
     assertEquals(List.of(), stepsCalled());
     // Committed, but the leader doesn't hear of it: nobody calls, until the answer is overdue.
     node.log.next(Fate.LOSE_REPLY);
-    calls.look();
+    calls.poll();
     await().until(() -> calls.underway().isEmpty());
-    calls.look();
+    calls.poll();
     assertTrue(calls.underway().isEmpty());
     assertEquals(List.of(), stepsCalled());
-    node.clock.stepMillis(CompensationRecord.ANSWER_MILLIS_MAX);
+    node.clock.stepMillis(CompensationRecord.RESPONSE_MILLIS_MAX);
     node.put("invoices", SequenceRule.DEFAULT); // Tells the cluster what time it is.
     lookUntil(Phase.DONE, 1);
     assertEquals(List.of("payment"), stepsCalled());
@@ -255,7 +255,7 @@ final class CompensationCallsTest {
     await()
         .until(
             () -> {
-              calls.look();
+              calls.poll();
               return stepsCalled().equals(List.of("payment"));
             });
     slowAnswer.countDown();
@@ -269,8 +269,8 @@ final class CompensationCallsTest {
       undoAt(destination, "a-" + i, "x");
       undoAt(destination, "b-" + i, "x");
     }
-    calls.look();
-    calls.look();
+    calls.poll();
+    calls.poll();
     assertEquals(CompensationCalls.CALLS_OF_TENANT_MAX, calls.underway().size());
     slowAnswer.countDown();
   }
@@ -283,7 +283,7 @@ final class CompensationCallsTest {
         call -> {
           throw new OutOfMemoryError("unable to create native thread");
         };
-    assertThrows(OutOfMemoryError.class, calls::look);
+    assertThrows(OutOfMemoryError.class, calls::poll);
     threads = usual;
     lookUntil(Phase.DONE, 1);
   }
@@ -292,14 +292,14 @@ final class CompensationCallsTest {
   void aLeaderThatStopsWaitsForWhatItCalls() throws InterruptedException {
     allow("slow", "https://slow.example/");
     undoAt("https://slow.example/", "a", "x");
-    calls.look();
+    calls.poll();
     calls.close();
     undo("b", "payment");
-    calls.look();
-    calls.awaitQuiet(node.ticker.getAsLong());
+    calls.poll();
+    calls.awaitIdle(node.ticker.getAsLong());
     assertEquals(1, calls.underway().size(), "the time is over, and the other call never began");
     slowAnswer.countDown();
-    calls.awaitQuiet(node.ticker.getAsLong() + TimeUnit.MINUTES.toNanos(1));
+    calls.awaitIdle(node.ticker.getAsLong() + TimeUnit.MINUTES.toNanos(1));
     assertEquals(1, list(Phase.DONE).compensations().size());
     assertEquals(List.of(), stepsCalled());
   }

@@ -25,23 +25,23 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.Issuer;
 import io.tidemark.node.issue.Issuers;
 import io.tidemark.node.issue.TestingNode;
-import io.tidemark.node.log.CallerCommands;
+import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingClock;
-import io.tidemark.node.namespace.NamespaceDesk;
+import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.peer.FakePeers;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Caller;
 import io.tidemark.node.service.Decoding.Printed;
 import io.tidemark.node.service.Decoding.Reading;
-import io.tidemark.node.service.IdAllowance;
+import io.tidemark.node.service.IdQuota;
 import io.tidemark.node.service.Namespaces.Consistency;
+import io.tidemark.node.service.Namespaces.LineStatus;
 import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.Namespaces.Preview;
 import io.tidemark.node.service.Namespaces.Raised;
-import io.tidemark.node.service.Namespaces.Standing;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import io.tidemark.period.Period;
 import io.tidemark.period.Reset;
 import io.tidemark.template.PrintedId;
@@ -74,11 +74,11 @@ class TemplateDecodingTest {
           return node.log.store().read(query);
         }
       };
-  private final DecodingDesk desk =
-      new DecodingDesk(state, node.sight, node.log, node.context.printing());
-  private final NamespaceDesk namespaces =
-      new NamespaceDesk(
-          new CallerCommands(node.proposer, node.sight),
+  private final DecodingService desk =
+      new DecodingService(state, node.sight, node.log, node.context.printing());
+  private final NamespaceService namespaces =
+      new NamespaceService(
+          new ClientCommands(node.proposer, node.sight),
           node.log,
           new FakePeers(),
           state,
@@ -99,14 +99,14 @@ class TemplateDecodingTest {
     return granted(get(later(() -> desk.decode(RequestContext.ofNode(), id, namespace))));
   }
 
-  private static <T> T granted(Answer<T> answer) {
-    if (answer instanceof Answer.Granted<T>(T value)) {
+  private static <T> T granted(Result<T> answer) {
+    if (answer instanceof Result.Success<T>(T value)) {
       return value;
     }
     throw new AssertionError("not granted: " + answer);
   }
 
-  private Answer<Preview> preview(Optional<NamespaceRule> rule) {
+  private Result<Preview> preview(Optional<NamespaceRule> rule) {
     return get(later(() -> namespaces.preview(RequestContext.ofNode(), ORDERS, rule)));
   }
 
@@ -146,8 +146,8 @@ class TemplateDecodingTest {
             false,
             "",
             "",
-            IdAllowance.UNLIMITED);
-    Answer<List<Reading>> answer =
+            IdQuota.UNLIMITED);
+    Result<List<Reading>> answer =
         get(later(() -> desk.decode(new RequestContext(reader, ""), id, Optional.empty())));
     assertEquals(Problem.Code.ID_INVALID, problem(answer).code());
   }
@@ -231,14 +231,14 @@ class TemplateDecodingTest {
         "period", problem(raise(Optional.of("2026-01-03"), 5)).faults().getFirst().field());
   }
 
-  private Answer<Raised> raise(Optional<String> period, long to) {
+  private Result<Raised> raise(Optional<String> period, long to) {
     return get(later(() -> namespaces.raise(RequestContext.ofNode(), ORDERS, period, to)));
   }
 
   @Test
   void aNamespaceTellsHowMuchIsLeftAndWhenThatIsUsedUp() {
     node.put("orders", new SequenceRule(DAILY.mode(), 1, 1, 1_000, 10, 10));
-    Standing fresh = standing();
+    LineStatus fresh = standing();
     assertEquals(1_000, fresh.left());
     assertEquals(Optional.empty(), fresh.exhausted());
     issued(1);
@@ -246,7 +246,7 @@ class TemplateDecodingTest {
     issued(10);
     node.clock.stepMillis(10_000);
     issued(10);
-    Standing standing = standing();
+    LineStatus standing = standing();
     assertTrue(standing.left() < 1_000);
     long seconds =
         (standing.exhausted().orElseThrow().toEpochMilli() - node.clock.millis()) / 1_000;
@@ -267,7 +267,7 @@ class TemplateDecodingTest {
     assertTrue(seconds >= 900, "a thousand values at one a second, in " + seconds + " s");
   }
 
-  private Standing standing() {
+  private LineStatus standing() {
     Listed listed =
         granted(
             get(

@@ -16,10 +16,10 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.layout.UuidRendering;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Decoding.Reading;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import io.tidemark.period.Reset;
 import java.util.List;
 import java.util.Locale;
@@ -41,8 +41,8 @@ final class TypedIdsTest {
   private static final String UUID = "017f22e2-79b0-7cc3-98c4-dc0c0c07398f";
 
   private final TestingNode node = new TestingNode();
-  private final DecodingDesk desk =
-      new DecodingDesk(
+  private final DecodingService desk =
+      new DecodingService(
           new StateReader() {
             @Override
             public <R> R read(Function<? super View, R> query) {
@@ -71,15 +71,15 @@ final class TypedIdsTest {
     return SequenceRule.DEFAULT.withTemplate(template, Reset.NONE, "UTC");
   }
 
-  private Answer<List<Reading>> decode(String id, String namespace) {
+  private Result<List<Reading>> decode(String id, String namespace) {
     Optional<NamespaceName> name =
         namespace.isEmpty() ? Optional.empty() : Optional.of(new NamespaceName(namespace));
     return get(later(() -> desk.decode(RequestContext.ofNode(), id, name)));
   }
 
   private List<Reading> readings(String id, String namespace) {
-    Answer<List<Reading>> answer = decode(id, namespace);
-    if (answer instanceof Answer.Granted<List<Reading>>(List<Reading> readings)) {
+    Result<List<Reading>> answer = decode(id, namespace);
+    if (answer instanceof Result.Success<List<Reading>>(List<Reading> readings)) {
       return readings;
     }
     throw new AssertionError(id + ": " + answer);
@@ -212,7 +212,7 @@ final class TypedIdsTest {
       }
       String typed = text.toString();
       String namespace = namespaces.get(random.nextInt(namespaces.size()));
-      if (decode(typed, namespace) instanceof Answer.Granted<List<Reading>>(var readings)) {
+      if (decode(typed, namespace) instanceof Result.Success<List<Reading>>(var readings)) {
         String id = readAs(readings.getFirst(), typed);
         assertEquals(id, readAs(readings(id, namespace).getFirst(), id), typed);
       }

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
-import io.tidemark.node.exchange.Probe.Sighting;
-import io.tidemark.node.peer.Duty;
+import io.tidemark.node.exchange.Probe.ObservedProgress;
+import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.PendingMember;
-import io.tidemark.node.peer.SnapshotTake;
+import io.tidemark.node.peer.SnapshotResult;
 import io.tidemark.node.peer.Vitals;
 import io.tidemark.node.tls.PeerTransport;
 import java.io.IOException;
@@ -38,7 +38,8 @@ class ExchangeTest {
   private static final long DEADLINE_MILLIS = 10_000;
   private static final NodeName N1 = new NodeName("n1");
 
-  private final ExchangeClient client = new ExchangeClient(PeerTransport.clear(), identity("n2"));
+  private final ExchangeClient client =
+      new ExchangeClient(PeerTransport.plaintext(), identity("n2"));
   private HostPort address;
 
   @BeforeEach
@@ -57,30 +58,31 @@ class ExchangeTest {
   void requestsAndAnswersArriveAsTheyWereSent() throws Exception {
     try (ExchangeServer server = serve(new EchoExchange())) {
       assertEquals(address.port(), server.port());
-      Probe.Answer probe = call(Call.PROBE, new Probe.Request("n2"));
+      Probe.Response probe = call(PeerRpc.PROBE, new Probe.Request("n2"));
       assertEquals("n2", probe.node());
       assertEquals(Probe.Phase.EMPTY, probe.phase());
       assertEquals(null, probe.clusterId());
-      assertEquals(new Sighting(7, "nonce", 42), probe.seen());
+      assertEquals(new ObservedProgress(7, "nonce", 42), probe.seen());
       assertEquals(new Probe.Skips("3:77", List.of("1:5")), probe.skips());
 
       byte[] entry = {1, 0, -1};
-      Propose.Answer propose = call(Call.PROPOSE, new Propose.Request("c", entry, 10));
+      Propose.Response propose = call(PeerRpc.PROPOSE, new Propose.Request("c", entry, 10));
       assertEquals(Propose.Verdict.COMMITTED, propose.verdict());
       assertArrayEquals(entry, propose.replies());
 
-      assertEquals("c", call(Call.STATUS, new Inquiry.Request("c")).clusterId());
-      assertEquals(10, call(Call.READ_INDEX, new ReadIndex.Request("c", 10)).index());
-      assertEquals(new Applied.Answer(true, 3), call(Call.APPLIED, new Applied.Request("c", 3, 9)));
+      assertEquals("c", call(PeerRpc.STATUS, new Inquiry.Request("c")).clusterId());
+      assertEquals(10, call(PeerRpc.READ_INDEX, new ReadIndex.Request("c", 10)).index());
       assertEquals(
-          new Drain.Answer(Duty.Verdict.LAST_SERVING, "off"),
-          call(Call.DRAIN, new Drain.Request("c", true, false)));
+          new Applied.Response(true, 3), call(PeerRpc.APPLIED, new Applied.Request("c", 3, 9)));
       assertEquals(
-          new SnapshotTake(SnapshotTake.Verdict.TAKEN, 1, 2, 3, 4, "c"),
-          call(Call.TAKE_SNAPSHOT, new TakeSnapshot.Request("c")).take());
-      assertEquals(PENDING, call(Call.PENDING, new Pending.Request("c", 9)).member());
-      assertEquals(Optional.empty(), call(Call.PENDING, new Pending.Request("c", 1)).member());
-      assertEquals(VITALS, call(Call.STATUS, new Inquiry.Request("c")).vitals());
+          new Drain.Response(DrainControl.Verdict.LAST_SERVING, "off"),
+          call(PeerRpc.DRAIN, new Drain.Request("c", true, false)));
+      assertEquals(
+          new SnapshotResult(SnapshotResult.Verdict.TAKEN, 1, 2, 3, 4, "c"),
+          call(PeerRpc.TAKE_SNAPSHOT, new TakeSnapshot.Request("c")).take());
+      assertEquals(PENDING, call(PeerRpc.PENDING, new Pending.Request("c", 9)).member());
+      assertEquals(Optional.empty(), call(PeerRpc.PENDING, new Pending.Request("c", 1)).member());
+      assertEquals(VITALS, call(PeerRpc.STATUS, new Inquiry.Request("c")).vitals());
     }
   }
 
@@ -91,14 +93,14 @@ class ExchangeTest {
           CompletionException.class,
           () ->
               client
-                  .call(N1, address, Call.PROBE, new Probe.Request("n2"), DEADLINE_MILLIS)
+                  .call(N1, address, PeerRpc.PROBE, new Probe.Request("n2"), DEADLINE_MILLIS)
                   .join());
     }
     try (ExchangeServer server = serve(new EchoExchange())) {
       Awaitility.await()
           .atMost(Duration.ofSeconds(5))
           .ignoreExceptions()
-          .until(() -> call(Call.PROBE, new Probe.Request("n2")).node().equals("n2"));
+          .until(() -> call(PeerRpc.PROBE, new Probe.Request("n2")).node().equals("n2"));
       assertEquals(address.port(), server.port());
     }
   }
@@ -108,14 +110,14 @@ class ExchangeTest {
     EchoExchange silent =
         new EchoExchange() {
           @Override
-          public CompletableFuture<Applied.Answer> applied(Applied.Request request) {
+          public CompletableFuture<Applied.Response> applied(Applied.Request request) {
             return new CompletableFuture<>();
           }
         };
     try (ExchangeServer server = serve(silent)) {
-      CompletableFuture<Applied.Answer> never =
-          client.call(N1, address, Call.APPLIED, new Applied.Request("c", 3, 9), 2_000);
-      assertEquals(10, call(Call.READ_INDEX, new ReadIndex.Request("c", 10)).index());
+      CompletableFuture<Applied.Response> never =
+          client.call(N1, address, PeerRpc.APPLIED, new Applied.Request("c", 3, 9), 2_000);
+      assertEquals(10, call(PeerRpc.READ_INDEX, new ReadIndex.Request("c", 10)).index());
       CompletionException thrown = assertThrows(CompletionException.class, never::join);
       assertEquals("no response within 2000 ms", thrown.getCause().getMessage());
       assertEquals(address.port(), server.port());
@@ -127,7 +129,7 @@ class ExchangeTest {
     EchoExchange failing =
         new EchoExchange() {
           @Override
-          public CompletableFuture<ReadIndex.Answer> readIndex(ReadIndex.Request request) {
+          public CompletableFuture<ReadIndex.Response> readIndex(ReadIndex.Request request) {
             return CompletableFuture.failedFuture(new IllegalStateException("out of order"));
           }
         };
@@ -137,7 +139,7 @@ class ExchangeTest {
               CompletionException.class,
               () ->
                   client
-                      .call(N1, address, Call.READ_INDEX, new ReadIndex.Request("c", 1), 2_000)
+                      .call(N1, address, PeerRpc.READ_INDEX, new ReadIndex.Request("c", 1), 2_000)
                       .join());
       assertTrue(thrown.getMessage().contains("out of order"), thrown.getMessage());
       assertEquals(address.port(), server.port());
@@ -157,10 +159,10 @@ class ExchangeTest {
   }
 
   private ExchangeServer serve(PeerExchange exchange) throws IOException {
-    return ExchangeServer.start(address, exchange, PeerTransport.clear(), identity("n1"));
+    return ExchangeServer.start(address, exchange, PeerTransport.plaintext(), identity("n1"));
   }
 
-  private <Q, A> A call(Call<Q, A> call, Q request) throws Exception {
+  private <Q, A> A call(PeerRpc<Q, A> call, Q request) throws Exception {
     return client
         .call(N1, address, call, request, DEADLINE_MILLIS)
         .get(DEADLINE_MILLIS, TimeUnit.MILLISECONDS);
@@ -177,84 +179,84 @@ class ExchangeTest {
   static class EchoExchange implements PeerExchange {
 
     @Override
-    public CompletableFuture<Probe.Answer> probe(Probe.Request request) {
+    public CompletableFuture<Probe.Response> probe(Probe.Request request) {
       return CompletableFuture.completedFuture(
-          new Probe.Answer(
+          new Probe.Response(
               request.node(),
               Probe.Phase.EMPTY,
               null,
               new TreeMap<>(),
               new TreeSet<>(),
               -1,
-              new Sighting(7, "nonce", 42),
+              new ObservedProgress(7, "nonce", 42),
               new Probe.Skips("3:77", List.of("1:5")),
               null));
     }
 
     @Override
-    public CompletableFuture<Propose.Answer> propose(Propose.Request request) {
+    public CompletableFuture<Propose.Response> propose(Propose.Request request) {
       return CompletableFuture.completedFuture(
-          new Propose.Answer(Propose.Verdict.COMMITTED, 1, 2, request.entry(), ""));
+          new Propose.Response(Propose.Verdict.COMMITTED, 1, 2, request.entry(), ""));
     }
 
     @Override
-    public CompletableFuture<Inquiry.Answer> status(Inquiry.Request request) {
+    public CompletableFuture<Inquiry.Response> status(Inquiry.Request request) {
       return CompletableFuture.completedFuture(
-          new Inquiry.Answer(
+          new Inquiry.Response(
               request.clusterId(), "h:1", null, null, -1, -1, -1, "v", "", 0, VITALS));
     }
 
     @Override
-    public CompletableFuture<ReadIndex.Answer> readIndex(ReadIndex.Request request) {
-      return CompletableFuture.completedFuture(new ReadIndex.Answer(request.timeoutMillis()));
+    public CompletableFuture<ReadIndex.Response> readIndex(ReadIndex.Request request) {
+      return CompletableFuture.completedFuture(new ReadIndex.Response(request.timeoutMillis()));
     }
 
     @Override
-    public CompletableFuture<Applied.Answer> applied(Applied.Request request) {
-      return CompletableFuture.completedFuture(new Applied.Answer(true, request.index()));
+    public CompletableFuture<Applied.Response> applied(Applied.Request request) {
+      return CompletableFuture.completedFuture(new Applied.Response(true, request.index()));
     }
 
     @Override
-    public CompletableFuture<HandOver.Answer> handOver(HandOver.Request request) {
-      return CompletableFuture.completedFuture(new HandOver.Answer(request.to(), ""));
+    public CompletableFuture<HandOver.Response> handOver(HandOver.Request request) {
+      return CompletableFuture.completedFuture(new HandOver.Response(request.to(), ""));
     }
 
     @Override
-    public CompletableFuture<Admit.Answer> admit(Admit.Request request) {
-      return CompletableFuture.completedFuture(new Admit.Answer(true, request.node()));
+    public CompletableFuture<Admit.Response> admit(Admit.Request request) {
+      return CompletableFuture.completedFuture(new Admit.Response(true, request.node()));
     }
 
     @Override
-    public CompletableFuture<ChangeMembers.Answer> changeMembers(ChangeMembers.Request request) {
+    public CompletableFuture<ChangeMembers.Response> changeMembers(ChangeMembers.Request request) {
       return CompletableFuture.completedFuture(
-          new ChangeMembers.Answer(
+          new ChangeMembers.Response(
               MemberChange.Verdict.DONE, request.expectedIndex(), request.node()));
     }
 
     @Override
-    public CompletableFuture<Dismiss.Answer> dismiss(Dismiss.Request request) {
-      return CompletableFuture.completedFuture(new Dismiss.Answer(true));
+    public CompletableFuture<Dismiss.Response> dismiss(Dismiss.Request request) {
+      return CompletableFuture.completedFuture(new Dismiss.Response(true));
     }
 
     @Override
-    public CompletableFuture<Drain.Answer> drain(Drain.Request request) {
+    public CompletableFuture<Drain.Response> drain(Drain.Request request) {
       return CompletableFuture.completedFuture(
-          new Drain.Answer(
-              request.force() ? Duty.Verdict.DONE : Duty.Verdict.LAST_SERVING,
+          new Drain.Response(
+              request.force() ? DrainControl.Verdict.DONE : DrainControl.Verdict.LAST_SERVING,
               request.drained() ? "off" : "on"));
     }
 
     @Override
-    public CompletableFuture<TakeSnapshot.Answer> takeSnapshot(TakeSnapshot.Request request) {
+    public CompletableFuture<TakeSnapshot.Response> takeSnapshot(TakeSnapshot.Request request) {
       return CompletableFuture.completedFuture(
-          new TakeSnapshot.Answer(
-              new SnapshotTake(SnapshotTake.Verdict.TAKEN, 1, 2, 3, 4, request.clusterId())));
+          new TakeSnapshot.Response(
+              new SnapshotResult(SnapshotResult.Verdict.TAKEN, 1, 2, 3, 4, request.clusterId())));
     }
 
     @Override
-    public CompletableFuture<Pending.Answer> pending(Pending.Request request) {
+    public CompletableFuture<Pending.Response> pending(Pending.Request request) {
       return CompletableFuture.completedFuture(
-          Pending.Answer.of(request.timeoutMillis() > 1 ? PENDING : Optional.empty()));
+          Pending.Response.of(request.timeoutMillis() > 1 ? PENDING : Optional.empty()));
     }
   }
 }

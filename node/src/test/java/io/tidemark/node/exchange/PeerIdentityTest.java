@@ -67,8 +67,8 @@ class PeerIdentityTest {
   private final AtomicInteger probes = new AtomicInteger();
   private final PeerIdentity sender =
       new PeerIdentity(new NodeName("n1"), senderMismatches::incrementAndGet);
-  private final ExchangeClient client = new ExchangeClient(PeerTransport.clear(), sender);
-  private final PeerTransport receiverTransport = PeerTransport.clear();
+  private final ExchangeClient client = new ExchangeClient(PeerTransport.plaintext(), sender);
+  private final PeerTransport receiverTransport = PeerTransport.plaintext();
   private final List<ManagedChannel> channels = new ArrayList<>();
   private final List<String> reconnected = new CopyOnWriteArrayList<>();
   private volatile long admittedAtIndex = 10;
@@ -195,18 +195,20 @@ class PeerIdentityTest {
     assertEquals(version == Version.CURRENT ? 0 : 2, executed.get());
   }
 
-  private Applied.Answer applied(NodeName node) {
-    return client.call(node, address, Call.APPLIED, new Applied.Request(OURS, 3, 9), 30_000).join();
+  private Applied.Response applied(NodeName node) {
+    return client
+        .call(node, address, PeerRpc.APPLIED, new Applied.Request(OURS, 3, 9), 30_000)
+        .join();
   }
 
-  private Probe.Answer probe(NodeName node) {
-    return client.call(node, address, Call.PROBE, new Probe.Request("n1"), 30_000).join();
+  private Probe.Response probe(NodeName node) {
+    return client.call(node, address, PeerRpc.PROBE, new Probe.Request("n1"), 30_000).join();
   }
 
-  private Applied.Answer appliedWithoutAddressee(String dialled) {
+  private Applied.Response appliedWithoutAddressee(String dialled) {
     return ClientCalls.blockingUnaryCall(
         connect(dialled),
-        Call.APPLIED.descriptor(),
+        PeerRpc.APPLIED.descriptor(),
         CallOptions.DEFAULT,
         new Applied.Request(OURS, 3, 9));
   }
@@ -309,23 +311,23 @@ class PeerIdentityTest {
     }
 
     @Override
-    public CompletableFuture<Probe.Answer> probe(Probe.Request request) {
+    public CompletableFuture<Probe.Response> probe(Probe.Request request) {
       probes.incrementAndGet();
       return CompletableFuture.completedFuture(
-          new Probe.Answer(
+          new Probe.Response(
               name,
               Probe.Phase.FORMED,
               clusterId,
               new TreeMap<>(),
               new TreeSet<>(),
               0,
-              Probe.Sighting.NOTHING,
+              Probe.ObservedProgress.NOTHING,
               null,
               null));
     }
 
     @Override
-    public CompletableFuture<Applied.Answer> applied(Applied.Request request) {
+    public CompletableFuture<Applied.Response> applied(Applied.Request request) {
       executed.incrementAndGet();
       return super.applied(request);
     }

@@ -102,7 +102,7 @@ class PeerTransportTest {
 
   private String ask(ExchangeClient client, String claimed) {
     return client
-        .call(N1, address, Call.PROBE, new Probe.Request(claimed), DEADLINE_MILLIS)
+        .call(N1, address, PeerRpc.PROBE, new Probe.Request(claimed), DEADLINE_MILLIS)
         .join()
         .node();
   }
@@ -117,14 +117,14 @@ class PeerTransportTest {
     serve(mode);
     for (PeerTlsMode other : PeerTlsMode.values()) {
       PeerTls settings = authority.issued(other, N2);
-      boolean reached = mode.takesTls() && other.callsByTls();
-      reached |= mode.takesClear() && !other.callsByTls();
+      boolean reached = mode.acceptsTls() && other.connectsWithTls();
+      reached |= mode.acceptsPlaintext() && !other.connectsWithTls();
       if (reached) {
         assertEquals("n2", call(settings));
       } else {
         requireRefused(settings);
       }
-      assertTrue(reached || !mode.fits(other), mode + " and " + other);
+      assertTrue(reached || !mode.isCompatibleWith(other), mode + " and " + other);
     }
   }
 
@@ -259,7 +259,9 @@ class PeerTransportTest {
 
   private ManagedChannel connect(PeerTransport caller) {
     ManagedChannel channel =
-        caller.call(NettyChannelBuilder.forAddress(address.host(), address.port())).build();
+        caller
+            .configureClient(NettyChannelBuilder.forAddress(address.host(), address.port()))
+            .build();
     open.add(channel::shutdownNow);
     return channel;
   }

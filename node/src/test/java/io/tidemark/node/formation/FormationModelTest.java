@@ -172,14 +172,14 @@ class FormationModelTest {
   @Test
   void aRestoredNodeWaitsForASilentOneThatMayHaveSeenItRun() {
     FormationRules rules = ModelNetwork.rules("n2", "n1", "n2", "n3");
-    SortedMap<NodeName, Sight> sights =
-        ModelNetwork.sights("n1", new Sight.At(new Stage.Formed("restored"), false));
-    sights.put(new NodeName("n3"), new Sight.Silent("refused"));
+    SortedMap<NodeName, PeerObservation> sights =
+        ModelNetwork.sights("n1", new PeerObservation.At(new Stage.Formed("restored"), false));
+    sights.put(new NodeName("n3"), new PeerObservation.Silent("refused"));
     Step step = rules.next(new Stage.Restored("restored"), sights);
     assertTrue(step instanceof Step.Wait(String reason) && reason.contains("n3"), step.toString());
-    sights.put(new NodeName("n3"), new Sight.At(new Stage.Formed("restored"), true));
+    sights.put(new NodeName("n3"), new PeerObservation.At(new Stage.Formed("restored"), true));
     assertInstanceOf(Step.Refuse.class, rules.next(new Stage.Restored("restored"), sights));
-    sights.put(new NodeName("n3"), new Sight.At(new Stage.Formed("restored"), false));
+    sights.put(new NodeName("n3"), new PeerObservation.At(new Stage.Formed("restored"), false));
     assertInstanceOf(Step.Form.class, rules.next(new Stage.Restored("restored"), sights));
   }
 
@@ -220,7 +220,7 @@ class FormationModelTest {
     Step step =
         rules.next(
             new Stage.Empty(),
-            ModelNetwork.sights("n2", new Sight.Stranger("was told of peers {n2, n3}")));
+            ModelNetwork.sights("n2", new PeerObservation.Mismatch("was told of peers {n2, n3}")));
     assertTrue(step instanceof Step.Wait(String reason) && reason.contains("was told of"));
   }
 }

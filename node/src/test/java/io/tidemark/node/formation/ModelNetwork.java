@@ -58,8 +58,8 @@ final class ModelNetwork {
     return new FormationRules(new NodeName(self), peers);
   }
 
-  static SortedMap<NodeName, Sight> sights(String name, Sight sight) {
-    SortedMap<NodeName, Sight> sights = new TreeMap<>();
+  static SortedMap<NodeName, PeerObservation> sights(String name, PeerObservation sight) {
+    SortedMap<NodeName, PeerObservation> sights = new TreeMap<>();
     sights.put(new NodeName(name), sight);
     return sights;
   }
@@ -252,7 +252,7 @@ final class ModelNetwork {
     final NodeName name;
     final Disk disk = new Disk();
     Formation formation;
-    final SortedMap<NodeName, Sight> heard = new TreeMap<>();
+    final SortedMap<NodeName, PeerObservation> heard = new TreeMap<>();
     final Set<NodeName> saw = new HashSet<>();
     final List<Map<Node, Integer>> forgotten = new ArrayList<>();
     Map<Node, Integer> witnesses = Map.of();
@@ -309,14 +309,15 @@ final class ModelNetwork {
         return;
       }
       heard.put(
-          other.name, other.up && !lost ? sight(other) : new Sight.Silent("connection refused"));
+          other.name,
+          other.up && !lost ? sight(other) : new PeerObservation.Silent("connection refused"));
     }
 
-    private Sight sight(Node other) {
+    private PeerObservation sight(Node other) {
       Stage stage = other.formation.stage();
       return stage instanceof Stage.Empty || stage instanceof Stage.Prepared
-          ? Sight.ofFounder(stage, other.formation.rootKey(), formation.rootKey())
-          : new Sight.At(stage, other.saw.contains(name));
+          ? PeerObservation.ofFounder(stage, other.formation.rootKey(), formation.rootKey())
+          : new PeerObservation.At(stage, other.saw.contains(name));
     }
 
     /** Takes the step that a whole round allows; killed at the write of this number, if any. */

@@ -11,9 +11,9 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.TestingClock;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
 import io.tidemark.period.Reset;
 import io.tidemark.period.YearStart;
 import java.time.Instant;
@@ -54,14 +54,14 @@ class DatedNumbersTest {
     nowMillis = millis;
   }
 
-  private @Nullable Answer<List<String>> ask(int node, String date) {
+  private @Nullable Result<List<String>> ask(int node, String date) {
     Issuers asked = issuers.get(node - 1);
     DocumentDate day = DocumentDate.parse(date).orElseThrow();
     return TestingNode.get(
         TestingNode.later(() -> asked.dated().issue(INVOICES, day, 1, () -> usual(node))));
   }
 
-  private Answer<List<String>> usual(int node) {
+  private Result<List<String>> usual(int node) {
     Issuer issuer = issuers.get(node - 1).ofNamespace(INVOICES);
     if (issuer == null) {
       throw new AssertionError("no such namespace");

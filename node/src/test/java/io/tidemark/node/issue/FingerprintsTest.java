@@ -36,6 +36,6 @@ final class FingerprintsTest {
     IssueRequest request =
         new IssueRequest(
             RequestContext.ofNode(), source, count, DocumentDate.parse(date).orElse(null), null);
-    return fingerprints.ofAsked(request).hex();
+    return fingerprints.ofParameters(request).hex();
   }
 }

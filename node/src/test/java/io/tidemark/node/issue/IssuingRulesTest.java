@@ -23,11 +23,11 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.TestingClock;
-import io.tidemark.node.service.Answer;
+import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.Problem;
-import io.tidemark.node.service.Repetition;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -48,7 +48,7 @@ final class IssuingRulesTest {
           node.context,
           key -> node.log.store().read(view -> IssuingRules.find(view, key)).orElse(null),
           TestingClock.START_MILLIS);
-  private final IssuingDesk desk = new IssuingDesk(node.limits, node.sight, node.log);
+  private final IssuingService desk = new IssuingService(node.limits, node.sight, node.log);
 
   @BeforeEach
   void createTenant() {
@@ -74,9 +74,9 @@ final class IssuingRulesTest {
         new RequestContext(ACME, "shop", "r"), new IssueRequest.Source.OfNamespace(name), 1);
   }
 
-  private static <T> T granted(Supplier<Answer<T>> call) {
-    Answer<T> answer = get(later(call));
-    if (answer instanceof Answer.Granted<T>(T value)) {
+  private static <T> T granted(Supplier<Result<T>> call) {
+    Result<T> answer = get(later(call));
+    if (answer instanceof Result.Success<T>(T value)) {
       return value;
     }
     throw new AssertionError("not granted: " + answer);
@@ -113,11 +113,11 @@ final class IssuingRulesTest {
 
   @Test
   void aStoredRuleReplacesItAndARetryStillGetsItsFirstId() {
-    IssueRequest keyed = PLAIN.repeatedBy(new Repetition.ByKey("a"));
-    List<String> first = granted(() -> desk.issueOnce(keyed)).ids();
-    assertEquals(first, granted(() -> desk.issueOnce(keyed)).ids());
+    IssueRequest keyed = PLAIN.withIdempotency(new Idempotency.ByKey("a"));
+    List<String> first = granted(() -> desk.issueIdempotent(keyed)).ids();
+    assertEquals(first, granted(() -> desk.issueIdempotent(keyed)).ids());
     storeSequence();
-    assertEquals(first, granted(() -> desk.issueOnce(keyed)).ids());
+    assertEquals(first, granted(() -> desk.issueIdempotent(keyed)).ids());
     assertEquals("1", issue());
   }
 

@@ -16,8 +16,8 @@ import io.tidemark.layout.Uuid7Layout;
 import io.tidemark.layout.UuidText;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.TestingClock;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -87,11 +87,11 @@ final class IssuingStressTest {
         if (asked == null) {
           throw new AssertionError("no issuer");
         }
-        Answer<List<String>> answer = asked.tryIssue(count);
+        Result<List<String>> answer = asked.tryIssue(count);
         if (answer == null) {
           answer = asked.issue(count, node.sight.deadlineNanos());
         }
-        if (answer instanceof Answer.Granted<List<String>>(List<String> ids)) {
+        if (answer instanceof Result.Success<List<String>>(List<String> ids)) {
           assertEquals(count, ids.size());
           for (String id : ids) {
             long value = number.applyAsLong(id);

@@ -21,8 +21,8 @@ import io.tidemark.layout.UuidRendering;
 import io.tidemark.layout.UuidText;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.TestingClock;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -88,7 +88,7 @@ final class KindsTest {
       }
       Fate fate = random.nextInt(4) == 0 ? Fate.LOSE_REPLY : Fate.COMMIT;
       cluster.nodes.forEach(each -> each.log.always(() -> fate));
-      Answer<List<String>> answer =
+      Result<List<String>> answer =
           all.get(random.nextInt(all.size())).tryIssue(1 + random.nextInt(40));
       if (answer != null) {
         ids(answer).forEach(id -> assertTrue(seen.add(id), () -> id + " twice, seed " + SEED));

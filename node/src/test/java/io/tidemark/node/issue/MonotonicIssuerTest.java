@@ -15,9 +15,9 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.node.log.FakeLog.Fate;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -52,9 +52,9 @@ final class MonotonicIssuerTest {
   }
 
   /** Asks one after the other, so that they arrive in this order behind a held reservation. */
-  private List<CompletableFuture<Answer<List<String>>>> arriveInOrder(
+  private List<CompletableFuture<Result<List<String>>>> arriveInOrder(
       MonotonicIssuer issuer, int requests) {
-    List<CompletableFuture<Answer<List<String>>>> waiting = new ArrayList<>();
+    List<CompletableFuture<Result<List<String>>>> waiting = new ArrayList<>();
     for (int i = 0; i < requests; i++) {
       waiting.add(node.issueLater(issuer, i + 1));
       int arrived = i + 1;
@@ -77,9 +77,9 @@ final class MonotonicIssuerTest {
   void requestsThatGatherShareAReservationAndAreDealtInTheOrderOfArrival() {
     MonotonicIssuer issuer = issuer(RULE);
     node.log.next(Fate.HOLD);
-    CompletableFuture<Answer<List<String>>> first = node.issueLater(issuer, 1);
+    CompletableFuture<Result<List<String>>> first = node.issueLater(issuer, 1);
     await().until(() -> node.log.held() == 1);
-    List<CompletableFuture<Answer<List<String>>>> gathered = arriveInOrder(issuer, 4);
+    List<CompletableFuture<Result<List<String>>>> gathered = arriveInOrder(issuer, 4);
 
     node.log.release(0);
     assertEquals("1", id(get(first)));
@@ -96,13 +96,13 @@ final class MonotonicIssuerTest {
     MonotonicIssuer here = issuer(node, namespace, RULE);
     MonotonicIssuer there = issuer(node.sibling("n2"), namespace, RULE);
     node.log.next(Fate.HOLD);
-    CompletableFuture<Answer<List<String>>> early = node.issueLater(here, 1);
+    CompletableFuture<Result<List<String>>> early = node.issueLater(here, 1);
     await().until(() -> node.log.held() == 1);
     // The early reservation commits, but its request has given up meanwhile: its value is free.
     node.ticker.advanceMillis(node.limits.requestMillisMax());
     problem(get(early));
     String elsewhere = id(node.issue(there, 1));
-    CompletableFuture<Answer<List<String>>> late = node.issueLater(here, 1);
+    CompletableFuture<Result<List<String>>> late = node.issueLater(here, 1);
     await().until(() -> here.waiting() == 1);
     node.log.release(0);
 
@@ -116,7 +116,7 @@ final class MonotonicIssuerTest {
   void aLostReplyIsFollowedByANewReservationForTheSameRequests() {
     MonotonicIssuer issuer = issuer(RULE);
     node.log.next(Fate.LOSE_REPLY);
-    CompletableFuture<Answer<List<String>>> waiting = node.issueLater(issuer, 2);
+    CompletableFuture<Result<List<String>>> waiting = node.issueLater(issuer, 2);
     await()
         .untilAsserted(
             () -> {
@@ -130,13 +130,13 @@ final class MonotonicIssuerTest {
   void requestsKeepTheirOrderWhenTheirReservationFails() {
     MonotonicIssuer issuer = issuer(RULE);
     node.log.next(Fate.HOLD, Fate.LOSE_ENTRY);
-    CompletableFuture<Answer<List<String>>> first = node.issueLater(issuer, 1);
+    CompletableFuture<Result<List<String>>> first = node.issueLater(issuer, 1);
     await().until(() -> node.log.held() == 1);
-    List<CompletableFuture<Answer<List<String>>>> gathered = arriveInOrder(issuer, 3);
+    List<CompletableFuture<Result<List<String>>>> gathered = arriveInOrder(issuer, 3);
     node.log.release(0);
     assertEquals("1", id(get(first)));
     await().until(() -> node.log.late() == 1);
-    List<CompletableFuture<Answer<List<String>>>> behind = List.of(node.issueLater(issuer, 1));
+    List<CompletableFuture<Result<List<String>>>> behind = List.of(node.issueLater(issuer, 1));
     await().until(() -> issuer.waiting() == 4);
 
     await()
@@ -155,7 +155,7 @@ final class MonotonicIssuerTest {
   void anAbandonedRequestBurnsItsValuesAndLeavesNothingBehind() {
     MonotonicIssuer issuer = issuer(RULE);
     node.log.next(Fate.HOLD);
-    CompletableFuture<Answer<List<String>>> abandoned = node.issueLater(issuer, 5);
+    CompletableFuture<Result<List<String>>> abandoned = node.issueLater(issuer, 5);
     await().until(() -> node.log.held() == 1);
     node.ticker.advanceMillis(node.limits.requestMillisMax());
     assertEquals(Problem.Code.RANGE_EXHAUSTED, problem(get(abandoned)).code());
@@ -198,9 +198,9 @@ final class MonotonicIssuerTest {
   void ofAGroupThoseAreServedForWhomThereIsEnoughLeft() {
     MonotonicIssuer issuer = issuer(endingAt(4));
     node.log.next(Fate.HOLD);
-    CompletableFuture<Answer<List<String>>> first = node.issueLater(issuer, 1);
+    CompletableFuture<Result<List<String>>> first = node.issueLater(issuer, 1);
     await().until(() -> node.log.held() == 1);
-    List<CompletableFuture<Answer<List<String>>>> gathered = arriveInOrder(issuer, 3);
+    List<CompletableFuture<Result<List<String>>>> gathered = arriveInOrder(issuer, 3);
     node.log.release(0);
     assertEquals("1", id(get(first)));
     assertEquals(List.of("2"), ids(get(gathered.get(0))));
@@ -212,7 +212,7 @@ final class MonotonicIssuerTest {
   void aDroppedIssuerLetsItsRequestsGoAtOnce() {
     MonotonicIssuer issuer = issuer(RULE);
     node.log.always(Fate.HOLD);
-    CompletableFuture<Answer<List<String>>> waiting = node.issueLater(issuer, 1);
+    CompletableFuture<Result<List<String>>> waiting = node.issueLater(issuer, 1);
     await().until(() -> node.log.held() == 1);
     issuer.drop();
     problem(get(waiting));
@@ -227,7 +227,7 @@ final class MonotonicIssuerTest {
     var first = joined(issuer, 1);
     await().until(() -> node.log.held() == 1);
     var second = joined(issuer, 2);
-    CompletableFuture<Answer<List<String>>> third = node.issueLater(issuer, 1);
+    CompletableFuture<Result<List<String>>> third = node.issueLater(issuer, 1);
     await().until(() -> issuer.waiting() == 2);
     var fourth = joined(issuer, 1);
     assertFalse(first.isDone());

@@ -58,7 +58,7 @@ class PeriodClockTest {
   @Test
   void aNewProcessTrustsItsClockALittleMore() {
     replicated.set(trueMillis - INTERVAL);
-    clock.look();
+    clock.sample();
     assertEquals(wall.millis(), clock.millis());
     wall.stepMillis(3_600_000);
     assertEquals(trueMillis + TRUST, clock.millis());
@@ -109,6 +109,6 @@ class PeriodClockTest {
     if (before / INTERVAL < trueMillis / INTERVAL) {
       replicated.set(Math.max(replicated.get(), trueMillis));
     }
-    clock.look();
+    clock.sample();
   }
 }

@@ -21,9 +21,9 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.log.FakeLog.Fate;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.IdRun;
 import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -77,7 +77,7 @@ final class RangeIssuerTest {
     RangeIssuer issuer = issuer(SequenceRule.DEFAULT);
     node.log.always(Fate.HOLD);
 
-    CompletableFuture<Answer<List<String>>> waiting = node.issueLater(issuer, 3);
+    CompletableFuture<Result<List<String>>> waiting = node.issueLater(issuer, 3);
     await().until(() -> node.log.held() == 1);
     assertNull(issuer.tryIssue(1));
     assertEquals(0, issuer.remaining());
@@ -114,7 +114,7 @@ final class RangeIssuerTest {
   void aLostReplyBurnsTheRangeAndAsksAgain() {
     RangeIssuer issuer = issuer(TENS);
     node.log.next(Fate.LOSE_REPLY);
-    CompletableFuture<Answer<List<String>>> waiting = node.issueLater(issuer, 3);
+    CompletableFuture<Result<List<String>>> waiting = node.issueLater(issuer, 3);
     await()
         .untilAsserted(
             () -> {
@@ -129,7 +129,7 @@ final class RangeIssuerTest {
     NamespaceRecord namespace = node.put("orders", TENS);
     RangeIssuer issuer = issuer(node, namespace, TENS);
     node.log.next(Fate.LOSE_ENTRY);
-    CompletableFuture<Answer<List<String>>> waiting = node.issueLater(issuer, 7);
+    CompletableFuture<Result<List<String>>> waiting = node.issueLater(issuer, 7);
     await()
         .untilAsserted(
             () -> {
@@ -156,9 +156,9 @@ final class RangeIssuerTest {
   void aFailedReservationIsNotRepeatedAtOnce() {
     RangeIssuer issuer = issuer(TENS);
     node.log.always(Fate.REFUSE);
-    CompletableFuture<Answer<List<String>>> first = node.issueLater(issuer, 1);
+    CompletableFuture<Result<List<String>>> first = node.issueLater(issuer, 1);
     await().until(() -> reservations().size() == 1);
-    CompletableFuture<Answer<List<String>>> second = node.issueLater(issuer, 1);
+    CompletableFuture<Result<List<String>>> second = node.issueLater(issuer, 1);
     assertEquals(1, reservations().size());
     node.ticker.advanceMillis(21);
     await().until(() -> reservations().size() == 2);
@@ -207,7 +207,7 @@ final class RangeIssuerTest {
     NamespaceRecord namespace = node.put("orders", TENS);
     RangeIssuer issuer = issuer(node, namespace, TENS);
     node.log.next(Fate.HOLD);
-    CompletableFuture<Answer<List<String>>> waiting = node.issueLater(issuer, 1);
+    CompletableFuture<Result<List<String>>> waiting = node.issueLater(issuer, 1);
     await().until(() -> node.log.held() == 1);
     issuer.drop();
     assertEquals(Problem.Code.RANGE_EXHAUSTED, problem(get(waiting)).code());
@@ -244,10 +244,10 @@ final class RangeIssuerTest {
     NamespaceRecord namespace = node.put("orders", rule);
     RangeIssuer here = issuer(node, namespace, rule);
     node.log.next(Fate.HOLD);
-    CompletableFuture<Answer<List<String>>> first = node.issueLater(here, 1);
+    CompletableFuture<Result<List<String>>> first = node.issueLater(here, 1);
     await().until(() -> node.log.held() == 1);
-    CompletableFuture<Answer<List<String>>> small = node.issueLater(here, 1);
-    CompletableFuture<Answer<List<String>>> large = node.issueLater(here, 99);
+    CompletableFuture<Result<List<String>>> small = node.issueLater(here, 1);
+    CompletableFuture<Result<List<String>>> large = node.issueLater(here, 99);
     await().until(() -> here.waiting() == 3);
     node.log.release(0);
     assertEquals(Set.of("1", "2"), Set.of(id(get(first)), id(get(small))));
@@ -262,13 +262,13 @@ final class RangeIssuerTest {
     RangeIssuer issuer = issuer(endingAt(1));
     CountDownLatch answer = new CountDownLatch(1);
     node.log.onApplied((entry, replies) -> TestingNode.await(answer));
-    CompletableFuture<Answer<List<String>>> first = node.issueLater(issuer, 1);
+    CompletableFuture<Result<List<String>>> first = node.issueLater(issuer, 1);
     await().until(() -> node.context.applied().highWaterMark(line("orders")) > 1);
-    CompletableFuture<Answer<List<String>>> second = node.issueLater(issuer, 1);
+    CompletableFuture<Result<List<String>>> second = node.issueLater(issuer, 1);
     await().until(() -> issuer.waiting() == 2);
     answer.countDown();
     assertEquals(
-        1, Stream.of(get(first), get(second)).filter(Answer.Granted.class::isInstance).count());
+        1, Stream.of(get(first), get(second)).filter(Result.Success.class::isInstance).count());
   }
 
   private LineKey line(String name) {
@@ -312,7 +312,7 @@ final class RangeIssuerTest {
   void aBatchThatIsNotServedLeavesWhatIsHeldToOthers() {
     RangeIssuer issuer = busy(TENS);
     node.log.always(Fate.HOLD);
-    CompletableFuture<Answer<List<String>>> batch = node.issueLater(issuer, 30);
+    CompletableFuture<Result<List<String>>> batch = node.issueLater(issuer, 30);
     await().until(() -> node.log.held() == 1);
     assertEquals(values(6, 15), ids(node.issue(issuer, 10)));
     node.ticker.advanceMillis(node.limits.requestMillisMax());
@@ -323,7 +323,7 @@ final class RangeIssuerTest {
   void aWaitingRequestThatIsServedByAHeldReservationNeedsNoOther() {
     RangeIssuer issuer = issuer(TENS);
     node.log.next(Fate.HOLD);
-    List<CompletableFuture<Answer<List<String>>>> waiting =
+    List<CompletableFuture<Result<List<String>>>> waiting =
         IntStream.range(0, 5).mapToObj(i -> node.issueLater(issuer, 1)).toList();
     await().until(() -> node.log.held() == 1);
     node.log.release(0);
@@ -354,7 +354,7 @@ final class RangeIssuerTest {
   void aRequestStopsWaitingOnceTheLeaderHasBeenLostForTooLong() {
     RangeIssuer issuer = issuer(TENS);
     node.log.always(Fate.HOLD);
-    CompletableFuture<Answer<List<String>>> waiting = node.issueLater(issuer, 1);
+    CompletableFuture<Result<List<String>>> waiting = node.issueLater(issuer, 1);
     await().until(() -> node.log.held() == 1);
     node.log.loseLeader();
     node.ticker.advanceMillis(node.limits.leaderlessMillisMax());

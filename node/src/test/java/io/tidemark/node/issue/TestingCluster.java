@@ -49,6 +49,6 @@ final class TestingCluster {
         throw new AssertionError("clock not reported: " + outcome);
       }
     }
-    nodes.forEach(node -> node.context.periodClock().look());
+    nodes.forEach(node -> node.context.periodClock().sample());
   }
 }

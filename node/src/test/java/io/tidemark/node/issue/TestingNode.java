@@ -25,7 +25,7 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.layout.InstanceField;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.FakeLog;
-import io.tidemark.node.log.LeaderSight;
+import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.RecordedFaults;
@@ -33,9 +33,9 @@ import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +65,7 @@ public final class TestingNode {
   public final RecordedFaults faults = new RecordedFaults();
   public final CountedMetrics metrics = new CountedMetrics();
   public final NodeLimits limits = NodeLimits.DEFAULT;
-  public final LeaderSight sight;
+  public final LeaderTracker sight;
   public final Proposer proposer;
   public final IssuingContext context;
 
@@ -83,7 +83,7 @@ public final class TestingNode {
     this.log = log;
     this.ticker = ticker;
     this.clock = clock;
-    this.sight = new LeaderSight(log, limits, ticker);
+    this.sight = new LeaderTracker(log, limits, ticker);
     this.proposer = new Proposer(log, new NodeName(name), clock, limits, faults, 1_000);
     Outcome outcome =
         outcomeOf(
@@ -228,12 +228,12 @@ public final class TestingNode {
   }
 
   /** Issues, with the node's own deadline; what is never answered fails the test. */
-  public Answer<List<String>> issue(Issuer issuer, int count) {
+  public Result<List<String>> issue(Issuer issuer, int count) {
     return get(issueLater(issuer, count));
   }
 
   /** Issues on a thread of its own. */
-  public CompletableFuture<Answer<List<String>>> issueLater(Issuer issuer, int count) {
+  public CompletableFuture<Result<List<String>>> issueLater(Issuer issuer, int count) {
     long deadline = sight.deadlineNanos();
     return later(() -> issuer.issue(count, deadline));
   }
@@ -272,15 +272,15 @@ public final class TestingNode {
   }
 
   /** The IDs of a granted answer. */
-  public static List<String> ids(@Nullable Answer<List<String>> answer) {
-    if (answer instanceof Answer.Granted<List<String>>(List<String> ids)) {
+  public static List<String> ids(@Nullable Result<List<String>> answer) {
+    if (answer instanceof Result.Success<List<String>>(List<String> ids)) {
       return ids;
     }
     throw new AssertionError("not granted: " + answer);
   }
 
   /** The one ID of a granted answer. */
-  public static String id(@Nullable Answer<List<String>> answer) {
+  public static String id(@Nullable Result<List<String>> answer) {
     List<String> ids = ids(answer);
     if (ids.size() != 1) {
       throw new AssertionError("not one ID: " + ids);
@@ -289,8 +289,8 @@ public final class TestingNode {
   }
 
   /** The problem of a denied answer. */
-  public static Problem problem(@Nullable Answer<?> answer) {
-    if (answer instanceof Answer.Denied<?>(Problem problem)) {
+  public static Problem problem(@Nullable Result<?> answer) {
+    if (answer instanceof Result.Failure<?>(Problem problem)) {
       return problem;
     }
     throw new AssertionError("not denied: " + answer);

@@ -26,9 +26,9 @@ import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.TestingClock;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -277,7 +277,7 @@ final class TimeLineTest {
   @Test
   void afterTheDropNothingIsStampedAndWhoWaitsIsTold() {
     node.log.always(Fate.HOLD);
-    CompletableFuture<Answer<List<String>>> waiting = node.issueLater(issuer, 1);
+    CompletableFuture<Result<List<String>>> waiting = node.issueLater(issuer, 1);
     await().until(() -> node.log.held() == 1);
     line.drop();
     node.log.release(0);

@@ -10,13 +10,13 @@ import io.tidemark.core.lease.LeaseOutcome;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.TestingNode;
-import io.tidemark.node.log.CallerCommands;
+import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.process.IdleCluster;
-import io.tidemark.node.service.Answer;
 import io.tidemark.node.service.Leases.Held;
 import io.tidemark.node.service.Problem;
 import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -30,9 +30,9 @@ final class LeaseWaitingTest {
 
   private final IdleCluster cluster = new IdleCluster();
   private final TestingNode node = cluster.n1;
-  private final LeaseDesk leases =
-      new LeaseDesk(
-          new CallerCommands(cluster.proposer, node.sight),
+  private final LeaseService leases =
+      new LeaseService(
+          new ClientCommands(cluster.proposer, node.sight),
           cluster,
           new QuorumRead(node.log, node.sight),
           node.sight,
@@ -40,10 +40,10 @@ final class LeaseWaitingTest {
           cluster.clocks,
           cluster.ticker);
 
-  private static <T> T granted(Answer<T> result) {
+  private static <T> T granted(Result<T> result) {
     return switch (result) {
-      case Answer.Granted<T>(T value) -> value;
-      case Answer.Denied<T>(Problem problem) -> throw new AssertionError(problem.detail());
+      case Result.Success<T>(T value) -> value;
+      case Result.Failure<T>(Problem problem) -> throw new AssertionError(problem.detail());
     };
   }
 

@@ -115,7 +115,7 @@ final class ProposerTest {
     int commands = 0;
     for (; log.held() < LIMITS.entriesInFlightMax(); commands++) {
       var _ = proposer.propose(command, RequestContext.ofNode());
-      proposer.hurry();
+      proposer.tick();
     }
     return commands;
   }
@@ -147,7 +147,7 @@ final class ProposerTest {
       var _ = proposer.propose(CLOCK, RequestContext.ofNode());
     }
     assertEquals(List.of(1, 1, 1), entrySizes());
-    proposer.hurry();
+    proposer.tick();
     assertEquals(List.of(1, 1, 1, 3), entrySizes());
     log.releaseAll();
   }
@@ -158,7 +158,7 @@ final class ProposerTest {
     log.always(Fate.HOLD);
     var _ = proposer.propose(CLOCK, RequestContext.ofNode());
     var _ = proposer.propose(CLOCK, RequestContext.ofNode());
-    proposer.hurry();
+    proposer.tick();
 
     var _ = proposer.propose(CLOCK, RequestContext.ofNode());
     assertEquals(List.of(1, 1, 1, 1), entrySizes());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 final class TenantSharesTest {
   private static final TenantId ACME = new TenantId("acme");
   private static final TenantId OTHER = new TenantId("other");
-  private static final int HALF = (int) PoolRecord.TABLE.rowsForPeopleMax() / 2;
+  private static final int HALF = (int) PoolRecord.TABLE.userRowsMax() / 2;
 
   private final MemoryStore store = new MemoryStore();
   private final TestingTicker ticker = new TestingTicker();

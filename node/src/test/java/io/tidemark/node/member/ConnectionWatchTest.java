@@ -81,13 +81,13 @@ class ConnectionWatchTest {
 
   private void look(long laterMillis) {
     nanos.addAndGet(laterMillis * 1_000_000);
-    watch.look();
+    watch.poll();
   }
 
   private final class Peers implements ConnectionWatch.Raft {
 
     @Override
-    public SortedMap<NodeName, Long> unansweredMillis() {
+    public SortedMap<NodeName, Long> unresponsiveMillis() {
       return silentMillis;
     }
 

@@ -187,7 +187,7 @@ class DiskDamageTest {
             .atMost(LocalCluster.WAIT_MAX)
             .until(
                 () ->
-                    SightingBook.open(other.config.dataDir().resolve("sightings"))
+                    PeerProgressStore.open(other.config.dataDir().resolve("sightings"))
                             .of(victim.name)
                             .heldIndex()
                         >= held);

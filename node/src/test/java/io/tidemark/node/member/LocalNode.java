@@ -17,7 +17,7 @@ import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.log.Submission;
-import io.tidemark.node.peer.Duty;
+import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.Vitals;
 import io.tidemark.replica.AppliedListener;
 import io.tidemark.replica.RaftEvents;
@@ -37,7 +37,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** One node on loopback in this JVM, started and stopped as a test wants. */
-final class LocalNode implements AutoCloseable, SelfReport, Duty, AppliedListener {
+final class LocalNode implements AutoCloseable, SelfReport, DrainControl, AppliedListener {
 
   static final long SUBMIT_MILLIS = 3_000;
 
@@ -197,7 +197,7 @@ final class LocalNode implements AutoCloseable, SelfReport, Duty, AppliedListene
   }
 
   @Override
-  public CompletableFuture<Result> leave(boolean force) {
+  public CompletableFuture<Result> drain(boolean force) {
     offDuty = true;
     return CompletableFuture.completedFuture(Result.done(force ? "forced" : ""));
   }

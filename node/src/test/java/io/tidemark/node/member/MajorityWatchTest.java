@@ -57,7 +57,7 @@ class MajorityWatchTest {
 
   private void look(int times) {
     for (int i = 0; i < times; i++) {
-      watch.look();
+      watch.poll();
     }
   }
 
@@ -84,7 +84,7 @@ class MajorityWatchTest {
     }
 
     @Override
-    public long leadsMillis() {
+    public long leaderForMillis() {
       return leadsMillis;
     }
 

@@ -10,7 +10,7 @@ import io.tidemark.access.KeyText;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.access.KeyDraw;
+import io.tidemark.node.access.ApiKeyGenerator;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.KeyFile;
 import io.tidemark.node.config.NodeConfig;
@@ -123,7 +123,7 @@ class MemberStartTest {
   @Test
   void foundersWaitUntilAllHaveTheSameRootKeyWhichNobodyNeedsLater() throws Exception {
     cluster = new LocalCluster(root.resolve("a"), 2);
-    KeyText key = KeyDraw.forNewCluster(new SecureRandom());
+    KeyText key = ApiKeyGenerator.forNewCluster(new SecureRandom());
     Path file = root.resolve("root.key");
     KeyFile.write(file, key);
     LocalNode first = cluster.node(1);
@@ -308,7 +308,7 @@ class MemberStartTest {
             .atMost(LocalCluster.WAIT_MAX)
             .until(
                 () ->
-                    SightingBook.open(other.config.dataDir().resolve("sightings"))
+                    PeerProgressStore.open(other.config.dataDir().resolve("sightings"))
                             .of(node.name)
                             .heldIndex()
                         >= held - 2);

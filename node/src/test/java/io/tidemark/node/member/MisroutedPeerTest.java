@@ -128,7 +128,7 @@ class MisroutedPeerTest {
     removed.setRaft(new StartedAtFormation());
     open.add(
         ExchangeServer.start(
-            lost.config.raft(), confirmingEverything(), PeerTransport.clear(), removed));
+            lost.config.raft(), confirmingEverything(), PeerTransport.plaintext(), removed));
     await(() -> confirmedBy(first).equals(names("n1", "n2")) && mismatches.get() > 0);
   }
 
@@ -154,7 +154,7 @@ class MisroutedPeerTest {
             new Class<?>[] {PeerExchange.class},
             (_, method, _) ->
                 method.getName().equals("applied")
-                    ? CompletableFuture.completedFuture(new Applied.Answer(true, 0))
+                    ? CompletableFuture.completedFuture(new Applied.Response(true, 0))
                     : new CompletableFuture<>());
   }
 

@@ -160,7 +160,9 @@ class PeerTlsTest {
         new PeerTransport(authority.issued(mode, new NodeName("n2")), InstantSource.system());
     HostPort address = cluster.node(1).config.raft();
     ManagedChannel channel =
-        stranger.call(NettyChannelBuilder.forAddress(address.host(), address.port())).build();
+        stranger
+            .configureClient(NettyChannelBuilder.forAddress(address.host(), address.port()))
+            .build();
     try {
       requireClosed(channel);
     } finally {

@@ -87,20 +87,21 @@ class ReadIndexesTest {
     boolean leaderReady = true;
     long term = 5;
     int voters = 3;
-    private SortedMap<NodeName, CompletableFuture<Inquiry.Answer>> inquiries = new TreeMap<>();
+    private SortedMap<NodeName, CompletableFuture<Inquiry.Response>> inquiries = new TreeMap<>();
 
     void answer(String voter, long itsTerm) {
       inquiry(voter)
           .complete(
-              new Inquiry.Answer("c", "h:1", "follower", null, itsTerm, 0, 0, "test", "", 0, null));
+              new Inquiry.Response(
+                  "c", "h:1", "follower", null, itsTerm, 0, 0, "test", "", 0, null));
     }
 
     void fail(String voter) {
       inquiry(voter).completeExceptionally(new IllegalStateException("silent"));
     }
 
-    private CompletableFuture<Inquiry.Answer> inquiry(String voter) {
-      CompletableFuture<Inquiry.Answer> inquiry = inquiries.get(new NodeName(voter));
+    private CompletableFuture<Inquiry.Response> inquiry(String voter) {
+      CompletableFuture<Inquiry.Response> inquiry = inquiries.get(new NodeName(voter));
       if (inquiry == null) {
         throw new IllegalStateException(voter + " was not asked");
       }
@@ -133,7 +134,7 @@ class ReadIndexesTest {
     }
 
     @Override
-    public SortedMap<NodeName, CompletableFuture<Inquiry.Answer>> inquireOthers(
+    public SortedMap<NodeName, CompletableFuture<Inquiry.Response>> inquireOthers(
         long timeoutMillis) {
       inquiries = new TreeMap<>();
       inquiries.put(new NodeName("n2"), new CompletableFuture<>());

@@ -124,18 +124,18 @@ class SkippedEntryTest {
     String cluster = "c";
     SkipAgreement agreement =
         new SkipAgreement(new NodeName("n4"), cluster, none, Optional.empty(), 90);
-    SortedMap<NodeName, ProbeRounds.Response> members = new TreeMap<>();
+    SortedMap<NodeName, ProbeRounds.ProbeResult> members = new TreeMap<>();
     members.put(
         new NodeName("n1"),
-        new ProbeRounds.Response.Answered(
-            new Probe.Answer(
+        new ProbeRounds.ProbeResult.Responded(
+            new Probe.Response(
                 "n1",
                 Probe.Phase.FORMED,
                 cluster,
                 new TreeMap<>(),
                 new TreeSet<>(),
                 -1,
-                Probe.Sighting.NOTHING,
+                Probe.ObservedProgress.NOTHING,
                 new Probe.Skips(null, List.of("1:77")),
                 null)));
     assertThrows(StartRefusedException.class, () -> agreement.settle(members));

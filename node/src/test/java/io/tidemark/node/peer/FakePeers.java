@@ -23,11 +23,11 @@ public final class FakePeers implements Peers {
   public volatile LeadershipTransfer handover = new LeadershipTransfer.Failed("nobody leads");
 
   /** What comes of going off duty and back. */
-  public volatile CompletableFuture<Duty.Result> duty =
-      CompletableFuture.completedFuture(Duty.Result.done(""));
+  public volatile CompletableFuture<DrainControl.Result> duty =
+      CompletableFuture.completedFuture(DrainControl.Result.done(""));
 
   /** What comes of taking a snapshot. */
-  public volatile CompletableFuture<SnapshotTake> snapshot = new CompletableFuture<>();
+  public volatile CompletableFuture<SnapshotResult> snapshot = new CompletableFuture<>();
 
   /** Who was to go off duty or come back. */
   public final List<String> drains = new CopyOnWriteArrayList<>();
@@ -72,14 +72,14 @@ public final class FakePeers implements Peers {
   }
 
   @Override
-  public CompletableFuture<Duty.Result> drain(
+  public CompletableFuture<DrainControl.Result> drain(
       NodeName member, boolean drained, boolean force, long timeoutMillis) {
     drains.add("%s %s %s".formatted(member, drained ? "off" : "on", force ? "by force" : "if fit"));
     return duty;
   }
 
   @Override
-  public CompletableFuture<SnapshotTake> takeSnapshot(NodeName member, long timeoutMillis) {
+  public CompletableFuture<SnapshotResult> takeSnapshot(NodeName member, long timeoutMillis) {
     return snapshot;
   }
 

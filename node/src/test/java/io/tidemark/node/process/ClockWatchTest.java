@@ -40,7 +40,7 @@ final class ClockWatchTest {
 
   private String explained(long own, long second, long third) {
     peers.statuses = List.of(clock(N1, own), clock(N2, second), clock(N3, third));
-    watch.look();
+    watch.poll();
     return watch.explained(ClockWatch.WINDOWLESS);
   }
 

@@ -14,7 +14,7 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.peer.MemberChange;
-import io.tidemark.node.peer.Roster;
+import io.tidemark.node.peer.MembershipChanger;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +31,7 @@ final class ExtraClockReportsTest {
 
   private void passAndLook(long millis) {
     cluster.passMillis(millis);
-    reports.look(cluster.n1.clock.millis());
+    reports.poll(cluster.n1.clock.millis());
   }
 
   private TransactionRecord transaction() {
@@ -68,7 +68,7 @@ final class ExtraClockReportsTest {
   @Test
   void replicatedTimeIsCurrentWhileTheMembersChange() {
     CompletableFuture<MemberChange.Result> running = new CompletableFuture<>();
-    Roster roster = reports.around((_, _) -> running);
+    MembershipChanger roster = reports.around((_, _) -> running);
     cluster.passMillis(7_000);
 
     var _ =

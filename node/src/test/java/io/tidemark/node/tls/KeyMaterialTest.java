@@ -29,7 +29,7 @@ final class KeyMaterialTest {
     KeyMaterial material =
         new KeyMaterial(
             new PeerTls(PeerTlsMode.REQUIRED, new TlsFiles(file, file), authority.file()));
-    KeyMaterial.Held before = material.now();
+    KeyMaterial.Loaded before = material.current();
 
     for (String unusable :
         List.of(
@@ -39,16 +39,16 @@ final class KeyMaterialTest {
             joined(authority.issued(PeerTlsMode.REQUIRED, new NodeName("n2")).own()),
             joined(authority.https("n1")))) {
       Files.writeString(file, unusable);
-      assertEquals(before, material.now());
+      assertEquals(before, material.current());
     }
     Files.delete(file);
-    assertEquals(before, material.now());
+    assertEquals(before, material.current());
 
     X509Certificate renewed = authority.issue(N1, Instant.now(), Duration.ofDays(1));
     Files.writeString(file, Files.readString(authority.file()) + joined(n1) + PemText.of(renewed));
     assertEquals(
         List.of(renewed, TlsFiles.certificates(authority.file()).getFirst()),
-        material.now().chain());
+        material.current().chain());
   }
 
   private static String joined(TlsFiles files) throws IOException {

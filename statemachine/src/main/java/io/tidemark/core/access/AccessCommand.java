@@ -13,14 +13,14 @@ import java.util.List;
 public sealed interface AccessCommand extends Command
     permits AccessCommand.CreateKey,
         AccessCommand.DeleteTenant,
-        AccessCommand.FoundAccess,
+        AccessCommand.BootstrapAccess,
         AccessCommand.NoteKeyUse,
         AccessCommand.PutTenant,
         AccessCommand.ResetRootKey,
         AccessCommand.RevokeKey,
         AccessCommand.RotateKey,
         AccessCommand.SetAccessMode,
-        AccessCommand.TakeAllowance,
+        AccessCommand.TakeQuota,
         TokenCommand {
 
   @Override
@@ -74,7 +74,7 @@ public sealed interface AccessCommand extends Command
   record ResetRootKey(KeyId id, SecretHash secret) implements AccessCommand {}
 
   /** Enables access enforcement in a new cluster, with this root key. */
-  record FoundAccess(KeyId id, SecretHash secret) implements AccessCommand {}
+  record BootstrapAccess(KeyId id, SecretHash secret) implements AccessCommand {}
 
   /**
    * Records that keys were used recently.
@@ -97,7 +97,7 @@ public sealed interface AccessCommand extends Command
    * @param countMin the smallest acceptable number of IDs
    * @param countWanted the preferred number of IDs
    */
-  record TakeAllowance(long countMin, long countWanted) implements AccessCommand {}
+  record TakeQuota(long countMin, long countWanted) implements AccessCommand {}
 
   /** Creates a tenant, or changes its limits. */
   record PutTenant(TenantId tenant, TenantLimits limits) implements AccessCommand {}

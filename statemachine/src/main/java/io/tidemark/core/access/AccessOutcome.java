@@ -7,7 +7,7 @@ import io.tidemark.core.value.TenantId;
 /** The result of a successful {@link AccessCommand}. */
 public sealed interface AccessOutcome extends Outcome
     permits AccessOutcome.AccessSet,
-        AccessOutcome.AllowanceTaken,
+        AccessOutcome.QuotaTaken,
         AccessOutcome.KeyRevoked,
         AccessOutcome.KeyStored,
         AccessOutcome.KeyUseNoted,
@@ -16,7 +16,7 @@ public sealed interface AccessOutcome extends Outcome
         TokenOutcome {
 
   /** Returns whether this outcome may change authorization decisions. */
-  default boolean isOfAccess() {
+  default boolean affectsAuthorization() {
     return true;
   }
 
@@ -33,7 +33,7 @@ public sealed interface AccessOutcome extends Outcome
   record KeyUseNoted() implements AccessOutcome {
 
     @Override
-    public boolean isOfAccess() {
+    public boolean affectsAuthorization() {
       return false;
     }
   }
@@ -43,10 +43,10 @@ public sealed interface AccessOutcome extends Outcome
    *
    * @param day the UTC day, counted from 1970-01-01
    */
-  record AllowanceTaken(long day, long count) implements AccessOutcome {
+  record QuotaTaken(long day, long count) implements AccessOutcome {
 
     @Override
-    public boolean isOfAccess() {
+    public boolean affectsAuthorization() {
       return false;
     }
   }

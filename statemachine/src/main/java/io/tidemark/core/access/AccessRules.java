@@ -111,7 +111,7 @@ public final class AccessRules {
     long formerEndMillis =
         command.overlapMillis() == 0
             ? 0
-            : transition.soonMillis(envelope) + command.overlapMillis();
+            : transition.lifetimeStartMillis(envelope) + command.overlapMillis();
     KeyRecord rotated = stored.rotated(command.secret(), formerEndMillis, envelope);
     transition.put(KeyRecord.TABLE, stored.id(), rotated);
     changed(transition);
@@ -177,8 +177,8 @@ public final class AccessRules {
   }
 
   /** Enables enforcement in a new cluster. Does nothing if access was ever configured. */
-  public static Outcome found(
-      Transition transition, Envelope envelope, AccessCommand.FoundAccess command) {
+  public static Outcome bootstrap(
+      Transition transition, Envelope envelope, AccessCommand.BootstrapAccess command) {
     AccessRecord access = transition.view().table(AccessRecord.TABLE).get(OneRow.KEY);
     if (access != null) {
       return new AccessOutcome.AccessSet(access);
@@ -276,7 +276,7 @@ public final class AccessRules {
         0,
         transition.replicatedTimeMillis(),
         envelope.principal(),
-        lifeMillis == 0 ? 0 : transition.soonMillis(envelope) + lifeMillis,
+        lifeMillis == 0 ? 0 : transition.lifetimeStartMillis(envelope) + lifeMillis,
         0,
         envelope.nonce(),
         envelope.incarnation());

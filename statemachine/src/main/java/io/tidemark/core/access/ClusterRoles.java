@@ -28,7 +28,7 @@ public final class ClusterRoles {
         ? List.of()
         : grants.list().stream()
             .map(Grant::role)
-            .filter(Role::isWhole)
+            .filter(Role::isClusterWide)
             .map(Role::word)
             .distinct()
             .toList();

@@ -40,7 +40,7 @@ public record TokenIssuer(
   }
 
   /** Returns whether the subject is allowed. */
-  public boolean isAbout(String subject) {
+  public boolean allowsSubject(String subject) {
     return specificity(subject) >= 0;
   }
 
@@ -65,7 +65,7 @@ public record TokenIssuer(
 
   /** Two patterns share a subject exactly if one matches the shortest subject of the other. */
   private boolean matchesShortestOf(TokenIssuer other) {
-    return other.patterns().stream().map(TokenIssuer::shortestMatch).anyMatch(this::isAbout);
+    return other.patterns().stream().map(TokenIssuer::shortestMatch).anyMatch(this::allowsSubject);
   }
 
   private List<String> patterns() {

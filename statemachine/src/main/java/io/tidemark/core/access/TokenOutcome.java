@@ -7,7 +7,7 @@ public sealed interface TokenOutcome extends AccessOutcome {
   record SigningKeyRegistered(SigningKeyRecord key) implements TokenOutcome {
 
     @Override
-    public boolean isOfAccess() {
+    public boolean affectsAuthorization() {
       return false;
     }
   }

@@ -49,7 +49,7 @@ public final class TokenRules {
             command.id(),
             envelope.incarnation(),
             command.publicKey(),
-            transition.soonMillis(envelope) + SigningKeyRecord.LIFE_MILLIS);
+            transition.lifetimeStartMillis(envelope) + SigningKeyRecord.LIFE_MILLIS);
     transition.put(SigningKeyRecord.TABLE, key.id(), key);
     return new TokenOutcome.SigningKeyRegistered(key);
   }

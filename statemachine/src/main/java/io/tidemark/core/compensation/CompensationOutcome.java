@@ -9,9 +9,9 @@ public sealed interface CompensationOutcome extends Outcome {
   /**
    * The current state of a compensation.
    *
-   * @param again whether the command changed nothing
+   * @param replayed whether the command changed nothing
    */
-  record Stands(CompensationKey key, CompensationRecord compensation, boolean again)
+  record CompensationStored(CompensationKey key, CompensationRecord compensation, boolean replayed)
       implements CompensationOutcome {}
 
   /**

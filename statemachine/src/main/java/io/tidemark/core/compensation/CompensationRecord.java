@@ -50,7 +50,7 @@ public record CompensationRecord(
    * How long to wait for a response before a call is considered lost. The next leader's clock may
    * be a minute ahead, so the real wait can be as short as one minute.
    */
-  public static final long ANSWER_MILLIS_MAX = 120_000;
+  public static final long RESPONSE_MILLIS_MAX = 120_000;
 
   /** The maximum length of a detail. */
   public static final int DETAIL_LENGTH_MAX = 255;
@@ -77,7 +77,7 @@ public record CompensationRecord(
   }
 
   /** Returns whether all attempts are used up. */
-  boolean isWornOut() {
+  boolean hasNoAttemptsLeft() {
     return attempts - forgiven >= ATTEMPTS_MAX;
   }
 
@@ -112,7 +112,7 @@ public record CompensationRecord(
         CompensationState.PENDING,
         attempts + 1,
         true,
-        nowMillis + ANSWER_MILLIS_MAX,
+        nowMillis + RESPONSE_MILLIS_MAX,
         status,
         detail,
         nowMillis,

@@ -97,7 +97,7 @@ public final class CompensationRules {
   }
 
   /** Deletes the compensations of a saga. */
-  public static void forget(Transition transition, TenantId tenant, String saga) {
+  public static void deleteAll(Transition transition, TenantId tenant, String saga) {
     int count = callsOf(transition.view(), tenant, saga).size();
     for (int step = 1; step <= count; step++) {
       transition.delete(CompensationRecord.TABLE, new CompensationKey(tenant, saga, step));
@@ -133,7 +133,7 @@ public final class CompensationRules {
     }
     if (known.state() != CompensationState.PENDING
         || known.attempts() + 1 != command.attempt()
-        || known.dueMillis() > transition.soonMillis(envelope)) {
+        || known.dueMillis() > transition.lifetimeStartMillis(envelope)) {
       return Rejected.of(
           RejectionReason.STALE_GENERATION,
           "call %d of compensation %s is not due".formatted(command.attempt(), key));
@@ -142,7 +142,7 @@ public final class CompensationRules {
     // missing
     // destination is an ordinary failure, which leaves time to fix it.
     CompensationRecord next =
-        known.isWornOut()
+        known.hasNoAttemptsLeft()
             ? dead(known, known.status(), "the last call was not answered", now)
             : known.called(now);
     return update(transition, key, known, next);
@@ -166,7 +166,7 @@ public final class CompensationRules {
     boolean done = command.status() >= 200 && command.status() < 300;
     boolean latest = known.underway() && known.attempts() == command.attempt();
     if (known.state().isOver() || command.attempt() > known.attempts() || !(done || latest)) {
-      return new CompensationOutcome.Stands(key, known, true);
+      return new CompensationOutcome.CompensationStored(key, known, true);
     }
     long now = transition.recordedMillis(envelope);
     if (done) {
@@ -182,12 +182,12 @@ public final class CompensationRules {
         transition,
         key,
         known,
-        known.isWornOut()
+        known.hasNoAttemptsLeft()
             ? dead(known, command.status(), command.detail(), now)
             : known.failed(
                 command.status(),
                 command.detail(),
-                transition.soonMillis(envelope)
+                transition.lifetimeStartMillis(envelope)
                     + known.pauseMillis(key, command.retryAfterMillis(), transition.featureLevel()),
                 now));
   }
@@ -201,11 +201,11 @@ public final class CompensationRules {
     }
     long now = transition.recordedMillis(envelope);
     return switch (known.state()) {
-      case DONE -> new CompensationOutcome.Stands(key, known, true);
+      case DONE -> new CompensationOutcome.CompensationStored(key, known, true);
       case DEAD -> update(transition, key, known, known.forgiven(now, now, envelope.principal()));
       case PENDING ->
           known.underway() || known.dueMillis() <= now
-              ? new CompensationOutcome.Stands(key, known, true)
+              ? new CompensationOutcome.CompensationStored(key, known, true)
               : update(transition, key, known, known.forgiven(now, now, envelope.principal()));
       case WAITING, DISMISSED -> conflict(key, known);
     };
@@ -233,7 +233,7 @@ public final class CompensationRules {
       return Rejected.of(RejectionReason.BAD_COMMAND, "the reason is too long");
     }
     if (known.state() == CompensationState.DISMISSED) {
-      return new CompensationOutcome.Stands(key, known, true);
+      return new CompensationOutcome.CompensationStored(key, known, true);
     }
     if (known.state() == CompensationState.DONE
         || (known.state() == CompensationState.WAITING && undecided)) {
@@ -264,7 +264,7 @@ public final class CompensationRules {
       CompensationRecord known,
       CompensationRecord next) {
     store(transition, key, known, next);
-    return new CompensationOutcome.Stands(key, next, false);
+    return new CompensationOutcome.CompensationStored(key, next, false);
   }
 
   /** Stores the record and updates both indexes. */

@@ -77,7 +77,7 @@ public final class DestinationRules {
   }
 
   /** Deletes a tenant's destinations, so that a new tenant of that name inherits none. */
-  public static void forget(Transition transition, TenantId tenant) {
+  public static void deleteAll(Transition transition, TenantId tenant) {
     List<NamespaceKey> own = new ArrayList<>();
     transition
         .view()

@@ -30,7 +30,7 @@ public final class EventChain {
   private static final int DELETED_MAX = 3;
 
   /** How many events a clock report may delete. */
-  public static final int FORGOTTEN_BY_CLOCK_MAX = 100;
+  public static final int DELETED_BY_CLOCK_MAX = 100;
 
   private static final String DONE = "done";
 
@@ -86,11 +86,11 @@ public final class EventChain {
             head.characters() == 0 ? time : head.firstMillis(),
             head.characters() + line.length(),
             time));
-    forgetSome(transition, DELETED_MAX);
+    trim(transition, DELETED_MAX);
   }
 
   /** Deletes the oldest events if there are too many or they are too old. */
-  public static void forgetSome(Transition transition, int countMax) {
+  public static void trim(Transition transition, int countMax) {
     if (transition.featureLevel() < EventRecord.TABLE.featureLevel()) {
       return;
     }

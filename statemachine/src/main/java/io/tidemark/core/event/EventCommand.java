@@ -13,19 +13,19 @@ public sealed interface EventCommand extends Command {
   }
 
   /** Records that a backup was taken. */
-  record TellBackup() implements EventCommand {}
+  record RecordBackup() implements EventCommand {}
 
   /**
    * Records requests that the proposer reports as denied.
    *
-   * @param refusals 1 to {@link #SORTS_MAX}
+   * @param refusals 1 to {@link #GROUPS_MAX}
    */
-  record TellRefusals(List<Refusal> refusals) implements EventCommand {
+  record RecordDenials(List<DeniedRequests> refusals) implements EventCommand {
 
     /** The maximum number of groups in one command. */
-    public static final int SORTS_MAX = 100;
+    public static final int GROUPS_MAX = 100;
 
-    public TellRefusals {
+    public RecordDenials {
       refusals = List.copyOf(refusals);
     }
   }
@@ -44,6 +44,6 @@ public sealed interface EventCommand extends Command {
    * @param permission the missing permission
    * @param namespace the requested namespace; empty if there was none
    */
-  record Refusal(
+  record DeniedRequests(
       TenantId tenant, String principal, String permission, String namespace, long count) {}
 }

@@ -6,5 +6,5 @@ import io.tidemark.core.command.Outcome;
 public sealed interface EventOutcome extends Outcome {
 
   /** The event was recorded. */
-  record Told() implements EventOutcome {}
+  record Recorded() implements EventOutcome {}
 }

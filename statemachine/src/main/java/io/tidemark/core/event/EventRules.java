@@ -30,11 +30,11 @@ public final class EventRules {
   public static Outcome decide(Transition transition, Envelope envelope, EventCommand command) {
     Actor actor = actor(transition, envelope);
     switch (command) {
-      case EventCommand.TellBackup ignored ->
+      case EventCommand.RecordBackup ignored ->
           EventChain.add(
               transition, actor, "backup.taken", transition.cluster().clusterId(), node(envelope));
-      case EventCommand.TellRefusals c
-          when c.refusals().size() > EventCommand.TellRefusals.SORTS_MAX -> {
+      case EventCommand.RecordDenials c
+          when c.refusals().size() > EventCommand.RecordDenials.GROUPS_MAX -> {
         return Rejected.of(RejectionReason.BAD_COMMAND, "too many refusals at once");
       }
       case EventCommand.ErasePerson c -> {
@@ -47,14 +47,14 @@ public final class EventRules {
         transition.delete(PersonRecord.TABLE, c.name());
         EventChain.add(transition, actor, "person.erased", c.name(), new EventText());
       }
-      case EventCommand.TellRefusals c ->
+      case EventCommand.RecordDenials c ->
           c.refusals().forEach(refusal -> refused(transition, envelope, actor, refusal));
     }
-    return new EventOutcome.Told();
+    return new EventOutcome.Recorded();
   }
 
   private static void refused(
-      Transition transition, Envelope envelope, Actor actor, EventCommand.Refusal refusal) {
+      Transition transition, Envelope envelope, Actor actor, EventCommand.DeniedRequests refusal) {
     String who = refusal.principal().isEmpty() ? "anonymous" : refusal.principal();
     EventChain.add(
         transition,

@@ -49,7 +49,7 @@ public record PersonRecord(String principal) {
   /**
    * Resolves a stored name to its principal. Returns the name itself if the identity was erased.
    */
-  public static String shown(View view, String name) {
+  public static String resolve(View view, String name) {
     PersonRecord person = isName(name) ? view.table(TABLE).get(name) : null;
     return person == null ? name : person.principal();
   }

@@ -63,7 +63,7 @@ public final class LeaseRules {
           RejectionReason.LIMIT_REACHED, "the cluster has reached its limit of leases");
     }
     long last = stored == null ? 0 : stored.token();
-    long behind = transition.soonMillis(envelope) - transition.replicatedTimeMillis();
+    long behind = transition.lifetimeStartMillis(envelope) - transition.replicatedTimeMillis();
     long end = now + behind + command.ttlMillis();
     LeaseRecord leased =
         new LeaseRecord(

@@ -92,7 +92,9 @@ final class PoolRules {
             : Math.max(
                 own.window().startMillis(), fullSecond(transition.cluster().floor().timeMillis()));
     long end =
-        Math.min(Math.max(transition.soonMillis(envelope), start) + command.ttlMillis(), latest);
+        Math.min(
+            Math.max(transition.lifetimeStartMillis(envelope), start) + command.ttlMillis(),
+            latest);
     PoolNumberRecord next =
         new PoolNumberRecord(
             command.holder(),

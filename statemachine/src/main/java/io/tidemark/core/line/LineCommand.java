@@ -59,7 +59,7 @@ public sealed interface LineCommand extends Command {
 
     @Override
     public int featureLevel() {
-      return late ? NamespaceRule.DUTIES_LEVEL : period.equals(TimeWindow.EMPTY) ? 1 : 2;
+      return late ? NamespaceRule.STATUTORY_LEVEL : period.equals(TimeWindow.EMPTY) ? 1 : 2;
     }
   }
 

@@ -285,7 +285,7 @@ public final class LineRules {
     if (transition.view().table(LineRecord.TABLE).get(key) == null) {
       passOver(transition, key, rule.start(), from.highWaterMark(), GapRecord.Cause.RESTORED, "");
       if (transition.isNearlyFull()) {
-        PeriodRules.forgetOldest(transition, key, rule);
+        PeriodRules.deleteOldest(transition, key, rule);
       }
     }
     transition.put(LineRecord.TABLE, key, to);
@@ -324,7 +324,7 @@ public final class LineRules {
       return stored;
     }
     // When the state is nearly full, a new period's line must replace one that can be deleted.
-    return transition.isNearlyFull() && PeriodRules.forgettable(transition, key, rule) == null
+    return transition.isNearlyFull() && PeriodRules.deletable(transition, key, rule) == null
         ? null
         : fresh(transition, key, namespace, rule, period);
   }

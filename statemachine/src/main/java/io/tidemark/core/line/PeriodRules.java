@@ -183,7 +183,7 @@ final class PeriodRules {
    * could claim for its period must be in the past, so that the line can't reopen without its mark.
    * A {@code gapless} line is never deleted, because it must account for its gaps.
    */
-  static @Nullable LineKey forgettable(Transition transition, LineKey current, SequenceRule rule) {
+  static @Nullable LineKey deletable(Transition transition, LineKey current, SequenceRule rule) {
     if (current.label().equals(PeriodLabel.NONE) || rule.mode() == SequenceMode.GAPLESS) {
       return null;
     }
@@ -197,7 +197,7 @@ final class PeriodRules {
               if (key.compareTo(current) < 0
                   && line.period().endMillis()
                           + rule.lateMillis()
-                          + NamespaceRules.FORGOTTEN_AFTER_MILLIS
+                          + NamespaceRules.DELETABLE_AFTER_MILLIS
                       <= transition.replicatedTimeMillis()) {
                 oldest[0] = key;
               }
@@ -207,11 +207,11 @@ final class PeriodRules {
   }
 
   /**
-   * Deletes the {@link #forgettable} line and its remaining ranges. There may be none, because the
+   * Deletes the {@link #deletable} line and its remaining ranges. There may be none, because the
    * new line's first range may be the row that made the state nearly full.
    */
-  static void forgetOldest(Transition transition, LineKey current, SequenceRule rule) {
-    LineKey oldest = forgettable(transition, current, rule);
+  static void deleteOldest(Transition transition, LineKey current, SequenceRule rule) {
+    LineKey oldest = deletable(transition, current, rule);
     if (oldest == null) {
       return;
     }

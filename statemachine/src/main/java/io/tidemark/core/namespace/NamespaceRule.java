@@ -49,7 +49,7 @@ public record NamespaceRule(
    * The feature level that added options for statutory numbering (quarters, fiscal years, two-digit
    * years, more check digits), and layouts with fewer time bits.
    */
-  public static final int DUTIES_LEVEL = 4;
+  public static final int STATUTORY_LEVEL = 4;
 
   public NamespaceRule {
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));

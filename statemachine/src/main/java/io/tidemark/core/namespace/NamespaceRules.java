@@ -32,7 +32,7 @@ public final class NamespaceRules {
    * How long after a period's end its line may be deleted. The stored end can be before the label's
    * end in UTC, and a claimed end after it, each by the largest time zone offset.
    */
-  public static final long FORGOTTEN_AFTER_MILLIS = 2 * Period.OFFSET_MILLIS_MAX;
+  public static final long DELETABLE_AFTER_MILLIS = 2 * Period.OFFSET_MILLIS_MAX;
 
   private NamespaceRules() {}
 
@@ -341,7 +341,7 @@ public final class NamespaceRules {
   private static long closedMillis(NamespaceRecord stored, NamespaceRule next, long time) {
     long late = lateMillis(stored.rule());
     boolean young =
-        stored.generation() == 1 && time < stored.changedMillis() + FORGOTTEN_AFTER_MILLIS;
+        stored.generation() == 1 && time < stored.changedMillis() + DELETABLE_AFTER_MILLIS;
     return !stored.reserved() || young || lateMillis(next) <= late
         ? stored.closedMillis()
         : Math.max(stored.closedMillis(), time - late);

@@ -179,7 +179,7 @@ public record SequenceRule(
         || !yearStart.isJanuary1()
         || lateMillis != 0
         || hasLaterTemplate()) {
-      return NamespaceRule.DUTIES_LEVEL;
+      return NamespaceRule.STATUTORY_LEVEL;
     }
     boolean plain = template == null && reset == Reset.NONE && zone.equals(ZONE_DEFAULT);
     return plain ? 1 : NamespaceRule.TEMPLATES_LEVEL;
@@ -187,7 +187,7 @@ public record SequenceRule(
 
   private boolean hasLaterTemplate() {
     try {
-      return template != null && Template.compile(template, recurrence()).isLater();
+      return template != null && Template.compile(template, recurrence()).usesExtendedSyntax();
     } catch (MalformedTemplateException e) {
       return false; // Every version rejects it.
     }

@@ -94,7 +94,9 @@ public record SnowflakeRule(
 
   /** Returns the lowest feature level that supports this layout. */
   int featureLevel() {
-    return timeBits < FORMER_TIME_BITS_MIN ? NamespaceRule.DUTIES_LEVEL : NamespaceRule.FORMS_LEVEL;
+    return timeBits < FORMER_TIME_BITS_MIN
+        ? NamespaceRule.STATUTORY_LEVEL
+        : NamespaceRule.FORMS_LEVEL;
   }
 
   /**

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class EntryTables implements View {
 
   private final Tables stored;
-  private @Nullable EntryAnswers answers;
+  private @Nullable EntryIdempotencyRecords idempotencyRecords;
 
   /** Indexed by tag, and created on first use. */
   private final @Nullable EntryTable<?, ?>[] tables = new EntryTable<?, ?>[TableId.TAG_MAX + 1];
@@ -36,11 +36,11 @@ final class EntryTables implements View {
   }
 
   /** Returns the idempotency records. */
-  EntryAnswers answers() {
-    EntryAnswers known = answers;
+  EntryIdempotencyRecords idempotencyRecords() {
+    EntryIdempotencyRecords known = idempotencyRecords;
     if (known == null) {
-      known = new EntryAnswers(this, stored.requests());
-      answers = known;
+      known = new EntryIdempotencyRecords(this, stored.requests());
+      idempotencyRecords = known;
     }
     return known;
   }
@@ -51,8 +51,8 @@ final class EntryTables implements View {
    * @param servedMillis the time against which expiry is checked
    */
   void store(ClusterRecord cluster, long servedMillis) {
-    if (answers != null) {
-      answers.store(cluster.epoch(), servedMillis);
+    if (idempotencyRecords != null) {
+      idempotencyRecords.store(cluster.epoch(), servedMillis);
     }
     for (EntryTable<?, ?> table : tables) {
       if (table != null) {

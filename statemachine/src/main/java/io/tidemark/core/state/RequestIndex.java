@@ -10,8 +10,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory index from a request to its {@link AnswerBatch}, at about 12 bytes per request. It
- * is never stored, but rebuilt from the table. Used by one thread at a time.
+ * An in-memory index from a request to its {@link IdempotencyBatch}, at about 12 bytes per request.
+ * It is never stored, but rebuilt from the table. Used by one thread at a time.
  *
  * <p>A slot holds 31 bits of the request's hash and the lower half of the batch's key. So the
  * caller must verify each hit: it may belong to another request, or to a deleted batch.
@@ -37,7 +37,7 @@ public final class RequestIndex {
   /** Builds the index of all rows in the view. */
   public static RequestIndex of(View view) {
     RequestIndex index = new RequestIndex();
-    view.table(AnswerBatch.TABLE)
+    view.table(IdempotencyBatch.TABLE)
         .scanAll(
             (batch, answers) -> {
               index.changed(batch, null, answers);
@@ -47,7 +47,8 @@ public final class RequestIndex {
   }
 
   /** Updates the index for a row that was stored or deleted. */
-  public void changed(Long batch, @Nullable AnswerBatch before, @Nullable AnswerBatch after) {
+  public void changed(
+      Long batch, @Nullable IdempotencyBatch before, @Nullable IdempotencyBatch after) {
     if (before != null) {
       before.items().forEach(item -> remove(item.key(), batch));
     }
@@ -84,7 +85,7 @@ public final class RequestIndex {
   }
 
   /** Visits the batches that may contain the request, in any order. */
-  public void find(AnswerKey key, LongConsumer batches) {
+  public void find(IdempotencyRecordKey key, LongConsumer batches) {
     long hash = hash(key);
     RequestSlots part = parts[part(hash)];
     if (part != null) {
@@ -93,10 +94,10 @@ public final class RequestIndex {
   }
 
   /** Fills the slots in a separate loop, so that their cache misses overlap. */
-  private void add(List<AnswerBatch.Item> items, long batch) {
+  private void add(List<IdempotencyBatch.Item> items, long batch) {
     long[] hashes = new long[items.size()];
     for (int i = 0; i < hashes.length; i++) {
-      AnswerKey key = items.get(i).key();
+      IdempotencyRecordKey key = items.get(i).key();
       hashes[i] = hash(key);
       sizes.merge(key.tenant(), 1L, Long::sum);
     }
@@ -115,7 +116,7 @@ public final class RequestIndex {
     part.add(slot(hash, batch));
   }
 
-  private void remove(AnswerKey key, long batch) {
+  private void remove(IdempotencyRecordKey key, long batch) {
     long hash = hash(key);
     RequestSlots part = parts[part(hash)];
     if (part == null || !part.remove(slot(hash, batch))) {
@@ -126,7 +127,7 @@ public final class RequestIndex {
   }
 
   /** Takes bits of the request hash, which is already uniformly distributed. */
-  private static long hash(AnswerKey key) {
+  private static long hash(IdempotencyRecordKey key) {
     return HexFormat.fromHexDigitsToLong(key.request().hex(), 0, 16) ^ key.tenant().hashCode();
   }
 

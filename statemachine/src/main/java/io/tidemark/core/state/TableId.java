@@ -44,7 +44,7 @@ public record TableId<K extends Comparable<? super K>, V>(
   }
 
   /** Returns the size at which users can no longer add rows: 80 % of the table's own limit. */
-  public long rowsForPeopleMax() {
+  public long userRowsMax() {
     return rowsMax / 5 * 4;
   }
 

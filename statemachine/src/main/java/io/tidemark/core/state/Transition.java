@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * write rows. Used by one thread, for one entry, and only within the core.
  *
  * <ol>
- *   <li>A command is atomic. {@link #takeBack} rolls back all rows, counters and current
- *       incarnations written since {@link #keep}. So a command can combine several rules, each of
+ *   <li>A command is atomic. {@link #rollBack} rolls back all rows, counters and current
+ *       incarnations written since {@link #commit}. So a command can combine several rules, each of
  *       which may reject it.
  *   <li>Reported clocks are never rolled back, because they are valid even if the command is
  *       rejected.
@@ -118,12 +118,12 @@ public final class Transition {
   }
 
   /** Commits the current command's changes. */
-  public void keep() {
+  public void commit() {
     undo.clear();
   }
 
   /** Rolls back the current command's changes. */
-  public void takeBack() {
+  public void rollBack() {
     while (!undo.isEmpty()) {
       undo.pop().run();
     }
@@ -146,7 +146,7 @@ public final class Transition {
    * proposer's clock adds at most {@link #SOON_MILLIS_MAX}, or at most a second if the entry's
    * clocks confirm replicated time.
    */
-  public long soonMillis(Envelope envelope) {
+  public long lifetimeStartMillis(Envelope envelope) {
     long ahead = timeConfirmed ? ClockReadings.TOLERANCE_MILLIS : SOON_MILLIS_MAX;
     return Math.clamp(envelope.clockMillis(), replicatedTimeMillis, replicatedTimeMillis + ahead);
   }
@@ -156,7 +156,9 @@ public final class Transition {
    * FeatureLevel#REGISTRY} on it is replicated time, as in all other records.
    */
   public long recordedMillis(Envelope envelope) {
-    return featureLevel >= FeatureLevel.REGISTRY ? replicatedTimeMillis : soonMillis(envelope);
+    return featureLevel >= FeatureLevel.REGISTRY
+        ? replicatedTimeMillis
+        : lifetimeStartMillis(envelope);
   }
 
   public boolean isCurrent(Envelope envelope) {
@@ -291,7 +293,7 @@ public final class Transition {
 
   /** Returns whether a table with its own row limit is too full for users to add rows. */
   public boolean isNearlyFull(TableId<?, ?> id) {
-    return tables.table(id).rows() >= id.rowsForPeopleMax();
+    return tables.table(id).rows() >= id.userRowsMax();
   }
 
   /** Stores the record, replacing any previous one. */
@@ -341,16 +343,17 @@ public final class Transition {
   }
 
   /** Returns the idempotency records. */
-  public EntryAnswers answers() {
-    return tables.answers();
+  public EntryIdempotencyRecords idempotencyRecords() {
+    return tables.idempotencyRecords();
   }
 
   /** Stores the idempotency record of a request that was just executed. */
-  public AnswerRecord remember(AnswerKey request, RequestHash asked, Outcome outcome) {
-    EntryAnswers answers = tables.answers();
-    AnswerRecord answer =
-        new AnswerRecord(asked, answers.endMillis(servedMillis()), before.epoch(), outcome);
-    AnswerRecord last = answers.put(request, answer);
+  public IdempotencyRecord putIdempotencyRecord(
+      IdempotencyRecordKey request, RequestHash asked, Outcome outcome) {
+    EntryIdempotencyRecords answers = tables.idempotencyRecords();
+    IdempotencyRecord answer =
+        new IdempotencyRecord(asked, answers.endMillis(servedMillis()), before.epoch(), outcome);
+    IdempotencyRecord last = answers.put(request, answer);
     undo.push(() -> answers.restore(request, last));
     return answer;
   }

@@ -92,14 +92,14 @@ public final class TenantRules {
               .formatted(command.tenant(), unfinished.id()));
     }
     CompensationsOfTenant.remove(transition, command.tenant());
-    DestinationRules.forget(transition, command.tenant());
+    DestinationRules.deleteAll(transition, command.tenant());
     transition.delete(TenantRecord.TABLE, command.tenant());
     AccessRules.changed(transition);
     return new AccessOutcome.TenantDeleted(command.tenant());
   }
 
-  public static Outcome takeAllowance(
-      Transition transition, Envelope envelope, AccessCommand.TakeAllowance command) {
+  public static Outcome takeQuota(
+      Transition transition, Envelope envelope, AccessCommand.TakeQuota command) {
     TenantRecord tenant = TenantRecord.of(transition.view(), envelope.tenant());
     if (tenant == null) {
       return AccessRules.unknownTenant(envelope.tenant());
@@ -119,7 +119,7 @@ public final class TenantRules {
     }
     long count = Math.min(most - taken, command.countWanted());
     transition.put(TenantRecord.TABLE, tenant.name(), tenant.withTaken(today, taken + count));
-    return new AccessOutcome.AllowanceTaken(today, count);
+    return new AccessOutcome.QuotaTaken(today, count);
   }
 
   private static @Nullable NamespaceName anyNamespace(Transition transition, TenantId tenant) {

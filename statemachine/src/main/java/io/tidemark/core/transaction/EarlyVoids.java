@@ -53,14 +53,14 @@ final class EarlyVoids {
         // That attempt's row has been deleted, and a later attempt would not be the caller's.
         return TransactionRules.unknown(key);
       }
-      TransactionEnds.endOver(transition, TransactionEnds.COUNT_MAX);
+      TransactionEnds.expireOverdue(transition, TransactionEnds.COUNT_MAX);
       if (transition.isNearlyFull(TransactionRecord.TABLE)) {
         return TransactionRules.unknown(key);
       }
       voided = first(transition, envelope, key, command.reason());
     } else if (!scope.isStated()
         || known.voidScopes().stream().anyMatch(old -> old.covers(scope))) {
-      return new TransactionOutcome.Stands(known, true);
+      return new TransactionOutcome.TransactionStored(known, true);
     } else {
       transition.delete(TransactionDeadline.TABLE, known.deadline(key.tenant()), OneRow.KEY);
       voided = known.keptUntil(transition.servedMillis() + TransactionRecord.KEPT_MILLIS);
@@ -76,7 +76,7 @@ final class EarlyVoids {
               .formatted(key.id()));
     }
     TransactionEnds.put(transition, key, voided);
-    return new TransactionOutcome.Stands(voided, false);
+    return new TransactionOutcome.TransactionStored(voided, false);
   }
 
   private static TransactionRecord first(

@@ -39,7 +39,8 @@ final class GapRules {
   }
 
   /** Deletes the gap along with its transaction, unless the sequence is {@code gapless}. */
-  static void forget(Transition transition, TransactionKey transaction, TransactionItem item) {
+  static void deleteUnlessGapless(
+      Transition transition, TransactionKey transaction, TransactionItem item) {
     NamespaceRecord namespace =
         transition
             .view()

@@ -2,7 +2,7 @@ package io.tidemark.core.transaction;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.compensation.Compensation;
-import io.tidemark.core.document.OnceCommand;
+import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
@@ -76,14 +76,14 @@ public sealed interface TransactionCommand extends Command {
       return !wanted.isEmpty()
           && wanted.size() <= ITEMS_MAX
           && wanted.stream().allMatch(item -> item.count() > 0 && item.count() <= COUNT_MAX)
-          && ref.length() <= OnceCommand.BindRef.REF_LENGTH_MAX
+          && ref.length() <= IdempotentCommand.BindRef.REF_LENGTH_MAX
           && ttlMillis > 0
           && ttlMillis <= TransactionRecord.OPEN_MILLIS_MAX
           && Set.copyOf(compensations).size() == compensations.size();
     }
 
     /** Returns whether this command matches an existing transaction, ignoring the TTL. */
-    boolean asksFor(TransactionRecord known) {
+    boolean matches(TransactionRecord known) {
       boolean same = known.ref().equals(ref) && known.items().size() == wanted.size();
       for (int i = 0; same && i < wanted.size(); i++) {
         TransactionItem item = known.items().get(i);

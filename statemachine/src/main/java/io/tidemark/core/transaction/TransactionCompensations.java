@@ -56,7 +56,7 @@ public final class TransactionCompensations {
       step = before.size() + 1;
     }
     CompensationKey added = new CompensationKey(key.tenant(), known.saga(), step);
-    return new CompensationOutcome.Stands(
+    return new CompensationOutcome.CompensationStored(
         added, CompensationRules.stored(transition, added), again);
   }
 
@@ -99,7 +99,7 @@ public final class TransactionCompensations {
       return;
     }
     if (as == TransactionState.COMMITTED) {
-      CompensationRules.forget(transition, tenant, known.saga());
+      CompensationRules.deleteAll(transition, tenant, known.saga());
     } else {
       CompensationRules.start(transition, tenant, known.saga());
     }

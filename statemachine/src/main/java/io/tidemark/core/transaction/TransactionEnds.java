@@ -45,7 +45,7 @@ public final class TransactionEnds {
   }
 
   /** Expires overdue transactions, and deletes ended ones that are past their retention. */
-  public static void endOver(Transition transition, int countMax) {
+  public static void expireOverdue(Transition transition, int countMax) {
     long served = transition.servedMillis();
     for (TransactionDeadline end : over(transition, false, served, countMax)) {
       expire(transition, end.transaction(), stored(transition, end.transaction()));
@@ -101,19 +101,19 @@ public final class TransactionEnds {
           key,
           known.keptUntil(transition.servedMillis() + TransactionRecord.KEPT_MILLIS));
     } else {
-      forget(transition, key, known);
+      delete(transition, key, known);
     }
   }
 
   /** Deletes an ended transaction. Only the gap records of gapless sequences remain. */
-  static void forget(Transition transition, TransactionKey key, TransactionRecord known) {
+  static void delete(Transition transition, TransactionKey key, TransactionRecord known) {
     for (TransactionItem item : known.items()) {
       if (item.isNumbered()) {
         transition.delete(TransactionOfValues.TABLE, item.last(key.tenant()));
-        GapRules.forget(transition, key, item);
+        GapRules.deleteUnlessGapless(transition, key, item);
       }
     }
-    CompensationRules.forget(transition, key.tenant(), known.saga());
+    CompensationRules.deleteAll(transition, key.tenant(), known.saga());
     transition.delete(TransactionDeadline.TABLE, known.deadline(key.tenant()), OneRow.KEY);
     transition.delete(TransactionRecord.TABLE, key, known);
   }

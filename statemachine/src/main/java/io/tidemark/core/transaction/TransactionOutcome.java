@@ -8,7 +8,8 @@ public sealed interface TransactionOutcome extends Outcome {
   /**
    * The current state of the transaction.
    *
-   * @param again whether the command changed nothing
+   * @param replayed whether the command changed nothing
    */
-  record Stands(TransactionRecord transaction, boolean again) implements TransactionOutcome {}
+  record TransactionStored(TransactionRecord transaction, boolean replayed)
+      implements TransactionOutcome {}
 }

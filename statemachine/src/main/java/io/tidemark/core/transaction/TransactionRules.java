@@ -98,7 +98,7 @@ public final class TransactionRules {
     }
     // The cleanup above may just have deleted it.
     if (former != null && transition.view().table(TransactionRecord.TABLE).get(key) != null) {
-      TransactionEnds.forget(transition, key, former);
+      TransactionEnds.delete(transition, key, former);
     }
     List<TransactionItem> items = new ArrayList<>();
     for (Wanted wanted : command.wanted()) {
@@ -140,7 +140,7 @@ public final class TransactionRules {
       opened = TransactionCompensations.add(transition, key, opened, call, step++);
     }
     TransactionEnds.put(transition, key, opened);
-    return new TransactionOutcome.Stands(opened, false);
+    return new TransactionOutcome.TransactionStored(opened, false);
   }
 
   private static @Nullable Rejected refusal(
@@ -149,7 +149,7 @@ public final class TransactionRules {
       return Rejected.of(
           RejectionReason.BAD_COMMAND, "a field of the transaction is out of bounds");
     }
-    TransactionEnds.endOver(transition, TransactionEnds.COUNT_MAX);
+    TransactionEnds.expireOverdue(transition, TransactionEnds.COUNT_MAX);
     if (transition.isNearlyFull(TransactionRecord.TABLE)) {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED,
@@ -199,7 +199,7 @@ public final class TransactionRules {
       TransactionRecord known,
       List<Place> places) {
     if (known.state() == TransactionState.COMMITTED) {
-      return new TransactionOutcome.Stands(known, true);
+      return new TransactionOutcome.TransactionStored(known, true);
     }
     if (!known.isUndecided()) {
       return ended(known);
@@ -276,7 +276,7 @@ public final class TransactionRules {
     }
     String reason = command.reason();
     if (known.state() == TransactionState.VOIDED) {
-      return new TransactionOutcome.Stands(known, true);
+      return new TransactionOutcome.TransactionStored(known, true);
     }
     if (!known.isUndecided() && known.state() != TransactionState.EXPIRED) {
       return ended(known);
@@ -293,7 +293,7 @@ public final class TransactionRules {
       TransactionRecord known,
       String reason) {
     if (known.state() == TransactionState.CANCELLED) {
-      return new TransactionOutcome.Stands(known, true);
+      return new TransactionOutcome.TransactionStored(known, true);
     }
     if (known.state() != TransactionState.COMMITTED) {
       return ended(known);
@@ -313,7 +313,7 @@ public final class TransactionRules {
       TransactionState as,
       List<TransactionItem> items,
       String reason) {
-    return new TransactionOutcome.Stands(
+    return new TransactionOutcome.TransactionStored(
         TransactionEnds.replace(transition, key, known, as, items, reason, envelope.principal()),
         false);
   }
@@ -326,7 +326,7 @@ public final class TransactionRules {
     if (!known.wasOpened()) {
       return ended(known);
     }
-    if (!command.asksFor(known)) {
+    if (!command.matches(known)) {
       return Rejected.of(
           RejectionReason.KEY_REUSED,
           "transaction %s exists already, with other numbers or another ref".formatted(known.id()));
@@ -336,7 +336,7 @@ public final class TransactionRules {
     List<Compensation> calls =
         CompensationRules.callsOf(transition.view(), key.tenant(), known.saga());
     return !known.isUndecided() || new HashSet<>(calls).containsAll(command.compensations())
-        ? new TransactionOutcome.Stands(known, true)
+        ? new TransactionOutcome.TransactionStored(known, true)
         : Rejected.of(
             RejectionReason.KEY_REUSED,
             "transaction %s exists already, with other compensations; add one to it instead"

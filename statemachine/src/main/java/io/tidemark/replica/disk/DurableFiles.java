@@ -26,8 +26,8 @@ public final class DurableFiles {
 
   /** Port: fsyncs a file or a directory. */
   @FunctionalInterface
-  public interface Force {
-    void force(Path path) throws IOException;
+  public interface Fsync {
+    void fsync(Path path) throws IOException;
   }
 
   /** Replaces a file's content atomically. */
@@ -46,37 +46,37 @@ public final class DurableFiles {
   /** Renames a file within a file system, replacing any existing target. */
   static void move(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-    forceDirectory(parentOf(to));
+    fsyncDirectory(parentOf(to));
     if (!parentOf(from).equals(parentOf(to))) {
-      forceDirectory(parentOf(from));
+      fsyncDirectory(parentOf(from));
     }
   }
 
   /** Fsyncs a file. */
-  static void force(Path file) throws IOException {
+  static void fsync(Path file) throws IOException {
     try (FileChannel channel = FileChannel.open(file, WRITE)) {
       channel.force(true);
     }
   }
 
   /** Fsyncs the file's directory, which makes its creation or deletion durable. */
-  static void forceParent(Path file) throws IOException {
-    forceDirectory(parentOf(file));
+  static void fsyncParent(Path file) throws IOException {
+    fsyncDirectory(parentOf(file));
   }
 
   /** Fsyncs a directory. */
-  public static void forceDirectory(Path directory) throws IOException {
+  public static void fsyncDirectory(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory, READ)) {
       channel.force(true);
     }
   }
 
   /** Fsyncs a directory and the files in it. */
-  static void forceWithFiles(Path directory) throws IOException {
+  static void fsyncWithFiles(Path directory) throws IOException {
     for (Path file : list(directory)) {
-      force(file);
+      fsync(file);
     }
-    forceDirectory(directory);
+    fsyncDirectory(directory);
   }
 
   /** Returns a directory's entries, sorted by name; empty if it does not exist. */

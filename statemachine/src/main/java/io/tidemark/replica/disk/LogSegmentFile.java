@@ -34,7 +34,7 @@ public final class LogSegmentFile {
   private int endBytes;
   private long nextIndex;
   private long term;
-  private @Nullable String trouble;
+  private @Nullable String damage;
 
   /** An intact entry. */
   private record Frame(int endBytes, long index, long term) {}
@@ -53,12 +53,12 @@ public final class LogSegmentFile {
    */
   static LogSegmentFile read(Path file, long startIndex, long termBefore) throws IOException {
     LogSegmentFile segment = new LogSegmentFile(Files.readAllBytes(file), startIndex, termBefore);
-    segment.trouble = segment.readEntries();
+    segment.damage = segment.readEntries();
     return segment;
   }
 
   /** Returns the intact prefix of the file. */
-  byte[] wholeBytes() {
+  byte[] intactBytes() {
     return Arrays.copyOf(bytes, endBytes);
   }
 
@@ -78,12 +78,12 @@ public final class LogSegmentFile {
   }
 
   /** Describes the damage after the last intact entry; null if there is none. */
-  @Nullable String trouble() {
-    return trouble;
+  @Nullable String damage() {
+    return damage;
   }
 
   /** Returns whether a valid entry exists anywhere after the damage. */
-  boolean hasEntryBehindTrouble() {
+  boolean hasEntryAfterDamage() {
     for (int at = endBytes; at < bytes.length; at++) {
       Frame frame = bytes[at] == 0 ? null : frameAt(at);
       if (frame != null && frame.index() >= nextIndex && frame.term() >= term) {

@@ -36,7 +36,7 @@ public final class RaftFiles {
 
   private final RaftStorage storage;
   private final Path current;
-  private final DurableFiles.Force force;
+  private final DurableFiles.Fsync force;
 
   /** The open segment at the time of the last directory fsync. */
   private @Nullable Path forcedSegment;
@@ -44,7 +44,7 @@ public final class RaftFiles {
   /** The index from which entries were last replaced by another leader's. */
   private long replacedFrom = RaftLog.INVALID_LOG_INDEX;
 
-  public RaftFiles(RaftStorage storage, DurableFiles.Force force) {
+  public RaftFiles(RaftStorage storage, DurableFiles.Fsync force) {
     this.storage = storage;
     this.current = storage.getStorageDir().getCurrentDir().toPath();
     this.force = force;
@@ -100,8 +100,8 @@ public final class RaftFiles {
    * Fsyncs the directory, which makes the renames of {@code raft-meta} (term and vote) and {@code
    * raft-meta.conf} durable. Ratis fsyncs the files, but not the directory.
    */
-  public void forceNames() throws IOException {
-    force.force(current);
+  public void fsyncDirectory() throws IOException {
+    force.fsync(current);
   }
 
   /**
@@ -110,10 +110,10 @@ public final class RaftFiles {
    * renames that one before it opens another. The exception is a segment that starts at a
    * truncation point, which may be a new file with the same name.
    */
-  public synchronized void forceNewNames() throws IOException {
+  public synchronized void fsyncNewSegments() throws IOException {
     Path segment = forcedSegment;
     if (segment == null || startOf(segment) == replacedFrom || !Files.exists(segment)) {
-      forceNames();
+      fsyncDirectory();
       forcedSegment = openSegment();
     }
   }

@@ -38,7 +38,7 @@ public record ReplicaDirectory(Path root) {
     return root.resolve("live");
   }
 
-  public Path witness() {
+  public Path durabilityMarker() {
     return root.resolve("witness");
   }
 

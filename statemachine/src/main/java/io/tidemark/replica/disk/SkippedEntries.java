@@ -98,7 +98,7 @@ public final class SkippedEntries {
   }
 
   /** Rewrites the file after its directory was cleared, if there is anything to record. */
-  public synchronized void recordAnew() throws IOException {
+  public synchronized void rewrite() throws IOException {
     failed = null;
     if (!skipped.isEmpty() || offered != null) {
       write();

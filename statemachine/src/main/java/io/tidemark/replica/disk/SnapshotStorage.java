@@ -89,7 +89,7 @@ public final class SnapshotStorage implements StateMachineStorage {
       Files.delete(file);
       return false;
     }
-    DurableFiles.force(file);
+    DurableFiles.fsync(file);
     Path target = directory.snapshots().resolve(nameOf(position));
     DurableFiles.move(file, target);
     latest = describe(target);
@@ -151,7 +151,7 @@ public final class SnapshotStorage implements StateMachineStorage {
 
   /** Makes Ratis' rename of the received directory durable, and finds the snapshot in it. */
   public synchronized void endInstall() throws IOException {
-    DurableFiles.forceDirectory(directory.root());
+    DurableFiles.fsyncDirectory(directory.root());
     loadLatest();
   }
 
@@ -179,7 +179,7 @@ public final class SnapshotStorage implements StateMachineStorage {
       // Ratis writes the MD5 file when the last chunk has come: without it, this is a leftover.
       if (Files.exists(received.resolve(file.getFileName() + ".md5"))) {
         SnapshotFile.verify(file);
-        DurableFiles.forceWithFiles(received);
+        DurableFiles.fsyncWithFiles(received);
         return true;
       }
     }

@@ -29,7 +29,7 @@ public final class StartCheck {
    * @param witness the durability marker; null if the replica has never run
    * @throws IOException with a message that says what is missing and how to recover
    */
-  public void require(@Nullable Witness witness, String clusterId) throws IOException {
+  public void require(@Nullable DurabilityMarker witness, String clusterId) throws IOException {
     requireLogReachesSnapshot();
     if (witness == null) {
       requireNothingOnDisk();
@@ -65,7 +65,7 @@ public final class StartCheck {
     }
   }
 
-  private void requireSnapshot(Witness witness) throws IOException {
+  private void requireSnapshot(DurabilityMarker witness) throws IOException {
     if (snapshot.index() < witness.snapshot().index()) {
       throw lost(
           "a snapshot up to index %d was taken or installed, but the newest one found ends at %d"
@@ -73,7 +73,7 @@ public final class StartCheck {
     }
   }
 
-  private void requireApplied(Witness witness) throws IOException {
+  private void requireApplied(DurabilityMarker witness) throws IOException {
     LogPosition applied = witness.applied();
     if (raft.term() < applied.term()) {
       throw lost(
@@ -87,7 +87,7 @@ public final class StartCheck {
     }
   }
 
-  private void requireConfiguration(Witness witness) throws IOException {
+  private void requireConfiguration(DurabilityMarker witness) throws IOException {
     StoredConfiguration applied = witness.configuration();
     if (applied.index() < 0) {
       return;

@@ -98,7 +98,7 @@ public final class StoredLog {
   }
 
   /** Returns whether the log has neither leftovers nor a torn tail. */
-  public boolean isWhole() {
+  public boolean isIntact() {
     return !torn && leftOver.isEmpty();
   }
 
@@ -115,17 +115,17 @@ public final class StoredLog {
    * @throws IOException on a disk error; no part of the log may be acknowledged then
    */
   public void repair() throws IOException {
-    repair(DurableFiles::force);
+    repair(DurableFiles::fsync);
   }
 
-  void repair(DurableFiles.Force files) throws IOException {
+  void repair(DurableFiles.Fsync files) throws IOException {
     for (Path file : leftOver) {
       Files.delete(file);
-      DurableFiles.forceParent(file);
+      DurableFiles.fsyncParent(file);
     }
     for (Path file : finished) {
-      files.force(file);
-      DurableFiles.forceParent(file);
+      files.fsync(file);
+      DurableFiles.fsyncParent(file);
     }
     Open segment = open;
     if (segment == null) {
@@ -133,9 +133,9 @@ public final class StoredLog {
     }
     if (segment.isEmpty()) {
       Files.delete(segment.file());
-      DurableFiles.forceParent(segment.file());
+      DurableFiles.fsyncParent(segment.file());
     } else {
-      DurableFiles.replace(segment.file(), segment.content().wholeBytes());
+      DurableFiles.replace(segment.file(), segment.content().intactBytes());
     }
   }
 
@@ -162,7 +162,7 @@ public final class StoredLog {
 
   private LogPosition read(Segment segment, LogPosition before) throws IOException {
     LogSegmentFile file = LogSegmentFile.read(segment.file(), segment.start(), before.term());
-    String trouble = file.trouble();
+    String trouble = file.damage();
     if (!segment.isOpen()) {
       if (trouble != null || file.nextIndex() != segment.end() + 1) {
         throw new DamagedLogException(
@@ -173,7 +173,7 @@ public final class StoredLog {
       }
       finished.add(segment.file());
     } else {
-      if (trouble != null && file.hasEntryBehindTrouble()) {
+      if (trouble != null && file.hasEntryAfterDamage()) {
         throw new DamagedLogException(
             segment.file(), "is damaged at byte %d: %s".formatted(file.endBytes(), trouble));
       }

@@ -12,7 +12,7 @@ import java.security.SecureRandom;
 public record EncryptedBackup(Path file, BackupKey key) implements SnapshotSource {
 
   /** Returns whether the file starts like an encrypted backup. */
-  public static boolean isOne(Path file) throws IOException {
+  public static boolean isEncrypted(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       return BackupHeader.begins(in);
     }

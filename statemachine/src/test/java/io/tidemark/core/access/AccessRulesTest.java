@@ -233,7 +233,7 @@ final class AccessRulesTest {
 
   @Test
   void aClusterThatBeginsEnforcedDoesSoOnce() {
-    AccessCommand founding = new AccessCommand.FoundAccess(root, secret("root"));
+    AccessCommand founding = new AccessCommand.BootstrapAccess(root, secret("root"));
     Outcome founded = propose(Principal.ANONYMOUS, TenantId.DEFAULT, founding);
     assertEquals(new AccessOutcome.AccessSet(access()), founded);
     assertEquals(AccessMode.ENFORCE, access().mode());
@@ -243,7 +243,7 @@ final class AccessRulesTest {
         propose(
             Principal.ANONYMOUS,
             TenantId.DEFAULT,
-            new AccessCommand.FoundAccess(id("thief"), secret("thief")));
+            new AccessCommand.BootstrapAccess(id("thief"), secret("thief")));
     assertEquals(founded, again);
     assertNull(stored("thief"));
   }

@@ -117,15 +117,17 @@ final class CompensationRulesTest {
 
   /** Opens a transaction and says how its compensations are called. */
   private String open(String id, Compensation... calls) {
-    return n1.granted(TransactionOutcome.Stands.class, reserve(id, calls)).transaction().saga();
+    return n1.granted(TransactionOutcome.TransactionStored.class, reserve(id, calls))
+        .transaction()
+        .saga();
   }
 
   private void annul(String id) {
-    n1.granted(TransactionOutcome.Stands.class, new TransactionCommand.Annul(id, "no"));
+    n1.granted(TransactionOutcome.TransactionStored.class, new TransactionCommand.Annul(id, "no"));
   }
 
   private CompensationRecord stands(TestProcess node, Command command) {
-    return node.granted(CompensationOutcome.Stands.class, command).compensation();
+    return node.granted(CompensationOutcome.CompensationStored.class, command).compensation();
   }
 
   /** The steps whose turn it is now. */
@@ -149,11 +151,12 @@ final class CompensationRulesTest {
   @Test
   void stepsAreUndoneOneAfterTheOtherTheLastOneFirst() {
     String saga = open("a", REFUND);
-    CompensationOutcome.Stands added =
-        n1.granted(CompensationOutcome.Stands.class, new Register("a", RESTOCK));
+    CompensationOutcome.CompensationStored added =
+        n1.granted(CompensationOutcome.CompensationStored.class, new Register("a", RESTOCK));
     assertEquals(new CompensationKey(TenantId.DEFAULT, saga, 2), added.key());
     assertTrue(
-        n2.granted(CompensationOutcome.Stands.class, new Register("a", RESTOCK)).again(),
+        n2.granted(CompensationOutcome.CompensationStored.class, new Register("a", RESTOCK))
+            .replayed(),
         "the same again is the same");
     assertEquals(List.of(), due());
     annul("a");
@@ -175,13 +178,15 @@ final class CompensationRulesTest {
     Command commit =
         new TransactionCommand.Commit(
             "a", List.of(new TransactionCommand.Place(PeriodLabel.NONE, TimeWindow.EMPTY)));
-    n1.granted(TransactionOutcome.Stands.class, commit);
-    n1.granted(TransactionOutcome.Stands.class, new TransactionCommand.Cancel("a", "sent back"));
+    n1.granted(TransactionOutcome.TransactionStored.class, commit);
+    n1.granted(
+        TransactionOutcome.TransactionStored.class,
+        new TransactionCommand.Cancel("a", "sent back"));
     assertEquals(List.of(), due());
     assertRejected(RejectionReason.COMPENSATION_NOT_FOUND, n1.propose(new BeginCall(saga, 1, 1)));
     assertRejected(RejectionReason.TRANSACTION_ENDED, n1.propose(new Register("a", RESTOCK)));
     assertTrue(
-        n1.granted(TransactionOutcome.Stands.class, reserve("a", REFUND)).again(),
+        n1.granted(TransactionOutcome.TransactionStored.class, reserve("a", REFUND)).replayed(),
         "it can still be asked for again");
   }
 
@@ -203,13 +208,13 @@ final class CompensationRulesTest {
     String saga = open("a", REFUND, RESTOCK);
     annul("a");
     stands(n1, new BeginCall(saga, 2, 1));
-    cluster.passMillis(CompensationRecord.ANSWER_MILLIS_MAX);
+    cluster.passMillis(CompensationRecord.RESPONSE_MILLIS_MAX);
     stands(n2, new BeginCall(saga, 2, 2));
     assertEquals(
         CompensationState.PENDING, stands(n1, new EndCall(saga, 2, 1, 500, "late")).state());
     assertEquals(CompensationState.DONE, stands(n1, new EndCall(saga, 2, 1, 200, "")).state());
     assertEquals(List.of(), due(), "the second call may still be on its way");
-    cluster.passMillis(CompensationRecord.ANSWER_MILLIS_MAX);
+    cluster.passMillis(CompensationRecord.RESPONSE_MILLIS_MAX);
     assertEquals(List.of(1), due());
   }
 
@@ -222,7 +227,7 @@ final class CompensationRulesTest {
     cluster.passMillis(MINUTE - 1);
     assertRejected(RejectionReason.STALE_GENERATION, beginAhead(saga));
     cluster.passMillis(1);
-    assertInstanceOf(CompensationOutcome.Stands.class, beginAhead(saga));
+    assertInstanceOf(CompensationOutcome.CompensationStored.class, beginAhead(saga));
   }
 
   /** By a clock that is as far ahead as counts. */
@@ -421,12 +426,13 @@ final class CompensationRulesTest {
     TestProcess after = cluster.start("n1");
     cluster.start("n2");
     cluster.start("n3");
-    cluster.passMillis(CompensationRecord.ANSWER_MILLIS_MAX);
+    cluster.passMillis(CompensationRecord.RESPONSE_MILLIS_MAX);
     assertEquals(List.of(), due());
     assertEquals(2, dead());
     stands(after, new Dismiss(undone, 2, "was dismissed after the backup"));
     assertEquals(REFUND, stands(after, new BeginCall(undone, 1, 1)).call());
-    after.granted(TransactionOutcome.Stands.class, new TransactionCommand.Annul("open", ""));
+    after.granted(
+        TransactionOutcome.TransactionStored.class, new TransactionCommand.Annul("open", ""));
     assertEquals(REFUND, stands(after, new BeginCall(saga, 1, 1)).call());
   }
 

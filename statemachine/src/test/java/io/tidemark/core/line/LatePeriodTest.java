@@ -98,7 +98,7 @@ final class LatePeriodTest extends DailyOrders {
   @Test
   void aForgottenLineIsNeverBegunAgain() {
     reserved(0, 10);
-    passUntil(berlin(0).endMillis() + NamespaceRules.FORGOTTEN_AFTER_MILLIS);
+    passUntil(berlin(0).endMillis() + NamespaceRules.DELETABLE_AFTER_MILLIS);
     cluster.fillUp();
     int today = (int) ((cluster.nowMillis() - berlin(0).startMillis()) / DAY);
     reserved(today, 1);

@@ -175,7 +175,7 @@ class PeriodRulesTest extends DailyOrders {
     reserved(0, 10);
     passUntil(berlin(1).startMillis());
     reserved(1, 10);
-    passUntil(berlin(0).endMillis() + NamespaceRules.FORGOTTEN_AFTER_MILLIS - 1);
+    passUntil(berlin(0).endMillis() + NamespaceRules.DELETABLE_AFTER_MILLIS - 1);
     cluster.fillUp();
     long rows = cluster.cluster().rows();
     refused(RejectionReason.STATE_FULL, reserve(day(2), berlin(2), 1));
@@ -191,7 +191,7 @@ class PeriodRulesTest extends DailyOrders {
   @Test
   void aForgottenPeriodOpensForNoEndThatCouldBeClaimed() {
     reserved(0, 10);
-    passUntil(berlin(0).endMillis() + NamespaceRules.FORGOTTEN_AFTER_MILLIS);
+    passUntil(berlin(0).endMillis() + NamespaceRules.DELETABLE_AFTER_MILLIS);
     cluster.fillUp();
     int after = (int) ((cluster.nowMillis() - berlin(0).startMillis()) / DAY);
     reserved(after, 1);

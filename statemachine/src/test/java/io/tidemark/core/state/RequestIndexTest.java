@@ -22,28 +22,28 @@ final class RequestIndexTest {
 
   private final Random random = new Random(SEED);
   private final RequestIndex index = new RequestIndex();
-  private final Map<Long, AnswerBatch> batches = new TreeMap<>();
+  private final Map<Long, IdempotencyBatch> batches = new TreeMap<>();
 
   /** Of few, so that many stand in one place, and some can't be told from each other by hash. */
-  private AnswerKey request() {
+  private IdempotencyRecordKey request() {
     String hash = "abc%05x%07x0".formatted(random.nextInt(4), random.nextInt(300));
-    return new AnswerKey(
+    return new IdempotencyRecordKey(
         random.nextInt(3) == 0 ? ACME : TenantId.DEFAULT,
         new RequestHash(hash + "%024x".formatted(random.nextInt(2))));
   }
 
   private void put(long end) {
-    List<AnswerBatch.Item> items = new ArrayList<>();
+    List<IdempotencyBatch.Item> items = new ArrayList<>();
     for (int i = random.nextInt(40); i >= 0; i--) {
       items.add(
-          new AnswerBatch.Item(
+          new IdempotencyBatch.Item(
               request(), RequestHash.LOWEST, new IncarnationOutcome.ClockReported()));
     }
-    AnswerBatch batch = new AnswerBatch(1, items);
+    IdempotencyBatch batch = new IdempotencyBatch(1, items);
     index.changed(end, batches.put(end, batch), batch);
   }
 
-  private void check(AnswerKey request) {
+  private void check(IdempotencyRecordKey request) {
     List<Long> found = new ArrayList<>();
     index.find(request, found::add);
     List<Long> holding =
@@ -79,11 +79,12 @@ final class RequestIndexTest {
 
   @Test
   void anotherRequestIsRarelyFound() {
-    AnswerBatch.Item item =
-        new AnswerBatch.Item(request(), RequestHash.LOWEST, new IncarnationOutcome.ClockReported());
-    index.changed(FIRST, null, new AnswerBatch(1, List.of(item)));
+    IdempotencyBatch.Item item =
+        new IdempotencyBatch.Item(
+            request(), RequestHash.LOWEST, new IncarnationOutcome.ClockReported());
+    index.changed(FIRST, null, new IdempotencyBatch(1, List.of(item)));
     List<Long> found = new ArrayList<>();
-    index.find(new AnswerKey(ACME, RequestHash.of(List.of("another"))), found::add);
+    index.find(new IdempotencyRecordKey(ACME, RequestHash.of(List.of("another"))), found::add);
     assertEquals(List.of(), found);
     assertFalse(index.size() > 1);
   }

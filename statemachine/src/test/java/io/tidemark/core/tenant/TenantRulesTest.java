@@ -126,7 +126,7 @@ final class TenantRulesTest {
     assertEquals(40, taken(1, 60));
     assertRejected(
         RejectionReason.LIMIT_REACHED,
-        propose(Principal.ANONYMOUS, ACME, new AccessCommand.TakeAllowance(1, 60)));
+        propose(Principal.ANONYMOUS, ACME, new AccessCommand.TakeQuota(1, 60)));
     cluster.passMillis(DAY);
     assertEquals(60, taken(1, 60));
   }
@@ -141,8 +141,8 @@ final class TenantRulesTest {
 
   private long taken(long min, long wanted) {
     return assertInstanceOf(
-            AccessOutcome.AllowanceTaken.class,
-            propose(Principal.ANONYMOUS, ACME, new AccessCommand.TakeAllowance(min, wanted)))
+            AccessOutcome.QuotaTaken.class,
+            propose(Principal.ANONYMOUS, ACME, new AccessCommand.TakeQuota(min, wanted)))
         .count();
   }
 
@@ -204,7 +204,7 @@ final class TenantRulesTest {
         new TransactionCommand.Place(PeriodLabel.NONE, TimeWindow.EMPTY);
     String saga =
         assertInstanceOf(
-                TransactionOutcome.Stands.class,
+                TransactionOutcome.TransactionStored.class,
                 byRoot(
                     ACME,
                     new TransactionCommand.Reserve(

@@ -23,7 +23,7 @@ import io.tidemark.core.transaction.TransactionCommand.Annul;
 import io.tidemark.core.transaction.TransactionCommand.Commit;
 import io.tidemark.core.transaction.TransactionCommand.Place;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
-import io.tidemark.core.transaction.TransactionOutcome.Stands;
+import io.tidemark.core.transaction.TransactionOutcome.TransactionStored;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
@@ -70,7 +70,7 @@ final class TransactionAttemptsTest {
   }
 
   private TransactionRecord granted(Command command) {
-    return node.granted(Stands.class, command).transaction();
+    return node.granted(TransactionStored.class, command).transaction();
   }
 
   private Outcome by(String principal, Command command) {
@@ -96,7 +96,7 @@ final class TransactionAttemptsTest {
 
     Command commit = new Commit("a", List.of(PLACE), second);
     assertEquals(second, granted(commit).attempt());
-    assertTrue(node.granted(Stands.class, commit).again());
+    assertTrue(node.granted(TransactionStored.class, commit).replayed());
     assertStale(first);
   }
 
@@ -145,17 +145,19 @@ final class TransactionAttemptsTest {
   void anEarlyVoidBindsOthersOnlyIfItsCallerMayIssueInAllTheirNamespaces() {
     by("key:voider", voidIn("inv*"));
     assertRejected(RejectionReason.TRANSACTION_ENDED, by("key:other", open("invoices")));
-    assertInstanceOf(Stands.class, by("key:other", open("invoices", "parcels")));
+    assertInstanceOf(TransactionStored.class, by("key:other", open("invoices", "parcels")));
   }
 
   @Test
   void eachEarlyVoidAddsItsOwnScope() {
     by("key:one", voidIn("invoices"));
-    assertFalse(assertInstanceOf(Stands.class, by("key:two", voidIn("parcels"))).again());
-    assertTrue(assertInstanceOf(Stands.class, by("key:two", voidIn("parcels"))).again());
+    assertFalse(
+        assertInstanceOf(TransactionStored.class, by("key:two", voidIn("parcels"))).replayed());
+    assertTrue(
+        assertInstanceOf(TransactionStored.class, by("key:two", voidIn("parcels"))).replayed());
     assertRejected(RejectionReason.TRANSACTION_ENDED, by("key:other", open("invoices")));
     assertRejected(RejectionReason.TRANSACTION_ENDED, by("key:other", open("parcels")));
-    assertInstanceOf(Stands.class, by("key:other", open("invoices", "parcels")));
+    assertInstanceOf(TransactionStored.class, by("key:other", open("invoices", "parcels")));
   }
 
   @Test
@@ -169,7 +171,7 @@ final class TransactionAttemptsTest {
                         .toArray(String[]::new))
             .map(patterns -> node.propose(voidIn(patterns)))
             .toList();
-    assertInstanceOf(Stands.class, outcomes.get(1));
+    assertInstanceOf(TransactionStored.class, outcomes.get(1));
     assertRejected(RejectionReason.LIMIT_REACHED, outcomes.get(2));
     assertEquals(List.of(IssueScope.ALL), granted(voidIn("*")).voidScopes());
   }

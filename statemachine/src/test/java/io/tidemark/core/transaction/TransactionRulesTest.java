@@ -12,8 +12,8 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
-import io.tidemark.core.document.OnceCommand;
-import io.tidemark.core.document.OnceOutcome;
+import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineCommand;
@@ -71,7 +71,7 @@ final class TransactionRulesTest {
   }
 
   private TransactionRecord stands(TestProcess node, Command command) {
-    return node.granted(TransactionOutcome.Stands.class, command).transaction();
+    return node.granted(TransactionOutcome.TransactionStored.class, command).transaction();
   }
 
   /** Of the invoices, by their first values. */
@@ -229,8 +229,9 @@ final class TransactionRulesTest {
             "r-1",
             FeatureLevel.ACCESS,
             reserve("a", wanted(invoices, 1, false)));
-    TransactionOutcome.Stands stands =
-        assertInstanceOf(TransactionOutcome.Stands.class, cluster.apply(byAnother).outcome());
+    TransactionOutcome.TransactionStored stands =
+        assertInstanceOf(
+            TransactionOutcome.TransactionStored.class, cluster.apply(byAnother).outcome());
     assertEquals(TransactionState.OPEN, stands.transaction().state());
   }
 
@@ -254,8 +255,8 @@ final class TransactionRulesTest {
     assertEquals(
         1,
         n1.granted(
-                OnceOutcome.RefBound.class,
-                new OnceCommand.BindRef("x", TestProcess.reserveCommand(invoices, 1, 1)))
+                IdempotentOutcome.RefBound.class,
+                new IdempotentCommand.BindRef("x", TestProcess.reserveCommand(invoices, 1, 1)))
             .ref()
             .value());
   }

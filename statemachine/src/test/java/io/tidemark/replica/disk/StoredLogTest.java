@@ -36,7 +36,7 @@ class StoredLogTest {
     finished(1, 10);
     open(11, 20, PADDING);
     StoredLog log = StoredLog.read(current, -1);
-    assertTrue(log.isWhole());
+    assertTrue(log.isIntact());
     assertEquals(new LogPosition(3, 20), log.last());
   }
 
@@ -53,11 +53,11 @@ class StoredLogTest {
     for (int torn = lastWhole + 1; torn < whole.length; torn++) {
       Path file = write("log_inprogress_1", Arrays.copyOf(whole, torn), PADDING);
       StoredLog log = StoredLog.read(current, -1);
-      assertFalse(log.isWhole());
+      assertFalse(log.isIntact());
       assertEquals(new LogPosition(3, 5), log.last());
       log.repair();
       assertEquals(lastWhole, Files.size(file));
-      assertTrue(StoredLog.read(current, -1).isWhole());
+      assertTrue(StoredLog.read(current, -1).isIntact());
     }
   }
 
@@ -90,7 +90,7 @@ class StoredLogTest {
       written[whole.length + behind] = 1;
       Path file = write("log_inprogress_1", written, 0);
       StoredLog log = StoredLog.read(current, -1);
-      assertFalse(log.isWhole());
+      assertFalse(log.isIntact());
       log.repair();
       assertArrayEquals(whole, Files.readAllBytes(file));
     }
@@ -143,11 +143,11 @@ class StoredLogTest {
     assertThrows(DamagedLogException.class, () -> StoredLog.read(current, -1));
     assertThrows(DamagedLogException.class, () -> StoredLog.read(current, 9));
     StoredLog log = StoredLog.read(current, 25);
-    assertFalse(log.isWhole());
+    assertFalse(log.isIntact());
     assertEquals(new LogPosition(3, 40), log.last());
     log.repair();
     assertFalse(Files.exists(current.resolve("log_1-10")));
-    assertTrue(StoredLog.read(current, -1).isWhole());
+    assertTrue(StoredLog.read(current, -1).isIntact());
   }
 
   /**
@@ -176,7 +176,7 @@ class StoredLogTest {
 
   private void assertWholeUpTo(long index) throws IOException {
     StoredLog log = StoredLog.read(current, -1);
-    assertTrue(log.isWhole());
+    assertTrue(log.isIntact());
     assertEquals(new LogPosition(3, index), log.last());
   }
 

@@ -71,7 +71,7 @@ final class EncryptedBackupTest {
     encrypt(plain, key);
     assertArrayEquals(plain, decrypt(key));
     assertEquals(length, new EncryptedBackup(file, key).sizeBytes());
-    assertTrue(EncryptedBackup.isOne(file));
+    assertTrue(EncryptedBackup.isEncrypted(file));
   }
 
   @Test
@@ -136,7 +136,7 @@ final class EncryptedBackupTest {
     assertThrows(IllegalArgumentException.class, () -> key("short", "secret\n"));
     assertThrows(
         IllegalArgumentException.class, () -> BackupKey.read(directory.resolve("missing")));
-    assertFalse(EncryptedBackup.isOne(Files.write(file, plain(100))));
+    assertFalse(EncryptedBackup.isEncrypted(Files.write(file, plain(100))));
     assertTrue(refusal(key).contains("not an encrypted Tidemark backup"));
   }
 }

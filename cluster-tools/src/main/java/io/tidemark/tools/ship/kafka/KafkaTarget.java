@@ -89,7 +89,7 @@ final class KafkaTarget implements Target {
       scope = position.scope();
       return position.event();
     } catch (KafkaException e) {
-      throw KafkaTrouble.explained(address, settings, e);
+      throw KafkaErrors.explained(address, settings, e);
     }
   }
 
@@ -119,7 +119,7 @@ final class KafkaTarget implements Target {
     try {
       return cursor.read().event();
     } catch (KafkaException e) {
-      throw KafkaTrouble.explained(address, settings, e);
+      throw KafkaErrors.explained(address, settings, e);
     }
   }
 
@@ -140,7 +140,7 @@ final class KafkaTarget implements Target {
     try (KafkaConsumer<String, String> consumer = cursor.consumer()) {
       return TopicInventory.read(consumer, address.topic(), event);
     } catch (KafkaException e) {
-      throw KafkaTrouble.explained(address, settings, e);
+      throw KafkaErrors.explained(address, settings, e);
     }
   }
 
@@ -156,7 +156,7 @@ final class KafkaTarget implements Target {
       producer.flush(); // The commit has a shorter timeout.
       producer.commitTransaction(); // Fails if any send failed.
     } catch (KafkaException e) {
-      throw KafkaTrouble.explained(address, settings, e);
+      throw KafkaErrors.explained(address, settings, e);
     }
   }
 

@@ -1,0 +1,37 @@
+package io.tidemark.client;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+
+/**
+ * An HTTP request that is safe to retry: it is idempotent, or at worst burns numbers.
+ *
+ * @param path the encoded path and query
+ * @param body empty if there is none
+ * @param idempotencyKey lets nodes recognize a retry; empty if not needed
+ */
+record ClientRequest(String method, String path, String body, String idempotencyKey) {
+
+  static ClientRequest get(String path) {
+    return new ClientRequest("GET", path, "", "");
+  }
+
+  static ClientRequest post(String path, Map<String, Object> fields) {
+    return new ClientRequest("POST", path, Json.write(fields), "");
+  }
+
+  ClientRequest withIdempotencyKey(String key) {
+    return new ClientRequest(method, path, body, key);
+  }
+
+  /** Encodes a path segment. */
+  static String segment(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+  }
+
+  @Override
+  public String toString() {
+    return method + " " + path;
+  }
+}

@@ -1,0 +1,79 @@
+package io.tidemark.tools.certs;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.node.config.PeerTlsMode;
+import io.tidemark.node.peer.CertificateValidity;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** The peer TLS status of the members, read from a {@code GET /v1/cluster} response. */
+public record PeerTlsOverview(JsonNode cluster) {
+
+  /** Returns whether any member uses TLS or is migrating to it. */
+  public boolean isInUse() {
+    return !modeInUse().isEmpty();
+  }
+
+  /** Returns the TLS mode that a joining node needs, or an empty string if no member uses TLS. */
+  public String modeInUse() {
+    for (JsonNode member : cluster.path("members")) {
+      String mode = mode(member);
+      if (!mode.isEmpty() && !mode.equals(PeerTlsMode.OFF.toString())) {
+        return mode;
+      }
+    }
+    return "";
+  }
+
+  /** Returns a member's TLS mode, or an empty string if it is unknown. */
+  public static String mode(JsonNode member) {
+    return member.path("peer_tls").isTextual() ? member.path("peer_tls").asText() : "";
+  }
+
+  /** Returns one line for each certificate that is due for renewal. */
+  public List<String> expiringCertificates(Instant now) {
+    List<String> lines = new ArrayList<>();
+    for (JsonNode member : cluster.path("members")) {
+      JsonNode end = member.path("peer_certificate_ends");
+      if (end.isTextual()) {
+        CertificateValidity term = new CertificateValidity(Instant.parse(end.asText()), now);
+        if (term.isRenewalDue()) {
+          String name = member.path("name").asText();
+          lines.add(
+              "%s: its certificate for peers %s; renew it: tidemark certs renew %s"
+                  .formatted(name, term, name));
+        }
+      }
+    }
+    return lines;
+  }
+
+  /** Returns the next step of the migration to TLS, or an empty string if none is in progress. */
+  public String nextStep() {
+    Set<PeerTlsMode> modes = EnumSet.noneOf(PeerTlsMode.class);
+    List<String> silent = new ArrayList<>();
+    for (JsonNode member : cluster.path("members")) {
+      String mode = mode(member);
+      if (mode.isEmpty()) {
+        silent.add(member.path("name").asText());
+      } else {
+        modes.add(PeerTlsMode.parse(mode));
+      }
+    }
+    if (!isInUse() || modes.equals(EnumSet.of(PeerTlsMode.REQUIRED))) {
+      return "";
+    }
+    if (modes.size() > 1) {
+      return "peer_tls.mode differs: bring all nodes to the same one before you go on";
+    }
+    PeerTlsMode common = modes.iterator().next();
+    return silent.isEmpty()
+        ? "all nodes have peer_tls.mode '%s': '%s' may be next"
+            .formatted(common, common.towards(PeerTlsMode.REQUIRED))
+        : "peer_tls.mode of %s is not known: don't go on before it is '%s'"
+            .formatted(String.join(", ", silent), common);
+  }
+}

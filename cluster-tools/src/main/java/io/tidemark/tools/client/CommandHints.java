@@ -1,0 +1,63 @@
+package io.tidemark.tools.client;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Rewrites the hints in server errors for CLI users, replacing HTTP requests with the equivalent
+ * commands.
+ */
+final class CommandHints {
+
+  private static final String NAMESPACE = "/v1/namespaces/([a-z0-9][a-z0-9._-]*)";
+
+  /** Commands by request pattern, longer paths first. */
+  private static final Map<String, String> COMMANDS = commands();
+
+  /** Replacements for other HTTP-specific phrases. Keys must match the server's wording. */
+  private static final Map<String, String> WORDS = words();
+
+  private CommandHints() {}
+
+  /** Returns the text with commands in place of HTTP requests. */
+  static String forCommands(String message) {
+    String text = message;
+    for (Map.Entry<String, String> command : COMMANDS.entrySet()) {
+      text =
+          text.replaceAll(command.getKey() + "(?![\\w/])", "'tidemark " + command.getValue() + "'");
+    }
+    for (Map.Entry<String, String> word : WORDS.entrySet()) {
+      text = text.replace(word.getKey(), word.getValue());
+    }
+    return text;
+  }
+
+  private static Map<String, String> commands() {
+    Map<String, String> commands = new LinkedHashMap<>();
+    commands.put("POST " + NAMESPACE + "/raise", "namespace raise $1");
+    commands.put("POST " + NAMESPACE + "/preview", "namespace preview $1");
+    commands.put("GET " + NAMESPACE + "/gaps", "gaps $1");
+    commands.put("PUT " + NAMESPACE, "namespace put $1 kind=KIND");
+    commands.put("PATCH " + NAMESPACE, "namespace set $1 FIELD=VALUE");
+    commands.put("DELETE " + NAMESPACE, "namespace delete $1");
+    commands.put("GET " + NAMESPACE, "namespace get $1");
+    commands.put("GET /v1/namespaces", "namespace list");
+    commands.put("GET /v1/cluster", "cluster status -o json");
+    commands.put("PUT /v1/destinations/NAME", "destination put NAME URL");
+    return commands;
+  }
+
+  private static Map<String, String> words() {
+    Map<String, String> words = new LinkedHashMap<>();
+    words.put("; PUT creates it", "; 'tidemark namespace put' creates it");
+    words.put("; PUT the whole rule", "; give the whole rule to 'tidemark namespace put'");
+    words.put(
+        "send an Idempotency-Key or a ref, or use a transaction",
+        "use --key or --ref, or a transaction ('tidemark tx')");
+    words.put("\"never_issued\": true", "--never-issued");
+    words.put("commit it with after_restore", "commit it with --after-restore");
+    words.put(", sent as Authorization: Bearer tmk_...", "");
+    words.put(": Authorization: Bearer tmk_...", "");
+    return words;
+  }
+}

@@ -1,0 +1,196 @@
+package io.tidemark.http.edge;
+
+import io.micronaut.http.HttpHeaders;
+import io.micronaut.http.HttpMethod;
+import io.micronaut.http.HttpRequest;
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.ServerHttpRequest;
+import io.micronaut.http.body.ByteBody;
+import io.micronaut.web.router.RouteAttributes;
+import io.micronaut.web.router.UriRouteInfo;
+import jakarta.inject.Singleton;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs request handlers, on the event loop or, if they may block, on a virtual thread. Puts the
+ * request id into the logging context, checks access, and converts a {@link ApiErrorException} into
+ * an error response.
+ */
+@Singleton
+public final class RequestRunner {
+
+  private static final byte[] NO_BODY = new byte[0];
+
+  /** The request attribute that holds the {@link Exchange}. */
+  static final String ATTRIBUTE = Exchange.class.getName();
+
+  private final RequestIds requestIds;
+  private final AuthenticationFilter authentication;
+  private final QueryCheck queryCheck;
+  private final ResponseFactory responses;
+  private final Ticker ticker;
+  private final BlockingExecutor executor;
+
+  RequestRunner(
+      RequestIds requestIds,
+      AuthenticationFilter authentication,
+      QueryCheck queryCheck,
+      ResponseFactory responses,
+      Ticker ticker,
+      BlockingExecutor executor) {
+    this.executor = executor;
+    this.requestIds = requestIds;
+    this.authentication = authentication;
+    this.queryCheck = queryCheck;
+    this.responses = responses;
+    this.ticker = ticker;
+  }
+
+  /** A handler that returns a complete response. */
+  @FunctionalInterface
+  public interface Handler {
+    /** Handles the request. */
+    HttpResponse<byte[]> handle(Exchange exchange) throws ApiErrorException;
+  }
+
+  /** A handler that returns a streamed response. */
+  @FunctionalInterface
+  public interface StreamHandler {
+    /** Handles the request. */
+    HttpResponse<?> handle(Exchange exchange) throws ApiErrorException;
+  }
+
+  /** A handler for a request with a body. */
+  @FunctionalInterface
+  public interface BodyHandler {
+    /**
+     * Handles the request. May block.
+     *
+     * @param body the whole body; empty if there was none
+     */
+    HttpResponse<byte[]> handle(Exchange exchange, byte[] body) throws ApiErrorException;
+  }
+
+  /** Runs a non-blocking handler of a public route on the calling thread. */
+  public HttpResponse<byte[]> inline(HttpRequest<?> request, Handler handler) {
+    return respond(of(request), handler);
+  }
+
+  /** Runs a handler on a virtual thread. */
+  public CompletionStage<HttpResponse<byte[]>> blocking(HttpRequest<?> request, Handler handler) {
+    return blocking(of(request), handler);
+  }
+
+  private CompletionStage<HttpResponse<byte[]>> blocking(Exchange exchange, Handler handler) {
+    return executor.run(
+        () -> respond(exchange, handler),
+        problem -> responses.complete(exchange, responses.problem(exchange, ApiError.of(problem))));
+  }
+
+  /** Runs a streaming handler on a virtual thread. */
+  public CompletionStage<HttpResponse<?>> streamed(HttpRequest<?> request, StreamHandler handler) {
+    AtomicReference<@Nullable HttpResponse<?>> stream = new AtomicReference<>();
+    Exchange exchange = of(request);
+    return blocking(
+            exchange,
+            e -> {
+              stream.set(handler.handle(e));
+              return HttpResponse.ok();
+            })
+        .thenApply(response -> Objects.requireNonNullElse(stream.get(), response));
+  }
+
+  /**
+   * Runs a handler on a virtual thread once the whole body has arrived. The server limits the size
+   * of the body.
+   */
+  public CompletionStage<HttpResponse<byte[]>> withBody(
+      HttpRequest<?> request, BodyHandler handler) {
+    Exchange exchange = of(request);
+    ByteBody body = ((ServerHttpRequest<?>) request).byteBody();
+    if (body.expectedLength().orElse(-1) == 0) {
+      return blocking(exchange, NO_BODY, handler);
+    }
+    return body.split(ByteBody.SplitBackpressureMode.FASTEST)
+        .buffer()
+        .thenCompose(
+            available -> {
+              try (available) {
+                return blocking(exchange, available.toByteArray(), handler);
+              }
+            });
+  }
+
+  /** Returns the exchange of a request, creating it on first use. */
+  Exchange of(HttpRequest<?> request) {
+    return request
+        .getAttribute(ATTRIBUTE, Exchange.class)
+        .orElseGet(
+            () -> {
+              String id = requestIds.of(request.getHeaders().get(ResponseFactory.REQUEST_ID));
+              Exchange created =
+                  new Exchange(
+                      request,
+                      RequestContexts.ANYONE.named(id),
+                      TraceContext.wellFormed(request.getHeaders().get(TraceContext.HEADER)),
+                      ticker.nanos());
+              request.setAttribute(ATTRIBUTE, created);
+              return created;
+            });
+  }
+
+  private static void requireReadable(Exchange exchange, byte[] body) throws ApiErrorException {
+    HttpHeaders headers = exchange.request().getHeaders();
+    ApiError refusal =
+        body.length == 0
+            ? null
+            : ContentCodings.check(
+                headers.getAll(HttpHeaders.CONTENT_ENCODING),
+                headers.getAll(HttpHeaders.TRANSFER_ENCODING));
+    if (refusal != null) {
+      throw refusal.asException();
+    }
+  }
+
+  private HttpResponse<byte[]> respond(Exchange exchange, Handler handler) {
+    try (var _ = new RequestLogScope(exchange)) {
+      return responses.complete(exchange, authorizeAndRun(exchange, handler));
+    }
+  }
+
+  private HttpResponse<byte[]> authorizeAndRun(Exchange exchange, Handler handler) {
+    try {
+      Exchange admitted = authentication.admit(exchange);
+      exchange.request().setAttribute(ATTRIBUTE, admitted);
+      checkQuery(exchange.request());
+      return handler.handle(admitted);
+    } catch (ApiErrorException e) {
+      return responses.problem(exchange, e.error());
+    }
+  }
+
+  private void checkQuery(HttpRequest<?> request) throws ApiErrorException {
+    if (request.getParameters().isEmpty()) {
+      return;
+    }
+    String method = request.getMethod() == HttpMethod.HEAD ? "GET" : request.getMethodName();
+    String path =
+        RouteAttributes.getRouteInfo(request).orElseThrow() instanceof UriRouteInfo<?, ?> route
+            ? route.getUriMatchTemplate().toPathString().replace("{+", "{")
+            : request.getPath();
+    queryCheck.check(method + " " + path, request.getParameters().names());
+  }
+
+  private CompletionStage<HttpResponse<byte[]>> blocking(
+      Exchange exchange, byte[] body, BodyHandler handler) {
+    return blocking(
+        exchange,
+        e -> {
+          requireReadable(e, body);
+          return handler.handle(e, body);
+        });
+  }
+}

@@ -1,0 +1,22 @@
+package io.tidemark.http.edge;
+
+import io.tidemark.access.Permission;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Declares the permission that a route requires. Every route must have this or {@link PublicRoute};
+ * a route with neither rejects all requests. For a namespace permission, the path variable {@code
+ * name}, if present, is the namespace checked.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+public @interface RequiresPermission {
+  /** The permission. */
+  Permission value();
+
+  /** Permissions that are accepted instead. */
+  Permission[] or() default {};
+}

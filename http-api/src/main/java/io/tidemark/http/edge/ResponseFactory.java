@@ -1,0 +1,193 @@
+package io.tidemark.http.edge;
+
+import io.micronaut.http.HttpHeaders;
+import io.micronaut.http.HttpRequest;
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.HttpStatus;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.MutableHttpResponse;
+import io.micronaut.http.server.netty.NettyHttpRequest;
+import io.micronaut.http.server.types.files.StreamedFile;
+import io.tidemark.http.json.JsonWriting;
+import io.tidemark.http.json.JsonWriting.Content;
+import io.tidemark.node.service.Result;
+import jakarta.inject.Singleton;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/**
+ * Builds responses. Every routed response passes through here, including Micronaut's own errors.
+ */
+@Singleton
+public final class ResponseFactory {
+
+  public static final String JSON = "application/json";
+  public static final String PLAIN = "text/plain";
+
+  /** The header that carries the request id. */
+  public static final String REQUEST_ID = "X-Request-Id";
+
+  private static final int OBJECT_LENGTH_GUESS = 512;
+
+  private final Ticker ticker;
+  private final CorsPolicy crossOrigin;
+
+  ResponseFactory(Ticker ticker, CorsPolicy crossOrigin) {
+    this.ticker = ticker;
+    this.crossOrigin = crossOrigin;
+  }
+
+  /** Returns a JSON object with status 200. */
+  public MutableHttpResponse<byte[]> json(Exchange exchange, Content content) {
+    return json(exchange, HttpStatus.OK, content);
+  }
+
+  /** Returns a JSON object with the given status. */
+  public MutableHttpResponse<byte[]> json(Exchange exchange, HttpStatus status, Content content) {
+    return bytes(exchange, status, JSON, JsonWriting.object(OBJECT_LENGTH_GUESS, content));
+  }
+
+  /** Returns text with status 200. */
+  public MutableHttpResponse<byte[]> text(Exchange exchange, String contentType, String text) {
+    return bytes(exchange, HttpStatus.OK, contentType, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns a response with the given body. */
+  public MutableHttpResponse<byte[]> bytes(
+      Exchange exchange, HttpStatus status, String contentType, byte[] body) {
+    return finished(exchange, HttpResponse.status(status), contentType, body);
+  }
+
+  /**
+   * Returns a response that streams a file.
+   *
+   * @param content closed once it is sent or the client disconnects
+   */
+  public MutableHttpResponse<StreamedFile> file(
+      Exchange exchange, String name, long sizeBytes, InputStream content) {
+    if (exchange.request() instanceof NettyHttpRequest<?> request) {
+      // Micronaut closes the stream after sending it, but leaks it if the client disconnects first.
+      request
+          .getChannelHandlerContext()
+          .channel()
+          .closeFuture()
+          .addListener(closed -> content.close());
+    }
+    StreamedFile file =
+        new StreamedFile(content, MediaType.APPLICATION_OCTET_STREAM_TYPE, 0, sizeBytes);
+    MutableHttpResponse<StreamedFile> response = HttpResponse.ok(file.attach(name));
+    addCommonHeaders(exchange, response);
+    return response;
+  }
+
+  /** Returns an error response. */
+  MutableHttpResponse<byte[]> problem(Exchange exchange, ApiError refusal) {
+    return problem(
+        exchange, refusal, HttpResponse.status(HttpStatus.valueOf(refusal.type().status())));
+  }
+
+  /**
+   * Turns a response that may already have headers into an error response.
+   *
+   * @param response its status is replaced by the error's
+   */
+  MutableHttpResponse<byte[]> problem(
+      Exchange exchange, ApiError refusal, MutableHttpResponse<?> response) {
+    ProblemType type = refusal.type();
+    HttpRequest<?> request = exchange.request();
+    ServerErrorLog.write(
+        refusal, request.getMethodName(), request.getPath(), exchange.id(), exchange.traceparent());
+    response.status(HttpStatus.valueOf(type.status()));
+    if (type.status() == HttpStatus.SERVICE_UNAVAILABLE.getCode()
+        || type.status() == HttpStatus.TOO_MANY_REQUESTS.getCode()) {
+      response.header(HttpHeaders.RETRY_AFTER, refusal.retryAfter());
+    } else if (type.status() == HttpStatus.UNAUTHORIZED.getCode()) {
+      response.header(HttpHeaders.WWW_AUTHENTICATE, Credentials.BEARER);
+    } else if (type.status() == HttpStatus.UNSUPPORTED_MEDIA_TYPE.getCode()) {
+      response.header(HttpHeaders.ACCEPT_ENCODING, ContentCodings.NONE);
+    }
+    byte[] body = refusal.json(exchange.id(), false);
+    return finished(exchange, response, ApiError.MEDIA_TYPE, body);
+  }
+
+  /** Returns the value of a successful result, or throws its failure. */
+  public <T> T valueOrThrow(Result<T> result) throws ApiErrorException {
+    return switch (result) {
+      case Result.Success<T>(T value) -> value;
+      case Result.Failure<T>(var problem) -> throw ApiError.of(problem).asException();
+    };
+  }
+
+  /**
+   * Returns the offered media type that the client prefers, or fails with 406.
+   *
+   * @param offers in the server's order of preference
+   */
+  public String negotiate(Exchange exchange, List<String> offers) throws ApiErrorException {
+    return ContentNegotiation.negotiate(
+        exchange.request().getHeaders().getAll(HttpHeaders.ACCEPT), offers);
+  }
+
+  private MutableHttpResponse<byte[]> finished(
+      Exchange exchange, MutableHttpResponse<?> response, String contentType, byte[] body) {
+    response.header(HttpHeaders.CONTENT_TYPE, contentType);
+    // Micronaut sets this only when it sends a body, and without it closes the connection after a
+    // HEAD.
+    response.header(HttpHeaders.CONTENT_LENGTH, String.valueOf(body.length));
+    addCommonHeaders(exchange, response);
+    return response.body(body);
+  }
+
+  private void addCommonHeaders(Exchange exchange, MutableHttpResponse<?> response) {
+    response.header(REQUEST_ID, exchange.id());
+    response.header("X-Content-Type-Options", "nosniff");
+    response.header(HttpHeaders.CACHE_CONTROL, "no-store");
+    if (!crossOrigin.isOff()) {
+      crossOrigin
+          .headers(exchange.request().getHeaders().get(HttpHeaders.ORIGIN))
+          .forEach(response::header);
+    }
+  }
+
+  /**
+   * Completes a response; call exactly once per request. Changes it to 304 if the client's cached
+   * copy is current (RFC 9110 section 13.1.2), and logs the request.
+   */
+  <R extends HttpResponse<?>> R complete(Exchange exchange, R response) {
+    HttpRequest<?> request = exchange.request();
+    if (response instanceof MutableHttpResponse<?> mutable
+        && mutable.code() == HttpStatus.OK.getCode()
+        && Preconditions.isNotModified(request, mutable.getHeaders().get(HttpHeaders.ETAG))) {
+      mutable.status(HttpStatus.NOT_MODIFIED).body(null);
+      mutable.getHeaders().remove(HttpHeaders.CONTENT_TYPE);
+      mutable.getHeaders().remove(HttpHeaders.CONTENT_LENGTH);
+    }
+    long nanos = ticker.nanos() - exchange.startNanos();
+    RecentRequests.PROCESS.add(
+        new RecentRequests.Request(
+            Instant.now().truncatedTo(ChronoUnit.MILLIS),
+            exchange.id(),
+            request
+                .getAttribute(RequestRunner.ATTRIBUTE, Exchange.class)
+                .orElse(exchange)
+                .context()
+                .principal(),
+            request.getMethodName(),
+            request.getPath(),
+            response.code(),
+            nanos / 1_000));
+    if (AccessLog.isEnabled()) {
+      AccessLog.write(
+          request.getMethodName(),
+          request.getUri(),
+          response.code(),
+          nanos,
+          exchange.id(),
+          exchange.traceparent());
+    }
+    return response;
+  }
+}

@@ -1,0 +1,202 @@
+package io.tidemark.http.generate;
+
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.http.edge.ApiError;
+import io.tidemark.http.edge.ApiErrorException;
+import io.tidemark.http.edge.RequestContexts;
+import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.ServerLimits;
+import io.tidemark.http.json.JsonFields;
+import io.tidemark.http.openapi.QueryParameters;
+import io.tidemark.node.service.DocumentDate;
+import io.tidemark.node.service.Idempotency;
+import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssueRequest.Source;
+import io.tidemark.node.service.RequestContext;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A parsed {@code /generate} request, with the response format that it selects.
+ *
+ * @param counted whether a count was given, even a count of 1
+ * @param plain whether to return the IDs as lines of text
+ */
+record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
+
+  private static final IssueRequest DEFAULT =
+      new IssueRequest(RequestContexts.ANYONE, new Source.OfNamespace(NamespaceName.DEFAULT), 1);
+
+  private static final GenerateRequest EMPTY = new GenerateRequest(DEFAULT, false, false);
+  private static final GenerateRequest EMPTY_PLAIN = new GenerateRequest(DEFAULT, false, true);
+
+  private static final String TENANT = "tenant";
+
+  private static final List<String> FIELDS = List.of("namespace", "format", "date", "ref", "count");
+  private static final QueryParameters QUERY_CHECK = new QueryParameters();
+
+  /** An alias for the default kind. */
+  private static final String ALIAS_OF_UUID7 = "uuid";
+
+  int count() {
+    return request.count();
+  }
+
+  /** Returns the request that an empty body stands for. */
+  static GenerateRequest empty(RequestContext context, boolean plain) {
+    GenerateRequest shared = plain ? EMPTY_PLAIN : EMPTY;
+    return shared.hasContext(context)
+        ? shared
+        : new GenerateRequest(new IssueRequest(context, DEFAULT.source(), 1), false, plain);
+  }
+
+  /** Returns whether the request has this context instance, which a connection reuses. */
+  @SuppressWarnings("ReferenceEquality") // An equal context would be valid too; it only costs
+  // another parse.
+  boolean hasContext(RequestContext context) {
+    return request.context() == context;
+  }
+
+  /**
+   * Parses the body and the query parameters that stand for body fields.
+   *
+   * @param query still URL-encoded; empty if there is none
+   */
+  static GenerateRequest read(RequestContext context, String query, byte[] body, boolean plain)
+      throws ApiErrorException {
+    JsonFields fields = Requests.fields(body);
+    if (!query.isEmpty()) {
+      addParameters(fields, query);
+    }
+    boolean both = fields.has("namespace") && fields.has("format");
+    Optional<NamespaceName> namespace = Requests.namespaceField(fields);
+    Optional<Kind> kind = fields.text("format").flatMap(format -> kind(fields, format));
+    if (both) {
+      fields.addError("format", "can't be given together with namespace, whose rule has a kind");
+    }
+    OptionalLong count = fields.integer("count", 1, IssueRequest.COUNT_MAX);
+    DocumentDate date = date(fields, kind.isPresent());
+    Idempotency ref = ref(fields, kind.isPresent(), count);
+    Requests.check(fields);
+    Source source =
+        kind.isPresent()
+            ? new Source.OfKind(kind.get())
+            : new Source.OfNamespace(namespace.orElse(NamespaceName.DEFAULT));
+    return new GenerateRequest(
+        new IssueRequest(context, source, (int) count.orElse(1), date, ref),
+        count.isPresent(),
+        plain);
+  }
+
+  /** Parses the document reference, or returns null if there is none. */
+  private static @Nullable Idempotency ref(JsonFields fields, boolean ofKind, OptionalLong count) {
+    Optional<String> given = fields.text("ref");
+    if (given.isEmpty()) {
+      return null;
+    }
+    if (given.get().isEmpty() || given.get().length() > Idempotency.LENGTH_MAX) {
+      fields.addError("ref", "must have 1 to %d characters".formatted(Idempotency.LENGTH_MAX));
+    } else if (ofKind) {
+      fields.addError("ref", "is only for a namespace, not for a format");
+    } else if (count.orElse(1) != 1) {
+      fields.addError("count", "must be 1 with ref: a document has one number");
+    }
+    return new Idempotency.ByRef(given.get());
+  }
+
+  /** Returns a copy with the given idempotency key. */
+  GenerateRequest withIdempotency(Idempotency name) {
+    return new GenerateRequest(request.withIdempotency(name), counted, plain);
+  }
+
+  /** Returns the tenant named in the query, or null if there is none. */
+  static @Nullable TenantId tenant(String query) throws ApiErrorException {
+    if (!query.contains(TENANT)) {
+      return null;
+    }
+    List<String> values = parameters(query).getOrDefault(TENANT, List.of());
+    if (values.size() > 1) {
+      throw ApiError.invalid(TENANT, "is given more than once in the query").asException();
+    }
+    return values.isEmpty() ? null : Requests.tenant(TENANT, values.getFirst());
+  }
+
+  /** Returns a copy with another caller. */
+  GenerateRequest withContext(RequestContext context) {
+    return new GenerateRequest(
+        new IssueRequest(
+            context, request.source(), request.count(), request.date(), request.idempotency()),
+        counted,
+        plain);
+  }
+
+  /** Parses the document date, or returns null if there is none. */
+  private static @Nullable DocumentDate date(JsonFields fields, boolean ofKind) {
+    Optional<String> given = fields.text("date");
+    Optional<DocumentDate> date = given.flatMap(DocumentDate::parse);
+    if (given.isPresent() && date.isEmpty()) {
+      fields.addError("date", "must be a day, such as 2026-11-30");
+    } else if (given.isPresent() && ofKind) {
+      fields.addError("date", "is only for a namespace whose sequence resets, not for a format");
+    }
+    return date.orElse(null);
+  }
+
+  /** Adds the query parameters that stand for body fields, and rejects those of related routes. */
+  private static void addParameters(JsonFields fields, String query) throws ApiErrorException {
+    Map<String, List<String>> parameters = parameters(query);
+    if (!FIELDS.containsAll(parameters.keySet())) {
+      QUERY_CHECK.check(QueryParameters.GENERATE, parameters.keySet());
+    }
+    for (String name : FIELDS) {
+      List<String> values = parameters.getOrDefault(name, List.of());
+      if (values.size() > 1) {
+        fields.addError(name, "is given more than once in the query");
+      } else if (!values.isEmpty() && name.equals("count")) {
+        fields.addNumber(name, values.getFirst());
+      } else if (!values.isEmpty()) {
+        fields.addText(name, values.getFirst());
+      }
+    }
+  }
+
+  private static Map<String, List<String>> parameters(String query) {
+    return QueryStringDecoder.builder()
+        .hasPath(false)
+        .semicolonIsNormalChar(true)
+        .maxParams(ServerLimits.REQUEST_LINE_BYTES_MAX)
+        .build(query)
+        .parameters();
+  }
+
+  private static Optional<Kind> kind(JsonFields fields, String format) {
+    Optional<Kind> named =
+        format.equals(ALIAS_OF_UUID7)
+            ? Optional.of(Kind.UUID7)
+            : Requests.constant(Kind.class, format);
+    Optional<Kind> kind = named.filter(Kind::isBuiltIn);
+    if (kind.isEmpty()) {
+      fields.addError(
+          "format",
+          named.isPresent()
+              ? "must not be %s: such IDs come from a namespace of that kind".formatted(format)
+              : "must be one of uuid (for uuid7), " + builtIn());
+    }
+    return kind;
+  }
+
+  private static String builtIn() {
+    return Arrays.stream(Kind.values())
+        .filter(Kind::isBuiltIn)
+        .map(Requests::apiName)
+        .collect(Collectors.joining(", "));
+  }
+}

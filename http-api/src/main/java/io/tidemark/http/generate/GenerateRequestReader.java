@@ -1,0 +1,110 @@
+package io.tidemark.http.generate;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.tidemark.http.edge.ApiErrorException;
+import io.tidemark.http.edge.RequestContexts;
+import io.tidemark.http.edge.ServerLimits;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects a request's body and parses it together with the query. Connections usually repeat the
+ * same request, so the last parse result is cached. Confined to the connection's event loop.
+ */
+final class GenerateRequestReader {
+
+  /** Requests with a longer query and body are not cached. */
+  private static final int CACHED_BYTES_MAX = 256;
+
+  private @Nullable ByteBuf collected;
+  private String lastQuery = "";
+  private ByteBuf lastBody = Unpooled.EMPTY_BUFFER;
+  private GenerateRequest lastRequest = GenerateRequest.empty(RequestContexts.ANYONE, false);
+
+  /** Returns whether part of the body has arrived. */
+  boolean hasBegun() {
+    return collected != null;
+  }
+
+  /**
+   * Adds a part of the body.
+   *
+   * @return false if the body is too large
+   */
+  boolean add(ByteBuf part, ByteBufAllocator allocator) {
+    ByteBuf body = collected;
+    int length = body == null ? 0 : body.readableBytes();
+    if (part.readableBytes() > ServerLimits.BODY_BYTES_MAX - length) {
+      return false;
+    }
+    if (part.isReadable()) {
+      if (body == null) {
+        body = allocator.buffer(part.readableBytes(), ServerLimits.BODY_BYTES_MAX);
+        collected = body;
+      }
+      body.writeBytes(part);
+    }
+    return true;
+  }
+
+  /**
+   * Parses the request when the last part of its body arrives.
+   *
+   * @param part the last part, not yet added
+   */
+  GenerateRequest read(ByteBuf part, RequestEnvelope call, ByteBufAllocator allocator)
+      throws ApiErrorException {
+    ByteBuf body = collected;
+    if (body == null) {
+      return read(part, call);
+    }
+    add(part, allocator);
+    try {
+      return read(body, call);
+    } finally {
+      clear();
+    }
+  }
+
+  /** Returns whether this part would take the body over the size limit. */
+  boolean exceedsLimit(ByteBuf part) {
+    ByteBuf body = collected;
+    int length = body == null ? 0 : body.readableBytes();
+    return part.readableBytes() > ServerLimits.BODY_BYTES_MAX - length;
+  }
+
+  /** Discards the collected body. */
+  void clear() {
+    ByteBuf body = collected;
+    collected = null;
+    if (body != null) {
+      body.release();
+    }
+  }
+
+  private GenerateRequest read(ByteBuf body, RequestEnvelope call) throws ApiErrorException {
+    boolean plain = call.wantsPlain();
+    String query = call.query();
+    if (body.isReadable()) {
+      call.requireReadableBody();
+    } else if (query.isEmpty()) {
+      return GenerateRequest.empty(call.context(), plain);
+    }
+    if (plain == lastRequest.plain()
+        && lastRequest.hasContext(call.context())
+        && query.equals(lastQuery)
+        && ByteBufUtil.equals(body, lastBody)) {
+      return lastRequest;
+    }
+    byte[] bytes = ByteBufUtil.getBytes(body);
+    GenerateRequest request = GenerateRequest.read(call.context(), query, bytes, plain);
+    if (query.length() + bytes.length <= CACHED_BYTES_MAX) {
+      lastQuery = query;
+      lastBody = Unpooled.wrappedBuffer(bytes);
+      lastRequest = request;
+    }
+    return request;
+  }
+}

@@ -1,0 +1,351 @@
+package io.tidemark.http.generate;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.util.AsciiString;
+import io.netty.util.concurrent.FastThreadLocal;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.http.edge.ApiError;
+import io.tidemark.http.edge.ApiErrorException;
+import io.tidemark.http.edge.BlockingExecutor;
+import io.tidemark.http.edge.CorsPolicy;
+import io.tidemark.http.edge.ErrorHandler;
+import io.tidemark.http.edge.IdempotencyKey;
+import io.tidemark.http.edge.RequestContexts;
+import io.tidemark.http.edge.RequestIds;
+import io.tidemark.http.edge.Ticker;
+import io.tidemark.node.service.IdIssuing;
+import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.Idempotency;
+import io.tidemark.node.service.IdempotentIds;
+import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.Result;
+import java.nio.charset.StandardCharsets;
+import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Gets IDs from the node and encodes the response bodies. Shared by all connections. */
+final class GenerateService {
+
+  private static final Logger LOG = LoggerFactory.getLogger(GenerateService.class);
+
+  private static final byte[] ID_BEGIN = ascii("{\"id\":");
+  private static final byte[] IDS_BEGIN = ascii("{\"ids\":[");
+  private static final byte[] IDS_END = ascii("]");
+  private static final byte[] FIRST_BEGIN = ascii(",\"first\":\"");
+  private static final byte[] LAST_BEGIN = ascii("\",\"last\":\"");
+  private static final byte[] LAST_END = ascii("\"");
+  private static final byte[] OBJECT_END = ascii("}");
+
+  /** Larger bodies go into direct buffers, which the socket reads without a copy. */
+  private static final int HEAP_BYTES_MAX = 512;
+
+  private final IdIssuing issuing;
+  private final RequestContexts contexts;
+  private final RequestIds requestIds;
+  private final BlockingExecutor executor;
+  private final CorsPolicy crossOrigin;
+  private final CachedTimeFormat expiries = new CachedTimeFormat(DateTimeFormatter.ISO_INSTANT);
+  private final FastThreadLocal<IdText> texts =
+      new FastThreadLocal<>() {
+        @Override
+        protected IdText initialValue() {
+          return new IdText();
+        }
+      };
+
+  GenerateService(
+      IdIssuing issuing,
+      RequestContexts contexts,
+      RequestIds requestIds,
+      BlockingExecutor executor,
+      CorsPolicy crossOrigin) {
+    this.issuing = issuing;
+    this.contexts = contexts;
+    this.requestIds = requestIds;
+    this.executor = executor;
+    this.crossOrigin = crossOrigin;
+  }
+
+  /** Returns a request factory for one connection. */
+  RequestEnvelopes requestFactory(Ticker ticker) {
+    return new RequestEnvelopes(contexts.connection(), requestIds.series(), crossOrigin, ticker);
+  }
+
+  /** Applies the query's tenant and the idempotency key, if any, to a request. */
+  GenerateRequest resolve(RequestEnvelope call, GenerateRequest parsed) throws ApiErrorException {
+    TenantId tenant = GenerateRequest.tenant(call.query());
+    GenerateRequest addressed =
+        tenant == null ? parsed : parsed.withContext(contexts.forTenant(call.context(), tenant));
+    // A document reference already makes the request idempotent.
+    Idempotency name =
+        parsed.request().idempotency() == null
+            ? IdempotencyKey.of(call.head().headers().getAll(IdempotencyKey.NAME))
+            : null;
+    return name == null ? addressed : addressed.withIdempotency(name);
+  }
+
+  /** Returns the generation for cached requests; see {@link RequestContexts#generation}. */
+  long generation() {
+    return contexts.generation();
+  }
+
+  RequestIds.Series requestIds() {
+    return requestIds.series();
+  }
+
+  /** Serves a request from memory, or returns null if it has to wait. */
+  @Nullable HttpReply tryIssue(
+      RequestEnvelope call, GenerateRequest parsed, ByteBufAllocator allocator) {
+    if (parsed.request().idempotency() != null) {
+      return null;
+    }
+    IdText text = beginBody(parsed);
+    Result<IdText> result;
+    try {
+      result = issuing.tryIssue(parsed.request(), text);
+    } catch (RuntimeException e) {
+      return fault(call, e);
+    }
+    return switch (result) {
+      case null -> null;
+      case Result.Success<IdText> _ -> finishReply(parsed, text, allocator);
+      case Result.Failure<IdText>(var problem) -> HttpReply.problem(call, ApiError.of(problem));
+    };
+  }
+
+  /**
+   * Serves a repeat of an earlier request from memory.
+   *
+   * @return the body, or null if the request must take the normal path; no IDs reach the client in
+   *     that case
+   */
+  @Nullable IdText tryIssueRepeat(GenerateRequest parsed) {
+    IdText text = beginBody(parsed);
+    try {
+      if (issuing.tryIssue(parsed.request(), text) instanceof Result.Success) {
+        end(parsed, text);
+        return text;
+      }
+    } catch (RuntimeException e) {
+      LOG.warn("could not issue {} from memory; retrying on the normal path", parsed.request(), e);
+    }
+    return null;
+  }
+
+  /**
+   * Serves a request that has to wait.
+   *
+   * @param callback receives the response, on the connection's event loop
+   */
+  void issue(
+      ChannelHandlerContext context,
+      RequestEnvelope call,
+      GenerateRequest parsed,
+      Consumer<HttpReply> callback) {
+    if (parsed.request().idempotency() == null) {
+      replyWhenDone(
+          context,
+          call,
+          issueAsync(call, parsed),
+          ids -> reply(call, parsed, ids, context.alloc()),
+          callback);
+    } else {
+      CompletionStage<Result<IdempotentIds>> idempotent =
+          issueIdempotent(call, parsed.request().named(call.id()));
+      replyWhenDone(
+          context,
+          call,
+          idempotent,
+          ids -> idempotentReply(call, parsed, ids, context.alloc()),
+          callback);
+    }
+  }
+
+  private <T> void replyWhenDone(
+      ChannelHandlerContext context,
+      RequestEnvelope call,
+      CompletionStage<T> pending,
+      Function<T, HttpReply> writing,
+      Consumer<HttpReply> callback) {
+    var _ =
+        pending
+            .handleAsync(
+                (result, failure) -> {
+                  callback.accept(
+                      failure == null ? writing.apply(result) : fault(call, causeOf(failure)));
+                  return true;
+                },
+                context.executor())
+            .exceptionally(thrown -> abandon(context, call, thrown));
+  }
+
+  /**
+   * Closes the connection after a failure such as running out of memory. Later responses would
+   * otherwise wait forever for the missing one.
+   */
+  private static boolean abandon(
+      ChannelHandlerContext context, RequestEnvelope call, Throwable thrown) {
+    if (context.channel().isOpen()) {
+      LOG.warn("request {} got no response; closing its connection", call.id(), causeOf(thrown));
+      var _ = context.close();
+    }
+    return false;
+  }
+
+  private CompletionStage<Result<IdempotentIds>> issueIdempotent(
+      RequestEnvelope call, IssueRequest request) {
+    try {
+      CompletionStage<Result<IdempotentIds>> later = issuing.issueIdempotentAsync(request);
+      if (later != null) {
+        return later;
+      }
+    } catch (RuntimeException e) {
+      return CompletableFuture.failedStage(e);
+    }
+    return executor.run(
+        () -> {
+          try (var _ = call.logScope()) {
+            return issuing.issueIdempotent(request);
+          }
+        },
+        Result::failure);
+  }
+
+  private HttpReply idempotentReply(
+      RequestEnvelope call,
+      GenerateRequest parsed,
+      Result<IdempotentIds> result,
+      ByteBufAllocator allocator) {
+    return switch (result) {
+      case Result.Failure<IdempotentIds>(var problem) ->
+          HttpReply.problem(call, ApiError.of(problem));
+      case Result.Success<IdempotentIds>(IdempotentIds idempotent) -> {
+        Map<AsciiString, CharSequence> headers = new HashMap<>();
+        if (idempotent.replayed()) {
+          headers.put(IdempotencyKey.REPLAYED, "true");
+        }
+        idempotent
+            .until()
+            .ifPresent(end -> headers.put(IdempotencyKey.EXPIRES, expiries.of(end.toEpochMilli())));
+        yield reply(call, parsed, Result.of(text -> text.addAll(idempotent.ids())), allocator)
+            .with(headers);
+      }
+    };
+  }
+
+  /** Issues asynchronously, and uses a virtual thread only if the node has to block. */
+  private CompletionStage<Result<Consumer<IdText>>> issueAsync(
+      RequestEnvelope call, GenerateRequest parsed) {
+    IssueRequest request = parsed.request().named(call.id());
+    try {
+      CompletionStage<Result<Consumer<IdText>>> later = issuing.issueAsync(request);
+      if (later != null) {
+        return later;
+      }
+    } catch (RuntimeException e) {
+      return CompletableFuture.failedStage(e);
+    }
+    return executor.run(
+        () -> {
+          try (var _ = call.logScope()) {
+            return IdIssuing.written(issuing.issue(request));
+          }
+        },
+        Result::failure);
+  }
+
+  private static Throwable causeOf(Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? failure.getCause()
+        : failure;
+  }
+
+  private HttpReply reply(
+      RequestEnvelope call,
+      GenerateRequest parsed,
+      Result<Consumer<IdText>> result,
+      ByteBufAllocator allocator) {
+    return switch (result) {
+      case Result.Success<Consumer<IdText>>(var ids) -> {
+        IdText text = beginBody(parsed);
+        try {
+          ids.accept(text);
+        } catch (RuntimeException e) {
+          yield fault(call, e);
+        }
+        yield finishReply(parsed, text, allocator);
+      }
+      case Result.Failure<Consumer<IdText>>(var problem) ->
+          HttpReply.problem(call, ApiError.of(problem));
+    };
+  }
+
+  /** Logs an internal error and returns its response. */
+  private HttpReply fault(RequestEnvelope call, Throwable cause) {
+    try (var _ = call.logScope()) {
+      ErrorHandler.report(call.id(), call.method(), call.path(), cause);
+    }
+    return HttpReply.problem(call, ApiError.internalError(call.id(), false));
+  }
+
+  private IdText beginBody(GenerateRequest parsed) {
+    IdText text = texts.get();
+    if (parsed.plain()) {
+      return text.begin(IdText.Shape.LINES);
+    }
+    text.begin(IdText.Shape.JSON_STRINGS);
+    text.append(parsed.counted() ? IDS_BEGIN : ID_BEGIN);
+    return text;
+  }
+
+  private static HttpReply finishReply(
+      GenerateRequest parsed, IdText text, ByteBufAllocator allocator) {
+    end(parsed, text);
+    return HttpReply.ids(
+        parsed.plain() ? HttpReply.PLAIN : HttpReply.JSON, copied(text, allocator));
+  }
+
+  private static void end(GenerateRequest parsed, IdText text) {
+    if (!parsed.plain()) {
+      if (parsed.counted()) {
+        endList(text);
+      }
+      text.append(OBJECT_END);
+    }
+  }
+
+  private static void endList(IdText text) {
+    text.append(IDS_END);
+    if (text.isRun()) {
+      text.append(FIRST_BEGIN);
+      text.appendFirst();
+      text.append(LAST_BEGIN);
+      text.appendLast();
+      text.append(LAST_END);
+    }
+  }
+
+  private static ByteBuf copied(IdText text, ByteBufAllocator allocator) {
+    int length = text.length();
+    return length <= HEAP_BYTES_MAX
+        ? Unpooled.wrappedBuffer(Arrays.copyOf(text.array(), length))
+        : allocator.directBuffer(length).writeBytes(text.array(), 0, length);
+  }
+
+  private static byte[] ascii(String text) {
+    return text.getBytes(StandardCharsets.US_ASCII);
+  }
+}

@@ -1,0 +1,90 @@
+package io.tidemark.http.generate;
+
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.tidemark.http.edge.AccessLog;
+import io.tidemark.http.edge.CorsPolicy;
+import io.tidemark.http.edge.RequestContexts;
+import io.tidemark.http.edge.RequestIds;
+import io.tidemark.http.edge.Ticker;
+import java.util.Map;
+
+/**
+ * Selects the requests for {@link GenerateHandler} and identifies their callers. One instance per
+ * connection.
+ */
+final class RequestEnvelopes {
+
+  private final RequestContexts.ConnectionCache contexts;
+  private final RequestIds.Series requestIds;
+  private final CorsPolicy crossOrigin;
+  private final Ticker ticker;
+
+  RequestEnvelopes(
+      RequestContexts.ConnectionCache contexts,
+      RequestIds.Series requestIds,
+      CorsPolicy crossOrigin,
+      Ticker ticker) {
+    this.contexts = contexts;
+    this.requestIds = requestIds;
+    this.crossOrigin = crossOrigin;
+    this.ticker = ticker;
+  }
+
+  /**
+   * Returns whether a request is for {@code /generate} or is a CORS preflight for any route.
+   * Undecodable requests always go to Micronaut.
+   */
+  boolean handles(HttpRequest head) {
+    return head.decoderResult().isSuccess()
+        && (Route.matches(head.uri()) || !preflight(head).isEmpty());
+  }
+
+  RequestEnvelope of(Channel channel, HttpRequest head) {
+    return new RequestEnvelope(
+        head,
+        contexts.of(head, channel.remoteAddress()),
+        requestIds.of(head.headers().get(HttpReply.REQUEST_ID)),
+        AccessLog.isEnabled() ? ticker.nanos() : 0,
+        crossOrigin(head));
+  }
+
+  /**
+   * Returns the request, with its caller identified again if access rules have changed since it
+   * began.
+   */
+  RequestEnvelope reauthenticate(Channel channel, RequestEnvelope begun) {
+    return contexts.isCurrent()
+        ? begun
+        : new RequestEnvelope(
+            begun.head(),
+            contexts.of(begun.head(), channel.remoteAddress()),
+            begun.id(),
+            begun.startNanos(),
+            begun.crossOrigin());
+  }
+
+  private Map<String, String> crossOrigin(HttpRequest head) {
+    if (crossOrigin.isOff()) {
+      return Map.of();
+    }
+    Map<String, String> preflight = preflight(head);
+    return preflight.isEmpty()
+        ? crossOrigin.headers(head.headers().get(HttpHeaderNames.ORIGIN))
+        : preflight;
+  }
+
+  private Map<String, String> preflight(HttpRequest head) {
+    if (crossOrigin.isOff() || !head.method().equals(HttpMethod.OPTIONS)) {
+      return Map.of();
+    }
+    HttpHeaders headers = head.headers();
+    return crossOrigin.preflight(
+        headers.get(HttpHeaderNames.ORIGIN),
+        headers.get(HttpHeaderNames.ACCESS_CONTROL_REQUEST_METHOD),
+        headers.get(HttpHeaderNames.ACCESS_CONTROL_REQUEST_HEADERS));
+  }
+}

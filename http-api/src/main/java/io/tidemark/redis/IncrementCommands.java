@@ -1,0 +1,116 @@
+package io.tidemark.redis;
+
+import io.netty.util.concurrent.FastThreadLocal;
+import io.tidemark.http.edge.AccessLog;
+import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Runs {@code INCR} and {@code INCRBY}, from memory if possible. Shared by all connections. */
+final class IncrementCommands {
+
+  private static final FastThreadLocal<IdText> TEXTS =
+      new FastThreadLocal<>() {
+        @Override
+        protected IdText initialValue() {
+          return new IdText();
+        }
+      };
+
+  private final Sequences sequences;
+  private final CommandLog commandLog;
+
+  IncrementCommands(Sequences sequences, CommandLog commandLog) {
+    this.sequences = sequences;
+    this.commandLog = commandLog;
+  }
+
+  /**
+   * Makes one attempt to issue the numbers of a batch.
+   *
+   * @param batch may still have commands afterwards, and then needs another attempt
+   * @return null if the responses are written; otherwise a stage whose result writes them and must
+   *     run on the connection's event loop
+   */
+  @Nullable CompletionStage<Consumer<RespWriter>> handle(
+      Session session, IncrementBatch batch, RespWriter out) {
+    if (AccessLog.isEnabled()) {
+      entry(session, batch);
+    }
+    Result<IdText> result;
+    try {
+      result = sequences.tryIssue(session.context(), batch.name(), batch.count(), begun());
+    } catch (RuntimeException e) {
+      fail(session, batch, e, out);
+      return null;
+    }
+    if (result != null) {
+      respond(session, batch, result, out);
+      return null;
+    }
+    return sequences
+        .issue(
+            session.context().named(entry(session, batch).requestId()),
+            session.credential(),
+            batch.name(),
+            batch.count())
+        .handle(
+            (later, failure) ->
+                late -> {
+                  if (failure == null) {
+                    respond(session, batch, written(later), late);
+                  } else {
+                    fail(session, batch, failure, late);
+                  }
+                });
+  }
+
+  private static IdText begun() {
+    return TEXTS.get().begin(IdText.Shape.LINES);
+  }
+
+  private static Result<IdText> written(Result<Consumer<IdText>> result) {
+    return switch (result) {
+      case Result.Failure<Consumer<IdText>>(Problem problem) -> Result.failure(problem);
+      case Result.Success<Consumer<IdText>>(Consumer<IdText> ids) -> {
+        IdText text = begun();
+        ids.accept(text);
+        yield text.success();
+      }
+    };
+  }
+
+  private void respond(
+      Session session, IncrementBatch batch, Result<IdText> result, RespWriter out) {
+    int before = batch.commands();
+    Problem problem = batch.acceptResult(result, out);
+    if (problem != null) {
+      int refused = batch.dropFailed();
+      String error = commandLog.refused(entry(session, batch), session, refused, problem);
+      for (int i = 0; i < refused; i++) {
+        out.error(error);
+      }
+    } else if (batch.commands() < before) {
+      commandLog.issued(batch.entry(), before - batch.commands());
+    }
+  }
+
+  private void fail(Session session, IncrementBatch batch, Throwable cause, RespWriter out) {
+    String error = commandLog.failed(entry(session, batch), cause);
+    for (int i = batch.dropFailed(); i > 0; i--) {
+      out.error(error);
+    }
+  }
+
+  private CommandLog.Entry entry(Session session, IncrementBatch batch) {
+    CommandLog.Entry known = batch.entry();
+    if (known == null) {
+      known = commandLog.begin(session, batch.command(), batch.name());
+      batch.setEntry(known);
+    }
+    return known;
+  }
+}

@@ -1,0 +1,33 @@
+package io.tidemark.http.generate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.netty.handler.codec.DateFormatter;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Date;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.LongRange;
+import org.junit.jupiter.api.Test;
+
+class DateHeaderTest {
+  private static final long YEAR_9999_END = 253_402_300_799_999L;
+
+  @Test
+  void theDateIsWrittenAsTheSpecificationWritesIt() {
+    Instant example = Instant.parse("1994-11-06T08:49:37Z");
+
+    assertEquals("Sun, 06 Nov 1994 08:49:37 GMT", dateAt(example.toEpochMilli()));
+  }
+
+  @Property
+  @SuppressWarnings("JavaUtilDate") // What Netty's formatter takes.
+  void everyDateIsWhatNettyWrites(@ForAll @LongRange(max = YEAR_9999_END) long millis) {
+    assertEquals(DateFormatter.format(new Date(millis)), dateAt(millis));
+  }
+
+  private static String dateAt(long millis) {
+    return new DateHeader(InstantSource.fixed(Instant.ofEpochMilli(millis))).now().toString();
+  }
+}

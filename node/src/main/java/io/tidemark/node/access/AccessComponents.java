@@ -1,0 +1,203 @@
+package io.tidemark.node.access;
+
+import io.tidemark.access.AccessMode;
+import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.AccessOutcome;
+import io.tidemark.core.event.EventCommand;
+import io.tidemark.node.access.DailyQuota.Share;
+import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.issue.Confirmation;
+import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.LeaderTracker;
+import io.tidemark.node.log.Proposal;
+import io.tidemark.node.log.Proposer;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.ReplicatedLog;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.outbound.OutboundTrust;
+import io.tidemark.node.peer.Peers;
+import io.tidemark.node.schedule.Recurring;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
+import io.tidemark.node.service.TokenIssuers;
+import io.tidemark.node.service.Tokens;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Wires together the access control components of a serving node. */
+public final class AccessComponents {
+
+  private static final long SWEEP_MILLIS = 1_000;
+  private static final long ISSUERS_MILLIS = 5_000;
+  private static final long USE_MILLIS = 60_000;
+  private static final long REFUSALS_MILLIS = 60_000;
+
+  /** How often callers on open connections are re-authenticated, so that key use is recorded. */
+  private static final long RENEW_MILLIS = 20 * 60_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger(AccessComponents.class);
+
+  private final HostPort http;
+  private final AccessState known;
+  private final Authorizer authorizer;
+  private final AccessControlService accessControl;
+  private final TokenService tokens;
+  private final TokenIssuerService issuers;
+  private final Function<Proposer, IssuerKeys> issuerKeys;
+
+  /**
+   * Creates the components. Background work begins with {@link #start}.
+   *
+   * @param beginsClosed see {@link StoredAccess}
+   */
+  public AccessComponents(
+      NodeConfig config,
+      ClientCommands commands,
+      ReplicatedLog log,
+      Peers peers,
+      StateReader state,
+      boolean beginsClosed,
+      LeaderTracker sight,
+      Confirmation confirmation,
+      SecureRandom random,
+      LongSupplier nanos,
+      InstantSource wall) {
+    QuorumRead quorum = new QuorumRead(log, sight);
+    Supplier<@Nullable Problem> read = () -> quorum.confirm(sight.deadlineNanos());
+    this.http = config.http();
+    this.known = new StoredAccess(state, beginsClosed);
+    TokenState tokenState = new StoredTokens(state);
+    this.authorizer =
+        new Authorizer(
+            known,
+            tokenState,
+            read,
+            freshness(confirmation, sight, nanos),
+            tenant ->
+                (min, wanted) ->
+                    commands.proposeWithoutRetry(
+                        RequestContext.ofNode(tenant),
+                        new AccessCommand.TakeQuota(min, wanted),
+                        (outcome, position) ->
+                            outcome instanceof AccessOutcome.QuotaTaken(long day, long count)
+                                ? new Share(day, count)
+                                : null),
+            nanos,
+            wall);
+    this.accessControl =
+        new AccessControlService(
+            config.name(),
+            commands,
+            peers,
+            state,
+            read,
+            authorizer,
+            proof(config, random),
+            random,
+            config.limits().holdMillisMax(),
+            wall);
+    this.tokens = new TokenService(commands, known, tokenState, authorizer, random, wall);
+    KeyFetcher fetch = new KeyFetcher(new OutboundTrust(config.outboundCaFile()));
+    this.issuers =
+        new TokenIssuerService(commands, tokenState, read, accessControl::inForce, fetch);
+    this.issuerKeys =
+        proposer ->
+            new IssuerKeys(
+                tokenState,
+                authorizer.externalTokens(),
+                () -> config.name().equals(log.leader()),
+                fetch,
+                proposer,
+                nanos);
+  }
+
+  public Authorizer authorizer() {
+    return authorizer;
+  }
+
+  public AccessControlService accessControl() {
+    return accessControl;
+  }
+
+  public Tokens tokens() {
+    return tokens;
+  }
+
+  public TokenIssuers issuers() {
+    return issuers;
+  }
+
+  /** Signs a checkpoint that covers all events up to this one, with a publicly verifiable key. */
+  public Result<String> signCheckpoint(String event, String hash, Instant time) {
+    return tokens.signCheckpoint(event, hash, time);
+  }
+
+  /** Starts the periodic tasks. */
+  public void start(ScheduledExecutorService scheduler, Proposer proposer) {
+    if (known.access().mode() == AccessMode.OFF && !http.isLoopback()) {
+      LOG.warn(
+          "access is off: any client that can reach {} has full access; 'tidemark access enable'"
+              + " changes that, see docs/operations/security.md",
+          http);
+    }
+    KeyUsageReporter use = new KeyUsageReporter(authorizer, known, proposer);
+    Recurring.run(scheduler, "expire keys", SWEEP_MILLIS, authorizer::sweep);
+    Recurring.run(scheduler, "report keys in use", USE_MILLIS, use::report);
+    Recurring.run(
+        scheduler, "record refused requests", REFUSALS_MILLIS, () -> recordRefusals(proposer));
+    Recurring.run(
+        scheduler, "refresh issuer keys", ISSUERS_MILLIS, issuerKeys.apply(proposer)::poll);
+    Recurring.run(scheduler, "re-authenticate callers", RENEW_MILLIS, authorizer::renew);
+  }
+
+  private void recordRefusals(Proposer proposer) {
+    List<EventCommand.DeniedRequests> refusals = authorizer.refused().take();
+    if (!refusals.isEmpty()) {
+      var _ =
+          proposer
+              .propose(new EventCommand.RecordDenials(refusals), RequestContext.ofNode())
+              .thenAccept(
+                  proposal -> {
+                    if (proposal instanceof Proposal.Refused) {
+                      authorizer.refused().putBack(refusals);
+                    }
+                  });
+    }
+  }
+
+  private static Freshness freshness(
+      Confirmation confirmation, LeaderTracker sight, LongSupplier nanos) {
+    return new Freshness() {
+      @Override
+      public boolean isLive() {
+        return confirmation.isLive(nanos.getAsLong());
+      }
+
+      @Override
+      public @Nullable Problem await() {
+        return confirmation.await(sight.deadlineNanos());
+      }
+    };
+  }
+
+  private static DiskProof proof(NodeConfig config, SecureRandom random) {
+    try {
+      return DiskProof.in(config.dataDir(), random);
+    } catch (IOException e) {
+      throw new UncheckedIOException("the data directory can't be written", e);
+    }
+  }
+}

@@ -1,0 +1,297 @@
+package io.tidemark.node.access;
+
+import io.tidemark.access.AccessMode;
+import io.tidemark.access.Grants;
+import io.tidemark.access.KeyId;
+import io.tidemark.access.KeyText;
+import io.tidemark.access.Principal;
+import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.access.TokenVerifier.Verification;
+import io.tidemark.node.service.Caller;
+import io.tidemark.node.service.Credential;
+import io.tidemark.node.service.IdQuota;
+import java.net.InetAddress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Authenticates credentials against this node's applied state, and caches the results.
+ *
+ * <ol>
+ *   <li>A cached result is valid until the replicated state changes it: every access change and
+ *       every key expiry starts a new {@linkplain #generation generation}.
+ *   <li>A credential is reported as invalid only if that is certain. There is no result for one
+ *       that this node may not have applied yet. A key id that this cluster never generated is
+ *       certainly invalid.
+ *   <li>Tenants other than {@link TenantId#DEFAULT} can only be reached with a credential, so their
+ *       grants apply in every access mode. An invalid key that may have belonged to another tenant
+ *       never falls back to the default tenant: its owner would get IDs from a different namespace
+ *       with the same name.
+ * </ol>
+ *
+ * <p>Thread-safe.
+ */
+final class Authenticator {
+
+  /** The maximum number of cached credentials. The cache is cleared when it is full. */
+  private static final int CACHED_MAX = 20_000;
+
+  /** Longer invalid credentials are not cached, because any client can make them up. */
+  private static final int INVALID_LENGTH_MAX = 2_048;
+
+  /** How long an invalid credential stays cached. */
+  private static final long INVALID_CACHE_NANOS = 1_000_000_000;
+
+  private final AccessState state;
+  private final TokenVerifier tokens;
+  private final Quotas allowances;
+  private final LongSupplier nanos;
+  private final Map<String, Cached> cached = new ConcurrentHashMap<>();
+  private final Set<KeyId> used = ConcurrentHashMap.newKeySet();
+  private volatile Settings settings;
+
+  /** The earliest expiry among the credentials of cached callers. */
+  private long nextEndMillis = Long.MAX_VALUE;
+
+  /** The access mode and the generation, which are read together. */
+  private record Settings(AccessMode mode, long generation) {}
+
+  /**
+   * A cached authentication result.
+   *
+   * @param networks the networks from which the credential is valid; empty for any
+   * @param invalidUntilNanos for an invalid credential, when to check it again
+   */
+  private record Cached(
+      Caller caller, List<Network> networks, long generation, long invalidUntilNanos) {}
+
+  /**
+   * Creates an empty cache over this node's applied state.
+   *
+   * @param nanos monotonic clock
+   */
+  Authenticator(AccessState state, TokenVerifier tokens, Quotas allowances, LongSupplier nanos) {
+    this.state = state;
+    this.tokens = tokens;
+    this.allowances = allowances;
+    this.nanos = nanos;
+    this.settings = new Settings(state.access().mode(), 0);
+  }
+
+  /** Starts a new generation. Call it after applying an access change, and periodically. */
+  synchronized void renew() {
+    nextEndMillis = Long.MAX_VALUE;
+    settings = new Settings(state.access().mode(), settings.generation() + 1);
+    cached.clear();
+  }
+
+  /** Starts a new generation if a cached credential has expired. Call it periodically. */
+  synchronized void sweep() {
+    if (state.replicatedMillis() >= nextEndMillis) {
+      renew();
+    }
+  }
+
+  /** Returns the keys that were used since the last call. */
+  Set<KeyId> takeUsed() {
+    Set<KeyId> taken = new HashSet<>(used);
+    used.removeAll(taken);
+    return taken;
+  }
+
+  /** Returns the access mode. */
+  AccessMode mode() {
+    return settings.mode();
+  }
+
+  /** Returns a counter that increases whenever the cache is invalidated. */
+  long generation() {
+    return settings.generation();
+  }
+
+  /** Authenticates a credential, or returns null if that requires a quorum read. */
+  @Nullable Caller authenticateCached(Credential credential) {
+    String text = credential.text();
+    Settings now = settings;
+    if (text == null) {
+      return now.mode() == AccessMode.OFF
+          ? Caller.ANYONE
+          : Caller.unknown(isOpen(now), "", credential.from().getHostAddress());
+    }
+    Cached known = cached.get(text);
+    if (known == null
+        || known.generation() != now.generation()
+        || (!known.caller().fault().isEmpty()
+            && known.invalidUntilNanos() - nanos.getAsLong() <= 0)) {
+      known = lookUp(text, false);
+    }
+    return known == null ? null : at(credential.from(), known, now);
+  }
+
+  /**
+   * Authenticates a credential after a linearizable read has brought this node up to date. Returns
+   * null if there is still no result.
+   */
+  @Nullable Caller authenticateAfterRead(Credential credential) {
+    Cached known = lookUp(credential.text() == null ? "" : credential.text(), true);
+    return known == null ? null : at(credential.from(), known, settings);
+  }
+
+  /**
+   * Looks up a credential in this node's applied state.
+   *
+   * @param certain whether that state includes everything committed before the call
+   * @return null if the quorum may have newer state
+   */
+  private @Nullable Cached lookUp(String text, boolean certain) {
+    Settings now = settings;
+    if (TokenVerifier.isToken(text)) {
+      return lookUpToken(text, certain, now);
+    }
+    KeyText key = KeyText.parse(text).orElse(null);
+    if (key == null) {
+      // Not cached: the check is cheap, and the text can be long.
+      return invalid(
+          now,
+          isOpen(now),
+          text.startsWith(KeyText.PREFIX)
+              ? "the key is mistyped or incomplete"
+              : "the credential is neither a token nor a Tidemark API key, which begins with "
+                  + KeyText.PREFIX);
+    }
+    KeyRecord stored = state.key(key.id());
+    long millis = state.replicatedMillis();
+    if (stored != null && stored.accepts(key.hash(), millis)) {
+      return cache(text, holder(stored, stored.endOf(key.hash()), now));
+    }
+    boolean open = isOpen(now) && mayBeOfDefault(stored);
+    if (stored != null && !stored.isLive(millis)) {
+      return cache(text, invalid(now, open, "key %s has expired".formatted(key.id())));
+    }
+    ClusterSecret secret = state.secret();
+    boolean generatedHere = stored != null || secret == null || new KeyIds(secret).isOwn(key.id());
+    if (generatedHere && !certain) {
+      return null;
+    }
+    return cache(
+        text,
+        generatedHere
+            ? invalid(now, open, "key %s was revoked or rotated".formatted(key.id()))
+            : invalid(now, isOpen(now), "the key does not belong to this cluster"));
+  }
+
+  /** Returns whether an invalid key can only have belonged to the default tenant. */
+  private boolean mayBeOfDefault(@Nullable KeyRecord stored) {
+    return stored == null ? !state.hasTenants() : stored.tenant().equals(TenantId.DEFAULT);
+  }
+
+  /** Looks up a token. The cluster's own tokens act as their key while both are valid. */
+  private @Nullable Cached lookUpToken(String text, boolean certain, Settings now) {
+    boolean open = isOpen(now) && mayBeOfDefault(null);
+    return switch (tokens.read(text)) {
+      case Verification.Invalid(String fault) -> cache(text, invalid(now, open, fault));
+      case Verification.UnknownKey(String fault) ->
+          certain ? cache(text, invalid(now, open, fault)) : null;
+      case Verification.OfIssuer token -> cache(text, ofIssuer(token, now));
+      case Verification.OfKey token -> {
+        KeyRecord stored = state.key(token.key());
+        long endMillis = stored == null ? 0 : token.endOf(stored);
+        if (stored != null && state.replicatedMillis() < endMillis) {
+          yield cache(text, holder(stored, endMillis, now));
+        }
+        yield certain
+            ? cache(
+                text,
+                invalid(
+                    now,
+                    isOpen(now) && mayBeOfDefault(stored),
+                    "key %s of the token has expired, or was revoked or rotated"
+                        .formatted(token.key())))
+            : null;
+      }
+    };
+  }
+
+  private Cached ofIssuer(Verification.OfIssuer token, Settings now) {
+    trackExpiry(token.endMillis());
+    TenantRecord tenant = state.tenant(token.issuer().tenant());
+    return new Cached(
+        caller(
+            Principal.ofToken(token.issuer().name().value(), token.subject()),
+            token.issuer().tenant(),
+            token.issuer().trusted().grants(),
+            tenant == null ? IdQuota.UNLIMITED : allowances.of(tenant),
+            now),
+        List.of(),
+        now.generation(),
+        0);
+  }
+
+  private Cached holder(KeyRecord stored, long endMillis, Settings now) {
+    trackExpiry(endMillis);
+    used.add(stored.id());
+    TenantRecord tenant = state.tenant(stored.tenant());
+    IdQuota allowance = tenant == null ? IdQuota.UNLIMITED : allowances.of(stored, tenant);
+    List<Network> networks =
+        stored.networks().stream().flatMap(network -> Network.parse(network).stream()).toList();
+    return new Cached(
+        caller(Principal.of(stored.id()), stored.tenant(), stored.grants(), allowance, now),
+        networks,
+        now.generation(),
+        0);
+  }
+
+  private static Caller caller(
+      Principal principal, TenantId tenant, Grants grants, IdQuota allowance, Settings now) {
+    boolean open = isOpen(now) && tenant.equals(TenantId.DEFAULT);
+    return new Caller(principal, tenant, grants, open, "", "", allowance);
+  }
+
+  private Cached invalid(Settings now, boolean open, String fault) {
+    return new Cached(
+        Caller.unknown(open, fault, ""),
+        List.of(),
+        now.generation(),
+        nanos.getAsLong() + INVALID_CACHE_NANOS);
+  }
+
+  private Cached cache(String text, Cached known) {
+    if (text.length() > INVALID_LENGTH_MAX && !known.caller().fault().isEmpty()) {
+      return known;
+    }
+    if (cached.size() >= CACHED_MAX) {
+      cached.clear();
+    }
+    cached.put(text, known);
+    return known;
+  }
+
+  private static boolean isOpen(Settings now) {
+    return now.mode() != AccessMode.ENFORCE;
+  }
+
+  private static Caller at(InetAddress address, Cached known, Settings now) {
+    boolean allowed =
+        known.networks().isEmpty()
+            || known.networks().stream().anyMatch(network -> network.contains(address));
+    return allowed
+        ? known.caller().at(address.getHostAddress())
+        : Caller.unknown(
+            isOpen(now) && known.caller().tenant().equals(TenantId.DEFAULT),
+            "%s is not valid from %s"
+                .formatted(known.caller().principal(), address.getHostAddress()),
+            address.getHostAddress());
+  }
+
+  private synchronized void trackExpiry(long endMillis) {
+    nextEndMillis = Math.min(nextEndMillis, endMillis);
+  }
+}

@@ -1,0 +1,215 @@
+package io.tidemark.node.access;
+
+import io.tidemark.access.AccessMode;
+import io.tidemark.access.KeyId;
+import io.tidemark.access.Permission;
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.service.AccessControl.Denial;
+import io.tidemark.node.service.Admission;
+import io.tidemark.node.service.Caller;
+import io.tidemark.node.service.Credential;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
+import java.time.InstantSource;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Authorizes requests from memory. {@link Authenticator} authenticates the callers.
+ *
+ * <ol>
+ *   <li>A credential is rejected only if it is certainly invalid. One that this node may not have
+ *       applied yet costs a linearizable read; if that read fails, the result is "unavailable", not
+ *       "invalid".
+ *   <li>While access is enforced, and until a node has caught up, everything except monitoring and
+ *       operating the cluster requires confirmed state. A partitioned node therefore can't keep
+ *       accepting revoked keys, or requests without a key.
+ * </ol>
+ *
+ * <p>Thread-safe.
+ */
+public final class Authorizer implements Admission {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Authorizer.class);
+
+  /** Permissions needed to monitor and repair a cluster. They use the last known keys. */
+  private static final Set<Permission> UNCONFIRMED =
+      EnumSet.of(Permission.MONITOR, Permission.OPERATE);
+
+  private final AccessState state;
+  private final Supplier<@Nullable Problem> read;
+  private final Freshness freshness;
+  private final Quotas allowances;
+  private final Denials denials;
+  private final RefusedRequests refused = new RefusedRequests();
+  private final LookupLimiter lookups;
+  private final TokenVerifier tokens;
+  private final Authenticator callers;
+  private volatile boolean hasCaughtUp;
+
+  /** Whether this node started without data, and so doesn't know yet whether keys are required. */
+  private final boolean isNew;
+
+  /**
+   * Creates an authorizer over this node's applied state.
+   *
+   * @param tokens the applied state about tokens
+   * @param read performs a blocking linearizable read; returns null, or why it failed
+   * @param shares reserves shares of a tenant's daily quota
+   * @param nanos monotonic clock
+   */
+  public Authorizer(
+      AccessState state,
+      TokenState tokens,
+      Supplier<@Nullable Problem> read,
+      Freshness freshness,
+      Function<TenantId, DailyQuota.Shares> shares,
+      LongSupplier nanos,
+      InstantSource wall) {
+    this.state = state;
+    this.tokens = new TokenVerifier(state, tokens);
+    this.read = read;
+    this.freshness = freshness;
+    this.allowances = new Quotas(shares, state::replicatedMillis, nanos);
+    this.callers = new Authenticator(state, this.tokens, allowances, nanos);
+    this.denials = new Denials(wall);
+    this.lookups = new LookupLimiter(nanos);
+    this.isNew = state.replicatedMillis() == 0;
+  }
+
+  /** Invalidates cached callers. Call it after applying an access change, and periodically. */
+  public void renew() {
+    callers.renew();
+  }
+
+  /** Invalidates cached callers if one of their credentials has expired. Call it periodically. */
+  public void sweep() {
+    callers.sweep();
+  }
+
+  /** Returns the keys that were used since the last call. */
+  public Set<KeyId> takeUsed() {
+    return callers.takeUsed();
+  }
+
+  /** Returns the verifier for tokens of external issuers. */
+  ExternalTokens externalTokens() {
+    return tokens.external();
+  }
+
+  /** Returns the refusals that are not recorded in the audit log yet. */
+  RefusedRequests refused() {
+    return refused;
+  }
+
+  /** Returns recent unauthorized requests, newest first. */
+  public List<Denial> denials() {
+    return denials.latest();
+  }
+
+  @Override
+  public long generation() {
+    return callers.generation();
+  }
+
+  @Override
+  public @Nullable Caller authenticateCached(Credential credential) {
+    return callers.authenticateCached(credential);
+  }
+
+  @Override
+  public Result<Caller> authenticate(Credential credential) {
+    Caller caller = authenticateCached(credential);
+    if (caller != null) {
+      return Result.of(caller);
+    }
+    if (!lookups.take()) {
+      return Result.failure(
+          Problem.unavailable(
+              Problem.Code.OVERLOADED,
+              "too many keys that this node doesn't know are being looked up"));
+    }
+    Problem readFailure = read.get();
+    if (readFailure != null) {
+      return Result.failure(readFailure);
+    }
+    Caller found = callers.authenticateAfterRead(credential);
+    return found == null
+        ? Result.failure(
+            Problem.unavailable(
+                Problem.Code.NO_QUORUM, "access settings are changing; retry the request"))
+        : Result.of(found);
+  }
+
+  @Override
+  public Result<Caller> switchTenant(Caller caller, TenantId tenant) {
+    if (tenant.equals(caller.tenant())) {
+      return Result.of(caller);
+    }
+    // In every access mode, only a root key may act in another tenant.
+    if (!caller.grants().isRoot()) {
+      refused.count(caller, Permission.ROOT, null);
+      return Result.failure(AccessProblems.of(caller, Permission.ROOT, null));
+    }
+    TenantRecord target = state.tenant(tenant);
+    return target == null
+        ? Result.failure(
+            Problem.refused(
+                Problem.Code.TENANT_NOT_FOUND, "tenant %s does not exist".formatted(tenant)))
+        : Result.of(caller.in(tenant).with(allowances.of(target)));
+  }
+
+  @Override
+  public @Nullable Problem refusal(
+      Caller caller, Permission permission, @Nullable NamespaceName namespace) {
+    AccessMode mode = callers.mode();
+    if (mode == AccessMode.OFF && caller.open()) {
+      return null;
+    }
+    if (caller.grants().allow(permission, namespace == null ? null : namespace.value())) {
+      return null;
+    }
+    Problem refusal = AccessProblems.of(caller, permission, namespace);
+    boolean first =
+        denials.add(caller.principal(), caller.from(), permission, namespace, caller.fault());
+    if (first) {
+      LOG.warn(
+          "{}{}, from {}",
+          caller.open() ? "would be refused if access were enforced: " : "refused: ",
+          refusal.detail(),
+          caller.from());
+    }
+    if (caller.open()) {
+      return null;
+    }
+    refused.count(caller, permission, namespace);
+    return refusal;
+  }
+
+  @Override
+  public boolean isInForce(Permission permission) {
+    boolean enforced = callers.mode() == AccessMode.ENFORCE;
+    if (!enforced && hasCaughtUp) {
+      return true;
+    }
+    if (freshness.isLive()) {
+      hasCaughtUp = true;
+      return true;
+    }
+    return isNew ? permission == Permission.MONITOR : UNCONFIRMED.contains(permission);
+  }
+
+  @Override
+  public @Nullable Problem confirm(Permission permission) {
+    return isInForce(permission) ? null : freshness.await();
+  }
+}

@@ -1,0 +1,86 @@
+package io.tidemark.node.access;
+
+import io.tidemark.access.Permission;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.service.Admission;
+import io.tidemark.node.service.Caller;
+import io.tidemark.node.service.Credential;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
+import java.net.InetAddress;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delegates to a {@link Authorizer} once the node has one. Before a node has read its state, it
+ * can't check permissions. Until then it reports its status to every caller, and allows operator
+ * requests only from its own machine. No other service is ready anyway.
+ */
+public final class StartupAuthorizer implements Admission {
+
+  private final Supplier<@Nullable Authorizer> gate;
+
+  /** Creates a wrapper; the supplier returns null until the authorizer exists. */
+  public StartupAuthorizer(Supplier<@Nullable Authorizer> gate) {
+    this.gate = gate;
+  }
+
+  @Override
+  public @Nullable Caller authenticateCached(Credential credential) {
+    Authorizer open = gate.get();
+    return open == null ? waiting(credential.from()) : open.authenticateCached(credential);
+  }
+
+  @Override
+  public Result<Caller> authenticate(Credential credential) {
+    Authorizer open = gate.get();
+    return open == null ? Result.of(waiting(credential.from())) : open.authenticate(credential);
+  }
+
+  @Override
+  public Result<Caller> switchTenant(Caller caller, TenantId tenant) {
+    Authorizer open = gate.get();
+    return open == null ? Result.failure(starting()) : open.switchTenant(caller, tenant);
+  }
+
+  @Override
+  public @Nullable Problem refusal(
+      Caller caller, Permission permission, @Nullable NamespaceName namespace) {
+    Authorizer open = gate.get();
+    if (open != null) {
+      return open.refusal(caller, permission, namespace);
+    }
+    return permission == Permission.OPERATE && !caller.open() ? starting() : null;
+  }
+
+  /** Nothing that a starting node serves requires confirmed state. */
+  @Override
+  public boolean isInForce(Permission permission) {
+    Authorizer open = gate.get();
+    return open == null || open.isInForce(permission);
+  }
+
+  @Override
+  public @Nullable Problem confirm(Permission permission) {
+    Authorizer open = gate.get();
+    return open == null ? null : open.confirm(permission);
+  }
+
+  @Override
+  public long generation() {
+    Authorizer open = gate.get();
+    return open == null ? -1 : open.generation();
+  }
+
+  private static Caller waiting(InetAddress from) {
+    return Caller.unknown(from.isLoopbackAddress(), "", from.getHostAddress());
+  }
+
+  private static Problem starting() {
+    return Problem.unavailable(
+        Problem.Code.NOT_READY,
+        "the node is starting and can't check permissions yet; only callers on its own machine may"
+            + " do this");
+  }
+}

@@ -1,0 +1,155 @@
+package io.tidemark.node.access;
+
+import io.tidemark.access.KeyId;
+import io.tidemark.access.Principal;
+import io.tidemark.access.SecretHash;
+import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.SigningKeyRecord;
+import io.tidemark.core.access.TokenIssuerRecord;
+import io.tidemark.core.value.ClusterSecret;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Verifies tokens.
+ *
+ * <ol>
+ *   <li>The verifier, never the token, decides which algorithm is acceptable.
+ *   <li>A signing key id that this cluster never generated is rejected without a quorum read,
+ *       because valid ids end with an HMAC that only the cluster can compute.
+ *   <li>The signature of one of the cluster's own tokens is verified once. Expiry is checked every
+ *       time.
+ * </ol>
+ *
+ * <p>Thread-safe.
+ */
+final class TokenVerifier {
+
+  /** The maximum number of cached tokens. The cache is cleared when it is full. */
+  private static final int CACHED_MAX = 10_000;
+
+  private static final int SECRET_NAME_LENGTH = 16;
+
+  private final AccessState access;
+  private final TokenState tokens;
+  private final ExternalTokens external;
+  private final Map<String, Verification.OfKey> cached = new ConcurrentHashMap<>();
+
+  TokenVerifier(AccessState access, TokenState tokens) {
+    this.access = access;
+    this.tokens = tokens;
+    this.external = new ExternalTokens(tokens);
+  }
+
+  /** Returns the verifier for tokens of external issuers. */
+  ExternalTokens external() {
+    return external;
+  }
+
+  /** The result of verifying a token. */
+  sealed interface Verification {
+
+    /**
+     * A token of this cluster, which acts as an API key.
+     *
+     * @param secret identifies the key's secret that the token was created with
+     */
+    record OfKey(KeyId key, String secret, long endMillis) implements Verification {
+
+      /**
+       * Returns when the token or its secret expires, whichever is first; 0 if the key no longer
+       * has that secret.
+       */
+      long endOf(KeyRecord stored) {
+        SecretHash former = stored.former();
+        if (nameOf(stored.secret()).equals(secret)) {
+          return Math.min(endMillis, stored.endOf(stored.secret()));
+        }
+        return former != null && nameOf(former).equals(secret)
+            ? Math.min(endMillis, stored.endOf(former))
+            : 0;
+      }
+    }
+
+    /** A token of an external issuer, which has the grants configured for that issuer. */
+    record OfIssuer(TokenIssuerRecord issuer, String subject, long endMillis)
+        implements Verification {}
+
+    /** An invalid token. */
+    record Invalid(String fault) implements Verification {}
+
+    /**
+     * A token that is invalid unless the quorum has a signing key that this node hasn't applied.
+     */
+    record UnknownKey(String fault) implements Verification {}
+  }
+
+  /** Returns whether a credential looks like a JWT. */
+  static boolean isToken(String text) {
+    return text.startsWith("eyJ");
+  }
+
+  /** Returns an identifier for a secret that reveals nothing about it, for use in a token. */
+  static String nameOf(SecretHash secret) {
+    return secret.hex().substring(0, SECRET_NAME_LENGTH);
+  }
+
+  Verification read(String text) {
+    Verification.OfKey known = cached.get(text);
+    Verification reading = known == null ? verify(text) : known;
+    if (!(reading instanceof Verification.OfKey ofKey)) {
+      return reading;
+    }
+    if (known == null) {
+      if (cached.size() >= CACHED_MAX) {
+        cached.clear();
+      }
+      cached.put(text, ofKey);
+    }
+    return isExpired(ofKey.endMillis()) ? new Verification.Invalid("the token has expired") : ofKey;
+  }
+
+  private Verification verify(String text) {
+    SignedToken token = SignedToken.parse(text);
+    if (token == null) {
+      return new Verification.Invalid("the token is not a signed JWT, or is incomplete");
+    }
+    String cluster = tokens.clusterId();
+    if (!token.issuer().startsWith(SigningKey.ISSUER)) {
+      return external.read(token, access.replicatedMillis());
+    }
+    if (!token.issuer().equals(SigningKey.issuerOf(cluster))
+        || !token.audience().contains(cluster)) {
+      return new Verification.Invalid("the token is not for cluster " + cluster);
+    }
+    if (!token.algorithm().equals(SigningKey.ALGORITHM)) {
+      return new Verification.Invalid(
+          "the token is signed by another algorithm than " + SigningKey.ALGORITHM);
+    }
+    if (isExpired(token.endMillis())) {
+      return new Verification.Invalid("the token has expired");
+    }
+    return signed(token);
+  }
+
+  private Verification signed(SignedToken token) {
+    ClusterSecret secret = access.secret();
+    if (secret == null
+        || !KeyId.isValid(token.keyId())
+        || !KeyIds.ofSigningKeys(secret).isOwn(new KeyId(token.keyId()))) {
+      return new Verification.Invalid("the token is signed by a key that this cluster never had");
+    }
+    SigningKeyRecord signer = tokens.signingKey(new KeyId(token.keyId()));
+    if (signer == null) {
+      return new Verification.UnknownKey("the token is signed by a key that has expired");
+    }
+    KeyId holder = new Principal(token.subject()).key().orElse(null);
+    return holder == null || !token.isSignedBy(signer.publicKey())
+        ? new Verification.Invalid("the signature of the token is wrong")
+        : new Verification.OfKey(holder, token.claim(SigningKey.SECRET_CLAIM), token.endMillis());
+  }
+
+  private boolean isExpired(long endMillis) {
+    return endMillis <= access.replicatedMillis();
+  }
+}

@@ -1,0 +1,112 @@
+package io.tidemark.node.compensation;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.tidemark.core.compensation.CompensationRecord;
+import io.tidemark.core.compensation.CompensationTurn;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.LeaderTracker;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.ReplicatedLog;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.outbound.OutboundTrust;
+import io.tidemark.node.schedule.Recurring;
+import io.tidemark.node.service.Compensations;
+import io.tidemark.node.service.Destinations;
+import java.net.InetAddress;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.LongSupplier;
+
+/** Wires together the compensation components of a serving node. */
+public final class CompensationComponents {
+
+  private static final long POLL_MILLIS = 200;
+
+  private final Compensations compensations;
+  private final Destinations destinations;
+  private final StateReader state;
+  private final CompensationCalls calls;
+
+  /**
+   * Creates the components. No calls are made before {@link #start}.
+   *
+   * @param nanos monotonic clock
+   */
+  public CompensationComponents(
+      NodeName self,
+      ReplicatedLog log,
+      ClientCommands commands,
+      StateReader state,
+      LeaderTracker sight,
+      ScheduledExecutorService scheduler,
+      OutboundTrust trust,
+      SecureRandom random,
+      InstantSource wall,
+      LongSupplier clusterMillis,
+      LongSupplier nanos) {
+    QuorumRead quorumRead = new QuorumRead(log, sight);
+    this.state = state;
+    this.compensations = new CompensationsService(commands, state, quorumRead, sight);
+    this.destinations = new DestinationService(commands, state, quorumRead, sight, random);
+    HttpPost post =
+        new HttpPost(
+            new AddressGuard(InetAddress::getAllByName),
+            () -> trust.context().getSocketFactory(),
+            scheduler,
+            nanos);
+    this.calls =
+        new CompensationCalls(
+            state,
+            commands,
+            () -> self.equals(log.leader()),
+            post::send,
+            // A DNS lookup blocks its carrier thread, so use a dedicated platform thread.
+            call -> Thread.ofPlatform().daemon().name("tidemark-compensation").start(call),
+            wall,
+            clusterMillis,
+            nanos);
+  }
+
+  public Compensations compensations() {
+    return compensations;
+  }
+
+  public Destinations destinations() {
+    return destinations;
+  }
+
+  /** Starts making calls whenever this node is the leader. */
+  public void start(ScheduledExecutorService scheduler, MeterRegistry registry) {
+    Gauge.builder(
+            "tidemark.compensations.pending",
+            state,
+            s -> s.read(view -> view.table(CompensationTurn.TABLE).rows()))
+        .description("Transactions whose steps are being undone")
+        .register(registry);
+    Gauge.builder(
+            "tidemark.compensations.dead",
+            state,
+            s -> s.read(view -> view.table(CompensationRecord.DEAD).rows()))
+        .description("Compensations that have failed too often and need an operator")
+        .register(registry);
+    Recurring.run(scheduler, "call compensations", POLL_MILLIS, calls::poll);
+  }
+
+  /** Stops starting calls. Calls in progress continue. */
+  public void close() {
+    calls.close();
+  }
+
+  /**
+   * Waits until the results of the calls in progress are in the log. The next leader repeats any
+   * call whose result is missing at the deadline.
+   *
+   * @param deadlineNanos on the monotonic clock passed to the constructor
+   */
+  public void awaitIdle(long deadlineNanos) throws InterruptedException {
+    calls.awaitIdle(deadlineNanos);
+  }
+}

@@ -1,0 +1,65 @@
+package io.tidemark.node.config;
+
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertPathBuilder;
+import java.security.cert.CertStore;
+import java.security.cert.CertificateException;
+import java.security.cert.CollectionCertStoreParameters;
+import java.security.cert.PKIXBuilderParameters;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509CertSelector;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Date;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The CAs that are trusted for peer certificates. A certificate from any of them is accepted, which
+ * allows CA rotation.
+ *
+ * @param certificates at least one
+ */
+public record TrustedCas(List<X509Certificate> certificates) {
+
+  public TrustedCas {
+    certificates = List.copyOf(certificates);
+  }
+
+  /**
+   * Reads a PEM file.
+   *
+   * @throws IllegalArgumentException if it has no certificate; the message names the file and a fix
+   */
+  public static TrustedCas read(Path file) {
+    return new TrustedCas(TlsFiles.certificates(file));
+  }
+
+  /**
+   * Verifies that a certificate chains to one of these CAs.
+   *
+   * @param chain the certificate, followed by its intermediates
+   * @param at the time at which it must be valid
+   * @throws CertificateException if there is no valid path
+   */
+  public void requireTrusted(List<X509Certificate> chain, Instant at) throws CertificateException {
+    try {
+      X509CertSelector target = new X509CertSelector();
+      target.setCertificate(chain.getFirst());
+      PKIXBuilderParameters parameters =
+          new PKIXBuilderParameters(
+              certificates.stream()
+                  .map(ca -> new TrustAnchor(ca, null))
+                  .collect(Collectors.toSet()),
+              target);
+      parameters.addCertStore(
+          CertStore.getInstance("Collection", new CollectionCertStoreParameters(chain)));
+      parameters.setRevocationEnabled(false);
+      parameters.setDate(Date.from(at));
+      var _ = CertPathBuilder.getInstance("PKIX").build(parameters);
+    } catch (GeneralSecurityException e) {
+      throw new CertificateException("it was not issued by a trusted CA", e);
+    }
+  }
+}

@@ -1,0 +1,285 @@
+package io.tidemark.node.decode;
+
+import io.tidemark.core.namespace.Form;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SnowflakeRule;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.layout.CopiedText;
+import io.tidemark.layout.DecodedId;
+import io.tidemark.layout.IdRecognizer;
+import io.tidemark.layout.InstanceField;
+import io.tidemark.node.issue.ClusterKey;
+import io.tidemark.node.issue.IssuingService;
+import io.tidemark.node.issue.SequencePrinting;
+import io.tidemark.node.log.LeaderTracker;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.ReplicatedLog;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.service.Caller;
+import io.tidemark.node.service.Decoding;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decodes IDs, adding what this node's registry knows about them. If something is missing that may
+ * have been committed recently, such as a new namespace or the range of a fresh ID, it performs one
+ * linearizable read and tries again.
+ */
+public final class DecodingService implements Decoding {
+
+  private static final long MILLIS_PER_SECOND = 1_000;
+
+  /** The order in which candidates are returned. */
+  private static final List<Kind> KINDS =
+      List.of(
+          Kind.UUID7,
+          Kind.UUID4,
+          Kind.ULID,
+          Kind.TYPEID,
+          Kind.KSUID,
+          Kind.OBJECTID,
+          Kind.NANOID,
+          Kind.SNOWFLAKE,
+          Kind.SNOWFLAKE53,
+          Kind.SEQUENCE);
+
+  private final StateReader state;
+  private final LeaderTracker sight;
+  private final QuorumRead quorumRead;
+  private final TemplateDecoding templates;
+
+  public DecodingService(
+      StateReader state, LeaderTracker sight, ReplicatedLog log, SequencePrinting printing) {
+    this.state = state;
+    this.sight = sight;
+    this.quorumRead = new QuorumRead(log, sight);
+    this.templates = new TemplateDecoding(printing);
+  }
+
+  /**
+   * The result of decoding against the applied state.
+   *
+   * @param isUnknown whether the applied state has no such namespace
+   * @param mayBeBehind whether fresher state could give a better result
+   */
+  private record Lookup(Result<List<Reading>> result, boolean isUnknown, boolean mayBeBehind) {}
+
+  @Override
+  public Result<List<Reading>> decode(
+      RequestContext context, String id, Optional<NamespaceName> namespace) {
+    Lookup lookup = lookup(context.caller(), id, namespace);
+    if (!lookup.mayBeBehind()) {
+      return lookup.result();
+    }
+    Problem unconfirmed = quorumRead.confirm(sight.deadlineNanos());
+    if (unconfirmed == null) {
+      return lookup(context.caller(), id, namespace).result();
+    }
+    return lookup.isUnknown() ? Result.failure(unconfirmed) : lookup.result();
+  }
+
+  private Lookup lookup(Caller caller, String id, Optional<NamespaceName> namespace) {
+    return state.read(
+        view -> {
+          Provenance provenance = new Provenance(view);
+          if (namespace.isEmpty()) {
+            Result<List<Reading>> result = anywhere(provenance, caller, id);
+            return new Lookup(result, false, provenance.mayBeBehind() || isDenied(result));
+          }
+          NamespaceRecord stored =
+              view.table(NamespaceRecord.TABLE)
+                  .get(new NamespaceKey(caller.tenant(), namespace.get()));
+          if (stored == null) {
+            return new Lookup(
+                Result.failure(IssuingService.unknown(caller.tenant(), namespace.get())),
+                true,
+                true);
+          }
+          return new Lookup(within(provenance, stored, id), false, provenance.mayBeBehind());
+        });
+  }
+
+  private static boolean isDenied(Result<?> result) {
+    return result instanceof Result.Failure<?>;
+  }
+
+  /** Decodes with a namespace's rule. Fails if the text could be more than one of its IDs. */
+  private Result<List<Reading>> within(
+      Provenance provenance, NamespaceRecord namespace, String text) {
+    NamespaceRule rule = namespace.rule();
+    boolean templated = TemplateDecoding.isTemplated(namespace);
+    Set<String> ids =
+        templated
+            ? TemplateDecoding.spellings(namespace, text)
+            : KindSpelling.of(rule.kind(), rule.form(), text);
+    List<Reading> readings = new ArrayList<>();
+    for (String id : ids) {
+      Optional<Reading> reading =
+          templated
+              ? templates.reading(provenance, namespace, id)
+              : recognized(provenance, namespace, id).stream()
+                  .filter(read -> isOf(rule, read))
+                  .findFirst();
+      reading.map(read -> read.of(text, id)).ifPresent(readings::add);
+    }
+    if (readings.size() == 1) {
+      return Result.of(readings);
+    }
+    long now = provenance.view().cluster().replicatedTimeMillis();
+    return invalid(
+        "'%s' %s namespace %s, which issues %s"
+            .formatted(
+                text,
+                readings.isEmpty()
+                    ? "is not an ID of"
+                    : "could be %s of".formatted(String.join(" or ", ids)),
+                namespace.name(),
+                ExpectedForm.of(rule, now)));
+  }
+
+  /** Decodes by format, and with the templates of all namespaces. */
+  private Result<List<Reading>> anywhere(Provenance provenance, Caller caller, String text) {
+    List<Reading> readings = new ArrayList<>();
+    for (Reading reading : recognized(provenance, null, text)) {
+      String id = KindSpelling.of(reading.kind(), null, text).stream().findFirst().orElse(text);
+      readings.add(reading.of(text, id));
+    }
+    // A number may also be an ID whose leading zeros a spreadsheet removed.
+    boolean isNumber = CopiedText.isDigits(text);
+    List<Reading> printed =
+        templates.candidates(provenance, caller, text, isNumber || readings.isEmpty());
+    boolean isId = !readings.isEmpty() || !printed.stream().allMatch(DecodingService::isRespelled);
+    if (!isId) {
+      for (Kind kind : KINDS) {
+        readings.addAll(typed(provenance, kind, text));
+      }
+    }
+    printed.stream()
+        .filter(reading -> isNumber || !isId || !isRespelled(reading))
+        .forEach(readings::add);
+    return readings.isEmpty()
+        ? invalid(
+            "'%s' does not have the form of any kind of ID; name the namespace that issued it to learn which form is expected"
+                .formatted(text))
+        : Result.of(readings);
+  }
+
+  private static boolean isRespelled(Reading reading) {
+    return reading instanceof Reading.Respelled;
+  }
+
+  /** Returns the IDs of a kind that a mistyped or reformatted text could stand for. */
+  private static List<Reading> typed(Provenance provenance, Kind kind, String text) {
+    return KindSpelling.of(kind, null, text).stream()
+        .flatMap(
+            id ->
+                recognized(provenance, null, id).stream()
+                    .filter(reading -> reading.kind() == kind)
+                    .map(reading -> reading.of(text, id)))
+        .toList();
+  }
+
+  private static Result<List<Reading>> invalid(String detail) {
+    return Result.failure(Problem.refused(Problem.Code.ID_INVALID, detail));
+  }
+
+  /** Returns the interpretations of the exact text, by its format. */
+  private static List<Reading> recognized(
+      Provenance provenance, @Nullable NamespaceRecord namespace, String id) {
+    return recognition(provenance.view(), namespace).readings(id).stream()
+        .map(decoded -> reading(provenance, decoded, namespace))
+        .toList();
+  }
+
+  /** Decodes snowflakes with the namespace's layout, or else with those of the built-in kinds. */
+  private static IdRecognizer recognition(View view, @Nullable NamespaceRecord namespace) {
+    InstanceField field = new InstanceField(ClusterKey.of(view.cluster().lineage()));
+    return namespace != null
+            && namespace.rule().form() instanceof Form.LaidOut(SnowflakeRule layout)
+        ? new IdRecognizer(field, layout.layout(), layout.layout())
+        : new IdRecognizer(field);
+  }
+
+  private static boolean isOf(NamespaceRule rule, Reading reading) {
+    return reading.kind() == rule.kind()
+        && (!(rule.form() instanceof Form.Prefixed(String prefix))
+            || (reading instanceof Reading.Stamped stamped
+                && stamped.prefix().equals(Optional.of(prefix))));
+  }
+
+  private static Reading reading(
+      Provenance provenance, DecodedId decoded, @Nullable NamespaceRecord namespace) {
+    return switch (decoded) {
+      case DecodedId.Uuid7Id id ->
+          stamped(
+              provenance,
+              Kind.UUID7,
+              id.millis(),
+              id.counter(),
+              id.incarnation(),
+              Optional.empty());
+      case DecodedId.TypeId(String prefix, var id) ->
+          stamped(
+              provenance,
+              Kind.TYPEID,
+              id.millis(),
+              id.counter(),
+              id.incarnation(),
+              Optional.of(prefix));
+      case DecodedId.UlidId id ->
+          stamped(
+              provenance, Kind.ULID, id.millis(), id.counter(), id.incarnation(), Optional.empty());
+      case DecodedId.KsuidId id ->
+          stamped(
+              provenance,
+              Kind.KSUID,
+              id.millis(),
+              id.counter(),
+              id.incarnation(),
+              Optional.empty());
+      case DecodedId.ObjectId id -> {
+        long millis = id.seconds() * MILLIS_PER_SECOND;
+        yield stamped(
+            provenance, Kind.OBJECTID, millis, id.counter(), id.incarnation(), Optional.empty());
+      }
+      case DecodedId.Uuid4Id _ -> new Reading.Random(Kind.UUID4);
+      case DecodedId.NanoId _ -> new Reading.Random(Kind.NANOID);
+      case DecodedId.SnowflakeId id -> snowflake(Kind.SNOWFLAKE, id);
+      case DecodedId.Snowflake53Id(var id) -> snowflake(Kind.SNOWFLAKE53, id);
+      case DecodedId.SequenceId(long value) ->
+          namespace == null
+              ? new Reading.Value(value, Optional.empty(), Optional.empty())
+              : provenance.reading(namespace, PeriodLabel.NONE, value, Optional.empty());
+    };
+  }
+
+  private static Reading stamped(
+      Provenance provenance,
+      Kind kind,
+      long millis,
+      int counter,
+      int incarnation,
+      Optional<String> prefix) {
+    IncarnationNumber number = new IncarnationNumber(incarnation);
+    return new Reading.Stamped(
+        kind, Instant.ofEpochMilli(millis), number, counter, provenance.nodeOf(number), prefix);
+  }
+
+  private static Reading snowflake(Kind kind, DecodedId.SnowflakeId id) {
+    return new Reading.Snowflake(
+        kind, Instant.ofEpochMilli(id.millis()), id.worker(), id.sequence());
+  }
+}

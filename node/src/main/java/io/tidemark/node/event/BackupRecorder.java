@@ -1,0 +1,59 @@
+package io.tidemark.node.event;
+
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.event.EventCommand;
+import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records backups in the audit log. It records at most one per principal and minute, so that
+ * backups taken for comparison don't differ by these events. Thread-safe.
+ */
+public final class BackupRecorder implements Consumer<RequestContext> {
+
+  private static final Logger LOG = LoggerFactory.getLogger(BackupRecorder.class);
+  private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  private final ClientCommands commands;
+  private final LongSupplier nanos;
+  private final Map<String, Long> recordedNanos = new HashMap<>();
+
+  /**
+   * Creates the recorder.
+   *
+   * @param nanos monotonic clock
+   */
+  public BackupRecorder(ClientCommands commands, LongSupplier nanos) {
+    this.commands = commands;
+    this.nanos = nanos;
+  }
+
+  /** Records a backup. A failure is only logged, so that it never prevents the backup. */
+  @Override
+  public void accept(RequestContext context) {
+    if (!isDue(context.principal())) {
+      return;
+    }
+    Result<Outcome> result =
+        commands.proposeWithoutRetry(
+            context, new EventCommand.RecordBackup(), (outcome, position) -> outcome);
+    if (result instanceof Result.Failure<Outcome>(Problem problem)) {
+      LOG.warn("could not record the backup in the event log: {}", problem.detail());
+    }
+  }
+
+  private synchronized boolean isDue(String principal) {
+    long now = nanos.getAsLong();
+    recordedNanos.values().removeIf(recorded -> now - recorded >= PAUSE_NANOS);
+    return recordedNanos.putIfAbsent(principal, now) == null;
+  }
+}

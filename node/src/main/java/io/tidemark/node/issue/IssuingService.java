@@ -1,0 +1,354 @@
+package io.tidemark.node.issue;
+
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.log.LeaderTracker;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.ReplicatedLog;
+import io.tidemark.node.service.DocumentDate;
+import io.tidemark.node.service.IdIssuing;
+import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.IdempotentIds;
+import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssueRequest.Source;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Routes each request to its issuer. Before it reports an unknown namespace, it performs a
+ * linearizable read, because the namespace may have just been created through another node.
+ */
+public final class IssuingService implements IdIssuing {
+
+  private final NodeLimits limits;
+  private final LeaderTracker sight;
+  private final QuorumRead quorumRead;
+  private final Semaphore waiters;
+
+  /** Ordered by deadline, because all requests have the same timeout. */
+  private final ConcurrentLinkedQueue<Joined> joined = new ConcurrentLinkedQueue<>();
+
+  private volatile @Nullable Issuers issuers;
+  private volatile @Nullable Problem closed =
+      Problem.unavailable(Problem.Code.NOT_READY, "the node is starting");
+
+  /** An asynchronous request that waits for a reservation. */
+  private record Joined(CompletableFuture<@Nullable Consumer<IdText>> ids, long deadlineNanos) {}
+
+  /** Creates the service in the closed state, because the process is not registered yet. */
+  public IssuingService(NodeLimits limits, LeaderTracker sight, ReplicatedLog log) {
+    this.limits = limits;
+    this.sight = sight;
+    this.quorumRead = new QuorumRead(log, sight);
+    this.waiters = new Semaphore(limits.waitersMax());
+  }
+
+  /** Starts accepting requests, once the process is registered. */
+  public void open(Issuers registered) {
+    issuers = registered;
+    closed = null;
+  }
+
+  /** Rejects all further requests with the given problem. */
+  public void close(Problem why) {
+    closed = why;
+  }
+
+  /**
+   * Waits until no request is waiting. While the service is closed, no new request starts to wait.
+   *
+   * @return false on timeout
+   */
+  public boolean awaitIdle(long millis) throws InterruptedException {
+    boolean quiet = waiters.tryAcquire(limits.waitersMax(), millis, TimeUnit.MILLISECONDS);
+    if (quiet) {
+      waiters.release(limits.waitersMax());
+    }
+    return quiet;
+  }
+
+  /** Returns how many requests are waiting. */
+  int waiting() {
+    return limits.waitersMax() - waiters.availablePermits();
+  }
+
+  @Override
+  public @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text) {
+    Problem why = closed;
+    Issuers open = issuers;
+    if (why != null || open == null) {
+      return Result.failure(why != null ? why : notReady());
+    }
+    Issuer issuer = isPlain(request) ? issuerOf(open, request) : null;
+    return issuer == null ? null : issuer.tryIssue(request.count(), text);
+  }
+
+  @Override
+  public Result<List<String>> issue(IssueRequest request) {
+    Issuers open = issuers;
+    if (closed != null || open == null || !waiters.tryAcquire()) {
+      Problem why = closed;
+      return Result.failure(why != null ? why : overloaded());
+    }
+    try {
+      return request.date() != null && request.source() instanceof Source.OfNamespace(var name)
+          ? issueDated(open, request, new NamespaceKey(request.tenant(), name), request.date())
+          : issue(open, request, sight.deadlineNanos());
+    } finally {
+      waiters.release();
+    }
+  }
+
+  /**
+   * Adds the request to its issuer's next reservation. If that fails, for example without a leader
+   * or after a rule change, the request falls back to {@link #issue} on its own thread.
+   */
+  @Override
+  public @Nullable CompletableFuture<Result<Consumer<IdText>>> issueAsync(IssueRequest request) {
+    Issuers open = issuers;
+    if (closed != null || open == null || !isPlain(request)) {
+      return null;
+    }
+    Issuer issuer = issuerOf(open, request);
+    if (issuer == null || !waiters.tryAcquire()) {
+      return null;
+    }
+    long deadline = sight.deadlineNanos();
+    CompletableFuture<@Nullable Consumer<IdText>> ids = null;
+    try {
+      ids = issuer.join(request.count());
+    } finally {
+      if (ids == null) {
+        waiters.release();
+      }
+    }
+    if (ids == null) {
+      return null;
+    }
+    joined.add(new Joined(ids, deadline));
+    return ids.thenCompose(
+            writing ->
+                writing != null
+                    ? CompletableFuture.completedFuture(Result.of(writing))
+                    : CompletableFuture.supplyAsync(
+                        () -> IdIssuing.written(issue(open, request, deadline)),
+                        Thread::startVirtualThread))
+        .whenComplete((result, thrown) -> waiters.release());
+  }
+
+  /**
+   * Times out asynchronous requests. Call it at short intervals, from one thread at a time. A timer
+   * per request would wake a thread for each.
+   */
+  public void expireWaits() {
+    for (Joined first = joined.peek();
+        first != null && (first.ids().isDone() || sight.millisUntil(first.deadlineNanos()) <= 0);
+        first = joined.peek()) {
+      first.ids().complete(null); // It falls back to the blocking path, which reports why.
+      joined.remove();
+    }
+  }
+
+  /**
+   * Calls the issuer, and retries with its replacement as long as the issuer turns out to be
+   * dropped or stale. Every iteration except the last has waited for a reservation or a read.
+   */
+  private Result<List<String>> issue(Issuers open, IssueRequest request, long deadline) {
+    boolean confirmed = false;
+    while (true) {
+      Issuer issuer = issuerOf(open, request);
+      Problem why = closed;
+      if (why != null) {
+        return Result.failure(why);
+      }
+      if (issuer == null && confirmed) {
+        return notFound(request);
+      }
+      if (issuer != null) {
+        Result<List<String>> result = issuer.issue(request.count(), deadline);
+        boolean retry =
+            result instanceof Result.Failure
+                && (issuer.isStale() || issuer.isDropped())
+                && sight.millisUntil(deadline) > 0;
+        if (!retry) {
+          return result;
+        }
+        if (issuer.isDropped()) {
+          continue; // It has left the map, so the next issuer uses the currently applied rule.
+        }
+      }
+      Problem unconfirmed = quorumRead.confirm(deadline);
+      if (unconfirmed != null) {
+        return Result.failure(unconfirmed);
+      }
+      confirmed = true;
+      if (issuer != null && request.source() instanceof Source.OfNamespace(NamespaceName name)) {
+        open.replaceStale(new NamespaceKey(request.tenant(), name), issuer);
+      }
+    }
+  }
+
+  /** Issues for a document date. A failure is retried once this node has the latest rule. */
+  private Result<List<String>> issueDated(
+      Issuers open, IssueRequest request, NamespaceKey key, DocumentDate date) {
+    long deadline = sight.deadlineNanos();
+    DatedNumbers dated = open.dated();
+    Result<List<String>> result =
+        dated.issue(key, date, request.count(), () -> issue(open, request, sight.deadlineNanos()));
+    if (result instanceof Result.Success || (result != null && sight.millisUntil(deadline) <= 0)) {
+      return result;
+    }
+    Problem unconfirmed = quorumRead.confirm(deadline);
+    if (unconfirmed != null) {
+      return Result.failure(unconfirmed);
+    }
+    result =
+        dated.issue(key, date, request.count(), () -> issue(open, request, sight.deadlineNanos()));
+    if (result != null) {
+      return result;
+    }
+    return issuerOf(open, request) == null
+        ? notFound(request)
+        : Result.failure(
+            Problem.unavailable(
+                Problem.Code.NO_QUORUM,
+                "the namespace's rule was changed twice; retry the request"));
+  }
+
+  /** Returns whether the request has neither a date nor an idempotency key or ref. */
+  private static boolean isPlain(IssueRequest request) {
+    return request.date() == null && request.idempotency() == null;
+  }
+
+  @Override
+  public Result<IdempotentIds> issueIdempotent(IssueRequest request) {
+    Issuers open = issuers;
+    if (closed != null || open == null || !waiters.tryAcquire()) {
+      Problem why = closed;
+      return Result.failure(why != null ? why : overloaded());
+    }
+    try {
+      return issueOnce(open, request, sight.changeDeadlineNanos(), false);
+    } finally {
+      waiters.release();
+    }
+  }
+
+  @Override
+  public @Nullable CompletableFuture<Result<IdempotentIds>> issueIdempotentAsync(
+      IssueRequest request) {
+    Issuers open = issuers;
+    if (closed != null || open == null || !waiters.tryAcquire()) {
+      return null;
+    }
+    long deadline = sight.changeDeadlineNanos();
+    CompletableFuture<@Nullable Result<IdempotentIds>> ids = null;
+    try {
+      ids = open.idempotent().issueAsync(request);
+    } finally {
+      if (ids == null) {
+        waiters.release();
+      }
+    }
+    return ids == null
+        ? null
+        : ids.thenCompose(
+                result ->
+                    result != null
+                        ? CompletableFuture.completedFuture(result)
+                        : CompletableFuture.supplyAsync(
+                            () -> issueOnce(open, request, deadline, true),
+                            Thread::startVirtualThread))
+            .whenComplete((result, thrown) -> waiters.release());
+  }
+
+  /**
+   * Issues for an idempotent request.
+   *
+   * @param proposed whether the request was already proposed
+   */
+  private Result<IdempotentIds> issueOnce(
+      Issuers open, IssueRequest request, long deadline, boolean proposed) {
+    IssueRequest plain = request.withIdempotency(null);
+    IdempotentIssuer once = open.idempotent();
+    Result<IdempotentIds> result =
+        once.issue(
+            request,
+            new IdempotentIssuer.Attempt(deadline, proposed, false),
+            () -> issueWithPermit(open, plain));
+    boolean unprintable = IdempotentIssuer.UNPRINTABLE.equals(result);
+    if (result != null && !unprintable) {
+      return result;
+    }
+    Problem unconfirmed = quorumRead.confirm(deadline);
+    if (unconfirmed != null) {
+      return Result.failure(
+          proposed || unprintable
+              ? Problem.unknown(unconfirmed.code(), unconfirmed.detail(), true)
+              : unconfirmed);
+    }
+    result =
+        once.issue(
+            request,
+            new IdempotentIssuer.Attempt(deadline, proposed, true),
+            () -> issueWithPermit(open, plain));
+    return result != null
+        ? result
+        : request.source() instanceof Source.OfNamespace(NamespaceName name)
+                && issuerOf(open, request) == null
+            ? Result.failure(unknown(request.tenant(), name))
+            : Result.failure(
+                Problem.unavailable(
+                    Problem.Code.NO_QUORUM,
+                    "the namespace's rule was changed twice; retry the request"));
+  }
+
+  /** Issues for a caller that already holds a permit of {@code waiters}. */
+  private Result<List<String>> issueWithPermit(Issuers open, IssueRequest request) {
+    return issue(open, request, sight.deadlineNanos());
+  }
+
+  private static @Nullable Issuer issuerOf(Issuers open, IssueRequest request) {
+    return switch (request.source()) {
+      case Source.OfKind(var kind) -> open.ofKind(kind);
+      case Source.OfNamespace(NamespaceName name) ->
+          open.ofNamespace(new NamespaceKey(request.tenant(), name));
+    };
+  }
+
+  private static Result<List<String>> notFound(IssueRequest request) {
+    return switch (request.source()) {
+      case Source.OfNamespace(NamespaceName name) ->
+          Result.failure(unknown(request.tenant(), name));
+      case Source.OfKind(var kind) ->
+          throw new IllegalStateException("no issuer for the built-in kind " + kind);
+    };
+  }
+
+  /** Returns the problem for a namespace that does not exist. */
+  public static Problem unknown(TenantId tenant, NamespaceName name) {
+    return Problem.refused(
+        Problem.Code.NAMESPACE_NOT_FOUND,
+        "namespace %s does not exist in tenant %s; create it with PUT /v1/namespaces/%s"
+            .formatted(name, tenant, name));
+  }
+
+  private Problem overloaded() {
+    return Problem.unavailable(
+        Problem.Code.OVERLOADED,
+        "%d requests are already waiting on this node".formatted(limits.waitersMax()));
+  }
+
+  private static Problem notReady() {
+    return Problem.unavailable(Problem.Code.NOT_READY, "the node is starting");
+  }
+}

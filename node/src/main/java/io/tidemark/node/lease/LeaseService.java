@@ -1,0 +1,292 @@
+package io.tidemark.node.lease;
+
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.lease.LeaseCommand;
+import io.tidemark.core.lease.LeaseOutcome;
+import io.tidemark.core.lease.LeaseRecord;
+import io.tidemark.core.lease.PoolNumberKey;
+import io.tidemark.core.lease.PoolNumberRecord;
+import io.tidemark.core.lease.PoolRecord;
+import io.tidemark.core.state.AgeRecord;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.ClockReadings;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TimeWindow;
+import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.LeaderTracker;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.log.TenantShares;
+import io.tidemark.node.process.VoterClocks;
+import io.tidemark.node.service.Leases;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Manages leases through the replicated log. A lease is shown as free only once replicated time has
+ * passed its expiry, so a request to acquire it then succeeds on any node.
+ */
+public final class LeaseService implements Leases {
+
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** The time shown for a lease that only waits for the periodic clock reports. */
+  private static final long OVERDUE_MILLIS = 1_000;
+
+  /** The suggested wait at the lease limit, after which some leases have probably expired. */
+  private static final int RETRY_AFTER_SECONDS = 30;
+
+  private final ClientCommands commands;
+  private final StateReader state;
+  private final QuorumRead quorumRead;
+  private final LeaderTracker sight;
+  private final VoterClocks clocks;
+  private final LongSupplier nanos;
+  private final TenantShares shares;
+
+  /**
+   * Creates the service.
+   *
+   * @param nanos monotonic clock
+   */
+  public LeaseService(
+      ClientCommands commands,
+      StateReader state,
+      QuorumRead quorumRead,
+      LeaderTracker sight,
+      TenantShares shares,
+      VoterClocks clocks,
+      LongSupplier nanos) {
+    this.commands = commands;
+    this.state = state;
+    this.quorumRead = quorumRead;
+    this.sight = sight;
+    this.clocks = clocks;
+    this.nanos = nanos;
+    this.shares = shares;
+  }
+
+  @Override
+  public Result<Held> acquire(
+      RequestContext context, NamespaceName lease, String holder, Duration life) {
+    NamespaceKey key = new NamespaceKey(context.tenant(), lease);
+    if (!shares.hasRoom(TenantShares.LEASES, key)) {
+      return Result.failure(
+          Problem.limited(
+              "tenant %s has used up its share of the cluster's capacity for leases; release some, or let them expire"
+                  .formatted(context.tenant()),
+              RETRY_AFTER_SECONDS));
+    }
+    if (state.read(view -> isAboutToExpire(view, key, holder))) {
+      clocks.refresh().join();
+    }
+    return commands.untilDecided(
+        context,
+        new LeaseCommand.Acquire(lease, holder, life.toMillis()),
+        (outcome, position) ->
+            outcome instanceof LeaseOutcome.Leased(LeaseRecord held, boolean renewed, long left)
+                ? new Held(held.holder(), held.token(), Duration.ofMillis(left), renewed)
+                : null);
+  }
+
+  @Override
+  public Result<Boolean> release(RequestContext context, NamespaceName lease, long token) {
+    return commands.untilDecided(
+        context,
+        new LeaseCommand.Release(lease, token),
+        (outcome, position) ->
+            outcome instanceof LeaseOutcome.Released(boolean wasHeld) ? wasHeld : null);
+  }
+
+  @Override
+  public Result<Optional<Held>> holder(RequestContext context, NamespaceName lease) {
+    NamespaceKey key = new NamespaceKey(context.tenant(), lease);
+    Problem failure = quorumRead.confirm(sight.deadlineNanos());
+    if (failure == null && state.read(view -> held(view, key) != null)) {
+      clocks.refresh().join();
+      failure = state.read(view -> isOverdue(view, key)) ? advanceTime() : null;
+    }
+    return failure == null
+        ? Result.of(state.read(view -> shown(view, key)))
+        : Result.failure(failure);
+  }
+
+  @Override
+  public Result<Optional<Held>> watch(
+      RequestContext context, NamespaceName lease, long token, Duration wait) {
+    NamespaceKey key = new NamespaceKey(context.tenant(), lease);
+    long end = nanos.getAsLong() + Math.min(wait.toNanos(), WAIT_MAX.toNanos());
+    while (true) {
+      Result<Optional<Held>> result = holder(context, lease);
+      long now = nanos.getAsLong();
+      if (!(result instanceof Result.Success<Optional<Held>>(Optional<Held> held))
+          || held.isEmpty()
+          || held.get().token() != token
+          || now - end >= 0
+          || Thread.currentThread().isInterrupted()) {
+        return result;
+      }
+      parkWhileHeld(key, token, now + Math.min(end - now, held.get().left().toNanos()));
+    }
+  }
+
+  private void parkWhileHeld(NamespaceKey key, long token, long untilNanos) {
+    do {
+      LockSupport.parkNanos(Math.min(POLL_NANOS, untilNanos - nanos.getAsLong()));
+    } while (nanos.getAsLong() - untilNanos < 0
+        && !Thread.currentThread().isInterrupted()
+        && state.read(view -> shown(view, key)).filter(h -> h.token() == token).isPresent());
+  }
+
+  /** Puts the clocks into the log and waits until this node has applied them; null on success. */
+  private @Nullable Problem advanceTime() {
+    Result<Boolean> reported =
+        commands.untilDecided(
+            RequestContext.ofNode(), new IncarnationCommand.ReportClock(), (_, _) -> true);
+    return reported instanceof Result.Failure<Boolean>(Problem problem)
+        ? Problem.unavailable(problem.code(), problem.detail())
+        : quorumRead.confirm(sight.deadlineNanos());
+  }
+
+  /** Returns the lease, or null if it is absent or has expired in replicated time. */
+  private static @Nullable LeaseRecord held(View view, NamespaceKey key) {
+    LeaseRecord stored = view.table(LeaseRecord.TABLE).get(key);
+    return stored != null && stored.isHeld(AgeRecord.servedMillis(view)) ? stored : null;
+  }
+
+  /**
+   * Returns the remaining time by the voters' clocks, which replicated time follows with a delay.
+   */
+  private long remainingMillis(View view, LeaseRecord lease) {
+    long behind = Math.max(0, clocks.majorityMillis() - view.cluster().replicatedTimeMillis());
+    return lease.endMillis() - AgeRecord.servedMillis(view) - behind;
+  }
+
+  /** Returns whether a clock report would expire the lease. */
+  private boolean isOverdue(View view, NamespaceKey key) {
+    LeaseRecord lease = held(view, key);
+    return lease != null
+        && view.cluster().featureLevel() >= FeatureLevel.REGISTRY
+        && remainingMillis(view, lease) <= 0;
+  }
+
+  /** Returns whether outdated clock readings could make another holder's lease appear unexpired. */
+  private boolean isAboutToExpire(View view, NamespaceKey key, String holder) {
+    LeaseRecord lease = held(view, key);
+    return lease != null
+        && !lease.holder().equals(holder)
+        && remainingMillis(view, lease) <= ClockReadings.TOLERANCE_MILLIS;
+  }
+
+  private Optional<Held> shown(View view, NamespaceKey key) {
+    LeaseRecord lease = held(view, key);
+    if (lease == null) {
+      return Optional.empty();
+    }
+    long remaining = remainingMillis(view, lease);
+    if (remaining <= 0) {
+      // It expires with the next entry or, below level 6, with the next clock reports of a
+      // majority.
+      boolean current = view.cluster().featureLevel() >= FeatureLevel.REGISTRY;
+      remaining = current ? 1 : OVERDUE_MILLIS;
+    }
+    return Optional.of(new Held(lease.holder(), lease.token(), Duration.ofMillis(remaining), true));
+  }
+
+  @Override
+  public Result<WorkerNumber> claimNumber(
+      RequestContext context, NamespaceName pool, String holder, int bits, Duration life) {
+    NamespaceKey key = new NamespaceKey(context.tenant(), pool);
+    if (exceedsShare(key, holder)) {
+      return Result.failure(
+          Problem.refused(
+              Problem.Code.LIMIT_REACHED,
+              "tenant %s has used up its share of the cluster's capacity for worker pools or their numbers; share a pool among more generators"
+                  .formatted(context.tenant())));
+    }
+    if (state.read(view -> needsEndedWindow(view, key, holder, bits))) {
+      clocks.refresh().join();
+    }
+    Result<WorkerNumber> result =
+        commands.untilDecided(
+            context,
+            new LeaseCommand.ClaimNumber(pool, holder, bits, life.toMillis()),
+            (outcome, position) ->
+                outcome
+                        instanceof
+                        LeaseOutcome.NumberClaimed(int number, TimeWindow window, long token)
+                    ? new WorkerNumber(
+                        number,
+                        Instant.ofEpochMilli(window.startMillis()),
+                        Instant.ofEpochMilli(window.endMillis()),
+                        token)
+                    : null);
+    if (result instanceof Result.Failure<WorkerNumber>(Problem problem)
+        && problem.code() == Problem.Code.WORKERS_EXHAUSTED) {
+      int seconds = state.read(view -> secondsUntilFree(view, key));
+      return Result.failure(
+          new Problem(
+              problem.code(), problem.detail(), problem.effect(), true, seconds, problem.faults()));
+    }
+    return result;
+  }
+
+  /** Returns the time until the first window of a full pool ends, unless its holder renews it. */
+  private int secondsUntilFree(View view, NamespaceKey pool) {
+    LongSummaryStatistics ends = new LongSummaryStatistics();
+    view.table(PoolNumberRecord.TABLE)
+        .scanGroup(
+            new PoolNumberKey(pool, 0),
+            number -> number.pool().equals(pool),
+            (_, record) -> {
+              ends.accept(record.window().endMillis());
+              return true;
+            });
+    long now = Math.max(view.cluster().replicatedTimeMillis(), clocks.majorityMillis());
+    long millis = ends.getCount() == 0 ? 0 : ends.getMin() - now;
+    return Math.clamp(Math.ceilDiv(millis, 1_000), 1, Integer.MAX_VALUE);
+  }
+
+  /** Returns whether the claim can succeed only if another holder's window has ended. */
+  private static boolean needsEndedWindow(View view, NamespaceKey pool, String holder, int bits) {
+    PoolRecord known = view.table(PoolRecord.TABLE).get(pool);
+    return known != null
+        && (known.bits() != bits || (isFull(view, pool) && !hasNumber(view, pool, holder)));
+  }
+
+  private boolean exceedsShare(NamespaceKey pool, String holder) {
+    return !shares.hasRoom(TenantShares.POOLS, pool)
+        || (shares.isUsedUp(TenantShares.POOL_NUMBERS, pool.tenant())
+            && state.read(view -> !isFull(view, pool) && !hasNumber(view, pool, holder)));
+  }
+
+  /** Returns whether all numbers of the pool have been assigned, so that claims must reuse them. */
+  private static boolean isFull(View view, NamespaceKey pool) {
+    PoolRecord known = view.table(PoolRecord.TABLE).get(pool);
+    return known != null && known.used() == 1 << known.bits();
+  }
+
+  private static boolean hasNumber(View view, NamespaceKey pool, String holder) {
+    boolean[] found = new boolean[1];
+    view.table(PoolNumberRecord.TABLE)
+        .scanGroup(
+            new PoolNumberKey(pool, 0),
+            number -> number.pool().equals(pool),
+            (number, record) -> {
+              found[0] = record.holder().equals(holder);
+              return !found[0];
+            });
+    return found[0];
+  }
+}

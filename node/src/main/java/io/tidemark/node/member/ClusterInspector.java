@@ -1,0 +1,159 @@
+package io.tidemark.node.member;
+
+import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.config.HostPort;
+import io.tidemark.node.exchange.Admit;
+import io.tidemark.node.exchange.ExchangeClient;
+import io.tidemark.node.exchange.PeerRpc;
+import io.tidemark.node.exchange.Probe;
+import io.tidemark.node.exchange.WrongPeerException;
+import io.tidemark.node.peer.MemberChange.Verdict;
+import io.tidemark.node.peer.MemberStatus;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
+
+/** Queries the members and a joining node on behalf of the leader's {@link ChangePlan}. */
+final class ClusterInspector implements ChangePlan.ClusterAccess {
+
+  private static final long REQUEST_MILLIS_MAX = 1_000;
+
+  private final Division division;
+  private final PeerSurvey survey;
+  private final ExchangeClient client;
+  private final List<String> agreed;
+
+  /**
+   * @param agreed the log entries that the members have agreed to skip
+   */
+  ClusterInspector(
+      Division division, PeerSurvey survey, ExchangeClient client, List<String> agreed) {
+    this.agreed = List.copyOf(agreed);
+    this.division = division;
+    this.survey = survey;
+    this.client = client;
+  }
+
+  @Override
+  public SortedMap<NodeName, Long> lagEntries() {
+    SortedMap<NodeName, Long> lags = new TreeMap<>();
+    for (MemberStatus status : survey.statuses(REQUEST_MILLIS_MAX).join()) {
+      if (status.state() == MemberStatus.State.UP && status.raftRole() != null) {
+        lags.put(status.name(), Math.max(0, division.commitIndex() - status.appliedIndex()));
+      }
+    }
+    return lags;
+  }
+
+  @Override
+  public ChangePlan.Admission admit(
+      NodeName node, HostPort address, boolean listener, Membership members) {
+    Probe.Response response;
+    try {
+      response =
+          client
+              .call(
+                  node,
+                  address,
+                  PeerRpc.PROBE,
+                  new Probe.Request(division.self().value()),
+                  REQUEST_MILLIS_MAX)
+              .join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof WrongPeerException wrong) {
+        return unfit(
+            "the node at %s is %s, not %s".formatted(address, wrong.actual().node(), node));
+      }
+      boolean moves =
+          !members.addresses().getOrDefault(node, address.toString()).equals(address.toString());
+      return notYet(
+          "nothing responds at %s; start node %s there with --join %s%s"
+              .formatted(
+                  address,
+                  node,
+                  division.clusterId(),
+                  moves ? ", or with --move node if it has its data directory" : ""));
+    }
+    boolean ours = division.clusterId().equals(response.clusterId());
+    return switch (response.phase()) {
+      case STARTING -> notYet("node %s is starting".formatted(node));
+      case APPLICANT -> {
+        if (response.clusterId() == null) {
+          yield notYet("node %s has not found a member of its cluster yet".formatted(node));
+        }
+        yield ours ? sendAdmit(node, address, listener, members) : wrongCluster(node, response);
+      }
+      case JOINING ->
+          ours ? checkSkippedEntries(node, address, response) : wrongCluster(node, response);
+      case EMPTY ->
+          unfit(
+              "node %s waits to form a new cluster; start it with --join %s"
+                  .formatted(node, division.clusterId()));
+      case PREPARED, RESTORED -> wrongCluster(node, response);
+      case FORMED ->
+          ours
+              ? unfit(
+                  "the data directory of node %s is from an earlier membership; start it with an empty one and --join %s"
+                      .formatted(node, division.clusterId()))
+              : wrongCluster(node, response);
+    };
+  }
+
+  /**
+   * Refuses a node whose skipped entries differ. If it has been running since before an entry was
+   * skipped, it may have applied that entry.
+   */
+  private ChangePlan.Admission checkSkippedEntries(
+      NodeName node, HostPort address, Probe.Response response) {
+    Probe.Skips skips = response.skips();
+    return skips != null && skips.agreed().equals(agreed)
+        ? new ChangePlan.Joining(node, address, response.membersIndex())
+        : unfit(
+            "node %s does not skip the same log entries as the members; empty its directory and start it again"
+                .formatted(node));
+  }
+
+  private ChangePlan.Admission sendAdmit(
+      NodeName node, HostPort address, boolean listener, Membership members) {
+    SortedMap<NodeName, HostPort> addresses = MembershipWatch.addresses(members);
+    try {
+      Admit.Response response =
+          client
+              .call(
+                  node,
+                  address,
+                  PeerRpc.ADMIT,
+                  new Admit.Request(
+                      division.clusterId(),
+                      node.value(),
+                      StartExchange.texts(addresses),
+                      new TreeSet<>(members.listeners().stream().map(NodeName::value).toList()),
+                      members.index(),
+                      listener),
+                  REQUEST_MILLIS_MAX)
+              .join();
+      return response.admitted()
+          ? new ChangePlan.Joining(node, address, members.index())
+          : unfit(response.detail());
+    } catch (CompletionException e) {
+      return notYet("node %s did not respond: %s".formatted(node, e.getMessage()));
+    }
+  }
+
+  private static ChangePlan.Refused wrongCluster(NodeName node, Probe.Response response) {
+    return unfit(
+        "node %s belongs to cluster %s, or is configured to join it; start it with an empty directory"
+            .formatted(node, response.clusterId()));
+  }
+
+  private static ChangePlan.Refused unfit(String detail) {
+    return new ChangePlan.Refused(Verdict.UNFIT, detail);
+  }
+
+  private static ChangePlan.Refused notYet(String detail) {
+    return new ChangePlan.Refused(Verdict.NOT_YET, detail);
+  }
+}

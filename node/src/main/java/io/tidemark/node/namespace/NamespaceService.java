@@ -1,0 +1,330 @@
+package io.tidemark.node.namespace;
+
+import io.tidemark.access.Permission;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.document.IdempotentOutcome;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.namespace.NamespaceOutcome;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.state.EpochFloor;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.FieldFault;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.RequestHash;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.issue.IssuingService;
+import io.tidemark.node.issue.SequencePrinting;
+import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.LeaderTracker;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.ReplicatedLog;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.peer.Peers;
+import io.tidemark.node.service.Caller;
+import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.Namespaces;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Changes and reads ID rules through the replicated log. */
+public final class NamespaceService implements Namespaces {
+
+  /** How long the response to a change waits for all members to apply it. */
+  private static final long IN_FORCE_MILLIS_MAX = 1_000;
+
+  private final ClientCommands commands;
+  private final Peers peers;
+  private final StateReader state;
+  private final NodeLimits limits;
+  private final InstantSource wall;
+  private final LeaderTracker sight;
+  private final QuorumRead quorumRead;
+  private final SequenceForecast outlook;
+  private final ConditionalChanges changes;
+
+  public NamespaceService(
+      ClientCommands commands,
+      ReplicatedLog log,
+      Peers peers,
+      StateReader state,
+      NodeLimits limits,
+      LeaderTracker sight,
+      InstantSource wall,
+      SequencePrinting printing) {
+    this.commands = commands;
+    this.peers = peers;
+    this.state = state;
+    this.limits = limits;
+    this.wall = wall;
+    this.sight = sight;
+    this.quorumRead = new QuorumRead(log, sight);
+    this.outlook = new SequenceForecast(printing, wall);
+    this.changes = new ConditionalChanges(state, this::readBeforeChange);
+  }
+
+  @Override
+  public Result<Change> put(
+      RequestContext context,
+      NamespaceName name,
+      NamespaceRule rule,
+      Precondition precondition,
+      boolean neverIssued) {
+    Problem unknown = SequenceForecast.refusal(name, rule);
+    if (unknown == null) {
+      unknown = tooNew(name, rule);
+    }
+    EpochFloor floor = state.read(view -> view.cluster().floor());
+    // Only a restored cluster needs the flag, and older members would not understand it.
+    boolean asserted = neverIssued && floor.values() > 0;
+    if (unknown == null && asserted && !floor.exact()) {
+      unknown = tooOld(name);
+    }
+    if (unknown != null) {
+      return Result.failure(unknown);
+    }
+    return changes.apply(
+        context,
+        name,
+        precondition,
+        guard ->
+            commands.untilDecided(
+                context,
+                new NamespaceCommand.PutNamespace(name, rule, guard, asserted),
+                (outcome, position) ->
+                    outcome instanceof NamespaceOutcome.NamespacePut(var namespace, boolean created)
+                        ? inForce(namespace, created, position)
+                        : null));
+  }
+
+  /** Rejects a rule above the cluster's feature level. An older member could not even decode it. */
+  private @Nullable Problem tooNew(NamespaceName name, NamespaceRule rule) {
+    int level = state.read(view -> view.cluster().featureLevel());
+    return rule.featureLevel() <= level
+        ? null
+        : Problem.refused(
+            Problem.Code.UNKNOWN_FEATURE,
+            "the rule of namespace %s needs feature level %d, the cluster is at %d; upgrade every member first"
+                .formatted(name, rule.featureLevel(), level));
+  }
+
+  /**
+   * Returns the problem for a cluster restored by an older version, whose rules for starting lines
+   * still apply.
+   */
+  private static Problem tooOld(NamespaceName name) {
+    String detail =
+        "can't be honored, because an earlier version of Tidemark restored this cluster; leave it out, and give %s a template that prints larger numbers"
+            .formatted(name);
+    return Problem.refused(
+        Problem.Code.RULE_INVALID,
+        "never_issued " + detail,
+        List.of(new FieldFault("never_issued", detail)));
+  }
+
+  /** If a sequence ran out early, adds the reason and a remedy to the problem. */
+  public <T> Result<T> explained(IssueRequest request, Result<T> result) {
+    return result instanceof Result.Failure<T>(Problem problem)
+            && problem.code() == Problem.Code.SEQUENCE_EXHAUSTED
+            && request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName name)
+        ? Result.failure(
+            state.read(
+                view -> outlook.explained(view, live(view, request.tenant(), name), problem)))
+        : result;
+  }
+
+  @Override
+  public Result<Change> delete(
+      RequestContext context, NamespaceName name, Precondition precondition) {
+    return changes.apply(
+        context,
+        name,
+        precondition,
+        guard ->
+            commands.untilDecided(
+                context,
+                new NamespaceCommand.DeleteNamespace(name, guard),
+                (outcome, position) ->
+                    outcome instanceof NamespaceOutcome.NamespaceDeleted(var tombstone)
+                        ? inForce(tombstone, false, position)
+                        : null));
+  }
+
+  @Override
+  public Result<Raised> raise(
+      RequestContext context,
+      NamespaceName name,
+      Optional<String> period,
+      long to,
+      @Nullable String key) {
+    Problem readFailure = readBeforeChange();
+    if (readFailure != null) {
+      return Result.failure(readFailure);
+    }
+    Result<Command> raising =
+        state.read(view -> outlook.raising(live(view, context.tenant(), name), name, period, to));
+    return switch (raising) {
+      case Result.Failure<Command>(Problem problem) -> Result.failure(problem);
+      case Result.Success<Command>(Command command) ->
+          raise(context, key == null ? command : once(context, key, command));
+    };
+  }
+
+  private static Command once(RequestContext context, String key, Command command) {
+    return new IdempotentCommand.Execute(
+        RequestHash.of(List.of(context.principal(), "raise", key)),
+        RequestHash.of(List.of(command.toString())),
+        command);
+  }
+
+  private Result<Raised> raise(RequestContext context, Command command) {
+    return commands.untilDecided(
+        context,
+        command,
+        (outcome, position) -> {
+          boolean again =
+              outcome instanceof IdempotentOutcome.Executed answered && answered.replayed();
+          Outcome done =
+              outcome instanceof IdempotentOutcome.Executed answered
+                  ? answered.stored().outcome()
+                  : outcome;
+          if (done instanceof LineOutcome.HighWaterMarkRaised(long from, long raised)) {
+            peers.applied(position, IN_FORCE_MILLIS_MAX).join();
+            return new Raised(from, raised, again);
+          }
+          return null;
+        });
+  }
+
+  @Override
+  public Result<Preview> preview(
+      RequestContext context,
+      NamespaceName name,
+      Optional<NamespaceRule> rule,
+      boolean neverIssued) {
+    TenantId tenant = context.tenant();
+    Problem stale = freshen(Consistency.LINEARIZABLE);
+    if (stale != null) {
+      return Result.failure(stale);
+    }
+    return state.read(
+        view -> {
+          NamespaceRecord stored = live(view, tenant, name);
+          if (rule.isEmpty() && stored == null) {
+            return Result.failure(IssuingService.unknown(tenant, name));
+          }
+          NamespaceRule by =
+              rule.isPresent() || stored == null ? rule.orElseThrow() : stored.rule();
+          return outlook.preview(view, tenant, name, by, stored, neverIssued);
+        });
+  }
+
+  private static @Nullable NamespaceRecord live(View view, TenantId tenant, NamespaceName name) {
+    NamespaceRecord stored = view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, name));
+    return stored == null || stored.deleted() ? null : stored;
+  }
+
+  @Override
+  public Result<Listed> get(RequestContext context, NamespaceName name, Consistency consistency) {
+    TenantId tenant = context.tenant();
+    Problem stale = freshen(consistency);
+    if (stale != null) {
+      return Result.failure(stale);
+    }
+    return state.read(
+        view -> {
+          NamespaceRecord stored =
+              view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, name));
+          return stored == null || stored.deleted()
+              ? Result.failure(IssuingService.unknown(tenant, name))
+              : Result.of(outlook.listed(view, stored));
+        });
+  }
+
+  @Override
+  public Result<Page> list(
+      RequestContext context, int limit, Optional<String> pageToken, Consistency consistency) {
+    Optional<NamespaceName> after = Optional.empty();
+    if (pageToken.isPresent()) {
+      if (!NamespaceName.isValid(pageToken.get())) {
+        return Result.failure(
+            Problem.refused(
+                Problem.Code.PAGE_TOKEN_INVALID,
+                "'%s' is not a page token of this API; take next_page_token of the page before"
+                    .formatted(pageToken.get())));
+      }
+      after = Optional.of(new NamespaceName(pageToken.get()));
+    }
+    Problem stale = freshen(consistency);
+    if (stale != null) {
+      return Result.failure(stale);
+    }
+    NamespaceName last = after.orElse(null);
+    return state.read(
+        view -> Result.of(page(view, context.caller(), Math.clamp(limit, 1, PAGE_MAX), last)));
+  }
+
+  private Page page(View view, Caller caller, int limit, @Nullable NamespaceName after) {
+    TenantId tenant = caller.tenant();
+    List<NamespaceRecord> found = new ArrayList<>();
+    NamespaceName from = after == null ? new NamespaceName("0") : after;
+    view.table(NamespaceRecord.TABLE)
+        .scan(
+            new NamespaceKey(tenant, from),
+            (key, stored) -> {
+              if (!key.tenant().equals(tenant)) {
+                return false;
+              }
+              if (!stored.deleted()
+                  && !key.name().equals(after)
+                  && caller.may(Permission.READ, key.name())) {
+                found.add(stored);
+              }
+              return found.size() <= limit;
+            });
+    boolean more = found.size() > limit;
+    List<Listed> listed =
+        found.stream().limit(limit).map(stored -> outlook.listed(view, stored)).toList();
+    return new Page(
+        listed, more ? Optional.of(found.get(limit - 1).name().value()) : Optional.empty());
+  }
+
+  private @Nullable Problem freshen(Consistency consistency) {
+    return switch (consistency) {
+      case LOCAL -> null;
+      case LINEARIZABLE -> quorumRead.confirm(sight.deadlineNanos());
+    };
+  }
+
+  /** Performs a linearizable read before a change; returns null, or why that failed. */
+  private @Nullable Problem readBeforeChange() {
+    Problem unready = commands.unready();
+    return unready != null ? unready : freshen(Consistency.LINEARIZABLE);
+  }
+
+  private Change inForce(NamespaceRecord namespace, boolean created, LogPosition position) {
+    List<NodeName> applied = peers.applied(position, IN_FORCE_MILLIS_MAX).join();
+    List<NodeName> holding =
+        peers.members().stream().filter(member -> !applied.contains(member)).toList();
+    return new Change(
+        namespace,
+        created,
+        applied.stream().sorted().toList(),
+        holding,
+        wall.millis() + (holding.isEmpty() ? 0 : limits.holdMillisMax()));
+  }
+}

@@ -1,0 +1,111 @@
+package io.tidemark.node.operate;
+
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.access.StoredAccess;
+import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.member.RaftMember;
+import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.PendingMember;
+import io.tidemark.node.process.Build;
+import io.tidemark.node.service.ClusterObservation.Check;
+import io.tidemark.node.service.ClusterObservation.Health;
+import io.tidemark.node.service.ClusterObservation.Overview;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Reports the status of the cluster and the health of this node. */
+public final class ClusterStatusService {
+
+  /** How long the other members have to respond. */
+  private static final long STATUS_MILLIS_MAX = 800;
+
+  private ClusterStatusService() {}
+
+  /** Requests the status of all members. Blocks until they respond or time out. */
+  public static Overview overview(
+      NodeConfig config, @Nullable RaftMember member, String trouble, long nowMillis) {
+    if (member == null) {
+      return new Overview(
+          Optional.empty(),
+          0,
+          Optional.empty(),
+          -1,
+          0,
+          -1,
+          config.name(),
+          listed(config, trouble, nowMillis),
+          Map.of(),
+          Optional.empty(),
+          -1,
+          -1,
+          Optional.empty());
+    }
+    CompletableFuture<Optional<PendingMember>> pending = member.peers().pending(STATUS_MILLIS_MAX);
+    List<MemberStatus> members = member.peers().statuses(STATUS_MILLIS_MAX).join();
+    ClusterRecord cluster = member.read(view -> view.cluster());
+    return new Overview(
+        Optional.of(cluster.clusterId()),
+        cluster.epoch(),
+        Optional.ofNullable(member.leader()),
+        member.raftState().term(),
+        cluster.replicatedTimeMillis(),
+        cluster.members().index(),
+        config.name(),
+        members,
+        cluster.current(),
+        pending.join(),
+        cluster.rows(),
+        cluster.rowsMax(),
+        Optional.of(new StoredAccess(member::read, member.rootKey() != null).access().mode()));
+  }
+
+  /**
+   * Returns this node's health, from its Raft member and the reason why it can't issue IDs, if any.
+   */
+  public static Health health(@Nullable RaftMember member, String trouble) {
+    List<Check> checks = new ArrayList<>();
+    boolean raft = member == null || member.isRunning();
+    checks.add(
+        new Check("raft", raft, raft ? "" : "the Raft server has closed; restart the process"));
+    if (member != null) {
+      NodeName leader = member.leader();
+      checks.add(
+          new Check(
+              "leader", leader != null, leader == null ? "no leader is known" : leader.value()));
+    }
+    checks.add(new Check("issuing", trouble.isEmpty(), trouble));
+    return new Health(raft, raft && trouble.isEmpty(), checks);
+  }
+
+  /** Returns the configured members, for use before Raft has started. */
+  private static List<MemberStatus> listed(NodeConfig config, String trouble, long nowMillis) {
+    List<MemberStatus> members = new ArrayList<>();
+    for (Map.Entry<NodeName, HostPort> peer : config.peers().entrySet()) {
+      boolean self = peer.getKey().equals(config.name());
+      members.add(
+          new MemberStatus(
+              peer.getKey(),
+              MemberStatus.Role.VOTER,
+              self ? MemberStatus.State.UP : MemberStatus.State.UNKNOWN,
+              peer.getValue().toString(),
+              self ? config.httpAddress().toString() : null,
+              null,
+              null,
+              -1,
+              -1,
+              -1,
+              self ? Build.current().version() : null,
+              false,
+              self ? trouble : "",
+              self ? nowMillis : -1,
+              null));
+    }
+    return members;
+  }
+}

@@ -1,0 +1,197 @@
+package io.tidemark.node.operate;
+
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.log.ReplicatedLog;
+import io.tidemark.node.peer.DrainControl;
+import io.tidemark.node.peer.LeadershipTransfer;
+import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.Peers;
+import io.tidemark.node.schedule.Recurring;
+import io.tidemark.node.service.Problem;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Drains and resumes this node, one change at a time, on a dedicated thread.
+ *
+ * <ol>
+ *   <li>A drained node issues no IDs. It reports itself as drained before its final check that
+ *       another member is serving. So if two nodes are drained concurrently, they can't both rely
+ *       on the other.
+ *   <li>A drained node does not stay leader. It still campaigns, because its log may be the only
+ *       one that is recent enough to win, and then transfers leadership to a serving voter.
+ * </ol>
+ */
+public final class DrainService implements DrainControl {
+
+  private static final Logger LOG = LoggerFactory.getLogger(DrainService.class);
+
+  private static final long STATUS_MILLIS_MAX = 800;
+  private static final long HAND_OVER_MILLIS_MAX = 2_000;
+
+  /** The interval at which a drained node checks whether it is the leader. */
+  private static final long POLL_MILLIS = 1_000;
+
+  private final NodeName self;
+  private final long requestMillisMax;
+  private final Work work;
+  private final ReplicatedLog log;
+  private final Peers peers;
+  private final ScheduledExecutorService thread;
+  private volatile boolean drained;
+
+  /** The work that stops while the node is drained. */
+  public interface Work {
+
+    /** Returns whether the node has started serving. */
+    boolean isOpen();
+
+    /**
+     * Stops issuing IDs, lets pending requests finish, and burns reserved IDs.
+     *
+     * @param why the error for new requests
+     * @param millisMax how long to wait for pending requests
+     * @return whether they all finished in time
+     */
+    boolean pause(Problem why, long millisMax) throws InterruptedException;
+
+    /** Resumes issuing IDs, from new reservations. */
+    void resume();
+  }
+
+  /**
+   * Creates the service for a node that is not drained.
+   *
+   * @param thread used only by this service; the caller shuts it down
+   */
+  public DrainService(
+      NodeConfig config,
+      Work work,
+      ReplicatedLog log,
+      Peers peers,
+      ScheduledExecutorService thread) {
+    this.self = config.name();
+    this.requestMillisMax = config.limits().requestMillisMax();
+    this.work = work;
+    this.log = log;
+    this.peers = peers;
+    this.thread = thread;
+  }
+
+  /** Starts checking periodically whether leadership must be transferred. */
+  public void start() {
+    Recurring.run(thread, "transfer leadership", POLL_MILLIS, this::transferIfDrained);
+  }
+
+  /** Returns whether the node is drained. */
+  public boolean isDrained() {
+    return drained;
+  }
+
+  @Override
+  public CompletableFuture<Result> drain(boolean force) {
+    return CompletableFuture.supplyAsync(() -> doDrain(force), thread);
+  }
+
+  @Override
+  public CompletableFuture<Result> resume() {
+    return CompletableFuture.supplyAsync(this::doResume, thread);
+  }
+
+  private Result doDrain(boolean force) {
+    if (drained) {
+      return Result.done("");
+    }
+    if (!work.isOpen()) {
+      return Result.refused(Verdict.NOT_SERVING, "%s is not serving yet".formatted(self));
+    }
+    if (!force && successors().isEmpty()) {
+      return lastServing();
+    }
+    drained = true;
+    if (!force && successors().isEmpty()) {
+      drained = false;
+      return lastServing();
+    }
+    return pause();
+  }
+
+  private Result pause() {
+    boolean quiet;
+    try {
+      quiet =
+          work.pause(
+              Problem.unavailable(
+                  Problem.Code.DRAINING, "%s is drained; retry on another node".formatted(self)),
+              requestMillisMax);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Result.refused(Verdict.NOT_SERVING, "%s is stopping".formatted(self));
+    }
+    LOG.info("node {} is drained until it is resumed", self);
+    String leading = transferLeadership();
+    return Result.done(
+        quiet ? leading : "requests were still pending after %d ms".formatted(requestMillisMax));
+  }
+
+  private Result doResume() {
+    if (drained) {
+      work.resume();
+      drained = false;
+      LOG.info("node {} serves again", self);
+    }
+    return Result.done("");
+  }
+
+  private Result lastServing() {
+    return Result.refused(
+        Verdict.LAST_SERVING,
+        "no other voter serves, so draining %s would stop all issuing; force it if that is intended"
+            .formatted(self));
+  }
+
+  private void transferIfDrained() {
+    if (drained) {
+      String leading = transferLeadership();
+      if (!leading.isEmpty()) {
+        LOG.info("drained node {}: {}", self, leading);
+      }
+    }
+  }
+
+  /**
+   * Transfers leadership if this node has it. Returns why the node is still the leader, or an empty
+   * string.
+   */
+  private String transferLeadership() {
+    if (!self.equals(log.leader())) {
+      return "";
+    }
+    Optional<NodeName> successor =
+        successors().stream()
+            .max(Comparator.comparingLong(MemberStatus::commitIndex))
+            .map(MemberStatus::name);
+    if (successor.isEmpty()) {
+      return "it is still the leader, because no other voter serves";
+    }
+    return switch (peers.handOver(successor, HAND_OVER_MILLIS_MAX).join()) {
+      case LeadershipTransfer.Done _ -> "";
+      case LeadershipTransfer.Failed(String why) ->
+          "it is still the leader, and will retry: " + why;
+    };
+  }
+
+  /** Returns the other voters that are serving. */
+  private List<MemberStatus> successors() {
+    return peers.statuses(STATUS_MILLIS_MAX).join().stream()
+        .filter(member -> !member.name().equals(self))
+        .filter(member -> member.role() == MemberStatus.Role.VOTER && member.serves())
+        .toList();
+  }
+}

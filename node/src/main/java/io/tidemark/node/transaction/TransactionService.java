@@ -1,0 +1,422 @@
+package io.tidemark.node.transaction;
+
+import io.tidemark.access.Permission;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.AgeRecord;
+import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.IssueScope;
+import io.tidemark.core.transaction.TransactionAttempts;
+import io.tidemark.core.transaction.TransactionCommand;
+import io.tidemark.core.transaction.TransactionCommand.Place;
+import io.tidemark.core.transaction.TransactionCommand.Wanted;
+import io.tidemark.core.transaction.TransactionItem;
+import io.tidemark.core.transaction.TransactionKey;
+import io.tidemark.core.transaction.TransactionOutcome.TransactionStored;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.node.issue.IssuingService;
+import io.tidemark.node.issue.PeriodCalendar;
+import io.tidemark.node.issue.PeriodSpan;
+import io.tidemark.node.issue.RandomBits;
+import io.tidemark.node.issue.SequencePrinting;
+import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.LeaderTracker;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.log.TenantShares;
+import io.tidemark.node.service.Caller;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
+import io.tidemark.node.service.Transactions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens and ends transactions through the replicated log. Every command is idempotent, so it can be
+ * proposed again after a lost response.
+ */
+public final class TransactionService implements Transactions {
+
+  /** The maximum number of proposals when a period keeps ending in between. */
+  private static final int ATTEMPTS_MAX = 3;
+
+  /** The suggested wait at the transaction limit, after which some have probably been deleted. */
+  private static final int RETRY_AFTER_SECONDS = 3_600;
+
+  private final ClientCommands commands;
+  private final StateReader state;
+  private final QuorumRead quorumRead;
+  private final LeaderTracker sight;
+  private final TenantShares shares;
+  private final TransactionIds ids;
+  private final AttemptCheck attempts;
+  private final TransactionPrinting printing;
+
+  public TransactionService(
+      ClientCommands commands,
+      StateReader state,
+      QuorumRead quorumRead,
+      LeaderTracker sight,
+      TenantShares shares,
+      SequencePrinting printing,
+      RandomBits random) {
+    this.commands = commands;
+    this.state = state;
+    this.quorumRead = quorumRead;
+    this.sight = sight;
+    this.shares = shares;
+    this.attempts = new AttemptCheck(state, quorumRead, sight);
+    this.ids = new TransactionIds(random);
+    this.printing = new TransactionPrinting(printing);
+  }
+
+  @Override
+  public Result<TransactionStatus> reserve(RequestContext context, OpenRequest opening) {
+    long now = state.read(view -> view.cluster().replicatedTimeMillis());
+    String id = ids.idOf(opening.name(), context, now);
+    if (state.read(view -> isKnown(view, new TransactionKey(context.tenant(), id)))) {
+      return retryingOnPeriodEnd(
+          () -> reserve(context, id, opening)); // A replay is not charged again.
+    }
+    if (shares.isUsedUp(TenantShares.TRANSACTIONS, context.tenant())) {
+      // It may have been opened through another node.
+      Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+      if (readFailure != null) {
+        return Result.failure(readFailure);
+      }
+      if (state.read(view -> isKnown(view, new TransactionKey(context.tenant(), id)))) {
+        return retryingOnPeriodEnd(() -> reserve(context, id, opening));
+      }
+      return Result.failure(
+          Problem.limited(
+              "tenant %s has used up its share of the cluster's capacity for transactions; voided ones are deleted after a day if space is needed, committed ones after a week"
+                  .formatted(context.tenant()),
+              RETRY_AFTER_SECONDS));
+    }
+    int count = opening.items().stream().mapToInt(Item::count).sum();
+    return switch (context.caller().quota().take(count)) {
+      case Result.Failure<Long>(Problem problem) -> Result.failure(problem);
+      case Result.Success<Long>(Long day) -> {
+        Result<TransactionStatus> result = retryingOnPeriodEnd(() -> reserve(context, id, opening));
+        if (!(result instanceof Result.Success<TransactionStatus>(TransactionStatus standing))
+            || standing.replayed()) {
+          context.caller().quota().refund(count, day);
+        }
+        yield result;
+      }
+    };
+  }
+
+  private static boolean isKnown(View view, TransactionKey key) {
+    TransactionRecord known = view.table(TransactionRecord.TABLE).get(key);
+    return known != null && known.stateAt(AgeRecord.servedMillis(view)) != TransactionState.EXPIRED;
+  }
+
+  private Result<TransactionStatus> reserve(
+      RequestContext context, String id, OpenRequest opening) {
+    List<Wanted> wanted = new ArrayList<>();
+    for (Item item : opening.items()) {
+      Result<Place> place = state.read(view -> place(view, context, item.namespace()));
+      if (place instanceof Result.Failure<Place>(Problem problem)
+          && problem.code() == Problem.Code.NAMESPACE_NOT_FOUND) {
+        // It may have just been created through another node.
+        Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+        place =
+            readFailure == null
+                ? state.read(view -> place(view, context, item.namespace()))
+                : Result.failure(readFailure);
+      }
+      switch (place) {
+        case Result.Failure<Place>(Problem problem) -> {
+          return Result.failure(problem);
+        }
+        case Result.Success<Place>(Place found) ->
+            wanted.add(new Wanted(item.namespace(), item.count(), item.early(), found));
+      }
+    }
+    return decided(
+        context,
+        new TransactionCommand.Reserve(
+            id, wanted, opening.ref(), opening.life().toMillis(), opening.compensations()));
+  }
+
+  @Override
+  public Result<TransactionStatus> commit(
+      RequestContext context, String id, boolean afterRestore, long attempt) {
+    Result<TransactionStatus> result =
+        attempts.guard(
+            context, id, attempt, checked -> proposeCommit(context, id, afterRestore, checked));
+    // Below feature level 6 it can be opened again between the check and the commit. The caller
+    // must still not take the numbers of that attempt for its own.
+    return attempt != TransactionAttempts.NONE
+            && result instanceof Result.Success<TransactionStatus>(TransactionStatus committed)
+            && committed.attempt() != attempt
+        ? Result.failure(Problem.of(TransactionAttempts.stale(id, attempt)))
+        : result;
+  }
+
+  private Result<TransactionStatus> proposeCommit(
+      RequestContext context, String id, boolean afterRestore, long attempt) {
+    return retryingOnPeriodEnd(
+        () ->
+            switch (find(context, id)) {
+              case Result.Failure<TransactionRecord>(Problem problem) -> Result.failure(problem);
+              case Result.Success<TransactionRecord>(TransactionRecord known) ->
+                  known.state() == TransactionState.UNKNOWN && !afterRestore
+                      ? Result.failure(undecided(id))
+                      : decided(
+                          context,
+                          new TransactionCommand.Commit(id, places(context, known), attempt));
+            });
+  }
+
+  private static Problem undecided(String id) {
+    return Problem.refused(
+        Problem.Code.TRANSACTION_ENDED,
+        "transaction %s was open when the cluster was restored, and may have got its numbers after the backup; if no document has them, commit it with after_restore, else void it"
+            .formatted(id));
+  }
+
+  /** Returns the current periods of the transaction's namespaces. */
+  private List<Place> places(RequestContext context, TransactionRecord known) {
+    return state.read(
+        view ->
+            known.items().stream()
+                .map(
+                    item ->
+                        place(view, context, item.namespace())
+                                instanceof Result.Success<Place>(Place place)
+                            ? place
+                            // The namespace was deleted, but its numbers may already be reserved.
+                            : new Place(item.label(), item.period()))
+                .toList());
+  }
+
+  @Override
+  public Result<TransactionStatus> annul(
+      RequestContext context, String id, String reason, long attempt) {
+    Result<TransactionRecord> known = find(context, id);
+    return known instanceof Result.Failure<TransactionRecord>(Problem problem)
+            && problem.code() != Problem.Code.TRANSACTION_NOT_FOUND
+        ? Result.failure(problem)
+        : attempts.guard(
+            context,
+            id,
+            attempt,
+            checked ->
+                decided(
+                    context,
+                    new TransactionCommand.Annul(id, reason, checked, scope(context.caller()))));
+  }
+
+  private IssueScope scope(Caller caller) {
+    if (!attempts.isReplicated()) {
+      return IssueScope.UNSTATED;
+    }
+    return caller.open() ? IssueScope.ALL : IssueScope.of(caller.grants());
+  }
+
+  @Override
+  public Result<TransactionStatus> cancel(RequestContext context, String id, String reason) {
+    return switch (find(context, id)) {
+      case Result.Failure<TransactionRecord>(Problem problem) -> Result.failure(problem);
+      case Result.Success<TransactionRecord> _ ->
+          decided(context, new TransactionCommand.Cancel(id, reason));
+    };
+  }
+
+  @Override
+  public Result<TransactionStatus> get(RequestContext context, String id) {
+    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    if (readFailure != null) {
+      return Result.failure(readFailure);
+    }
+    return switch (find(context, id)) {
+      case Result.Failure<TransactionRecord>(Problem problem) -> Result.failure(problem);
+      case Result.Success<TransactionRecord>(TransactionRecord known) ->
+          Result.of(state.read(view -> printing.status(view, context.tenant(), known, true)));
+    };
+  }
+
+  @Override
+  public Result<List<NamespaceName>> namespaces(RequestContext context, String id) {
+    return switch (find(context, id)) {
+      case Result.Failure<TransactionRecord>(Problem problem) ->
+          problem.retryable() ? Result.failure(problem) : Result.of(List.of());
+      case Result.Success<TransactionRecord>(TransactionRecord known) ->
+          Result.of(known.items().stream().map(TransactionItem::namespace).distinct().toList());
+    };
+  }
+
+  @Override
+  public Result<Page> list(
+      RequestContext context,
+      @Nullable TransactionState wanted,
+      @Nullable NamespaceName namespace,
+      int limit,
+      Optional<String> pageToken) {
+    if (pageToken.isPresent() && !TransactionKey.isId(pageToken.get())) {
+      return Result.failure(
+          Problem.refused(
+              Problem.Code.PAGE_TOKEN_INVALID,
+              "'%s' is not a page token of this API; take next_page_token of the page before"
+                  .formatted(pageToken.get())));
+    }
+    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    return readFailure == null
+        ? state.read(
+            view -> Result.of(page(view, context.caller(), wanted, namespace, limit, pageToken)))
+        : Result.failure(readFailure);
+  }
+
+  private Page page(
+      View view,
+      Caller caller,
+      @Nullable TransactionState wanted,
+      @Nullable NamespaceName namespace,
+      int limit,
+      Optional<String> after) {
+    long served = AgeRecord.servedMillis(view);
+    List<TransactionRecord> found = new ArrayList<>();
+    view.table(TransactionRecord.TABLE)
+        .scanGroup(
+            new TransactionKey(caller.tenant(), after.orElse(TransactionKey.ID_LOWEST)),
+            key -> key.tenant().equals(caller.tenant()),
+            (key, row) -> {
+              if (!after.equals(Optional.of(key.id()))
+                  && (wanted == null || row.stateAt(served) == wanted)
+                  && isAbout(row, namespace)
+                  && isVisibleTo(caller, row)) {
+                found.add(row);
+              }
+              return found.size() <= limit;
+            });
+    boolean more = found.size() > limit;
+    return new Page(
+        found.stream()
+            .limit(limit)
+            .map(row -> printing.status(view, caller.tenant(), row, true))
+            .toList(),
+        more ? Optional.of(found.get(limit - 1).id()) : Optional.empty());
+  }
+
+  private static boolean isAbout(TransactionRecord row, @Nullable NamespaceName namespace) {
+    return namespace == null
+        || row.items().stream().anyMatch(item -> item.namespace().equals(namespace));
+  }
+
+  private static boolean isVisibleTo(Caller caller, TransactionRecord row) {
+    return row.items().stream().allMatch(item -> caller.may(Permission.READ, item.namespace()));
+  }
+
+  /**
+   * Looks up a transaction, falling back to a linearizable read if the local state may be stale.
+   */
+  private Result<TransactionRecord> find(RequestContext context, String id) {
+    Optional<TransactionRecord> known = Optional.empty();
+    if (TransactionKey.isId(id)) {
+      TransactionKey key = new TransactionKey(context.tenant(), id);
+      known = readLocal(key);
+      // An id that is expired or only voided here may have been opened through another node.
+      if (known
+          .filter(row -> row.wasOpened() && row.state() != TransactionState.EXPIRED)
+          .isEmpty()) {
+        Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+        if (readFailure != null) {
+          return Result.failure(readFailure);
+        }
+        known = readLocal(key);
+      }
+    }
+    return known.isPresent()
+        ? Result.of(known.get())
+        : Result.failure(
+            TransactionIds.missing(id, state.read(view -> view.cluster().replicatedTimeMillis())));
+  }
+
+  private Optional<TransactionRecord> readLocal(TransactionKey key) {
+    return state.read(view -> Optional.ofNullable(view.table(TransactionRecord.TABLE).get(key)));
+  }
+
+  /** Returns the current period of a namespace. */
+  private static Result<Place> place(View view, RequestContext context, NamespaceName name) {
+    NamespaceRecord namespace =
+        view.table(NamespaceRecord.TABLE).get(new NamespaceKey(context.tenant(), name));
+    if (namespace == null || namespace.deleted()) {
+      return Result.failure(IssuingService.unknown(context.tenant(), name));
+    }
+    SequenceRule rule = namespace.rule().sequence();
+    if (rule == null) {
+      return Result.failure(
+          Problem.refused(
+              Problem.Code.WRONG_KIND,
+              "only the numbers of a sequence belong to a transaction, and namespace %s is not a sequence"
+                  .formatted(name)));
+    }
+    Optional<PeriodCalendar> calendar = PeriodCalendar.of(rule);
+    if (calendar.isEmpty()) {
+      return Result.failure(PeriodCalendar.unknownZone(name, rule));
+    }
+    PeriodSpan span = calendar.get().at(view.cluster().replicatedTimeMillis());
+    return Result.of(new Place(span.label(), span.proposed()));
+  }
+
+  /** Retries if a period ended between the lookup and the commit. */
+  private static Result<TransactionStatus> retryingOnPeriodEnd(
+      Supplier<Result<TransactionStatus>> attempt) {
+    Result<TransactionStatus> result = attempt.get();
+    for (int tries = 1; tries < ATTEMPTS_MAX && isUntimely(result); tries++) {
+      result = attempt.get();
+    }
+    return result;
+  }
+
+  private static boolean isUntimely(Result<TransactionStatus> result) {
+    return result instanceof Result.Failure<TransactionStatus>(Problem problem)
+        && problem.code() == Problem.Code.CLOCK_OUT_OF_BOUNDS
+        && problem.effect() == Problem.Effect.REFUSED;
+  }
+
+  private Result<TransactionStatus> decided(RequestContext context, Command command) {
+    Result<TransactionStored> decision =
+        commands.untilDecided(
+            context,
+            command,
+            (outcome, position) -> outcome instanceof TransactionStored stands ? stands : null);
+    return switch (decision) {
+      case Result.Failure<TransactionStored>(Problem problem) -> Result.failure(problem);
+      case Result.Success<TransactionStored>(
+              TransactionStored(TransactionRecord now, boolean again)) ->
+          statusOf(context, now, again);
+    };
+  }
+
+  /**
+   * Formats the result. This node may not have applied the command or the latest rule yet, and
+   * catches up if necessary.
+   */
+  private Result<TransactionStatus> statusOf(
+      RequestContext context, TransactionRecord now, boolean again) {
+    Optional<TransactionStatus> standing =
+        state.read(
+            view ->
+                TransactionPrinting.isKnownTo(view, context.tenant(), now)
+                    ? Optional.of(printing.status(view, context.tenant(), now, again))
+                    : Optional.empty());
+    if (standing.isPresent()) {
+      return Result.of(standing.get());
+    }
+    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    return readFailure == null
+        ? Result.of(state.read(view -> printing.status(view, context.tenant(), now, again)))
+        : Result.failure(Problem.unknown(readFailure.code(), readFailure.detail(), true));
+  }
+}

@@ -1,0 +1,115 @@
+package io.tidemark.node.access;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.access.AccessMode;
+import io.tidemark.access.KeyText;
+import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.AccessRecord;
+import io.tidemark.core.access.RootKey;
+import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.log.FakeLog;
+import io.tidemark.node.log.FakeLog.Fate;
+import io.tidemark.node.log.Proposer;
+import io.tidemark.node.log.RecordedFaults;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.log.TestingClock;
+import io.tidemark.node.log.TestingTicker;
+import io.tidemark.node.process.Registration;
+import io.tidemark.node.schedule.TestingScheduler;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+final class AccessBootstrapTest {
+
+  private static final long PASSED_MILLIS = 10_000;
+
+  private final TestingScheduler scheduler = new TestingScheduler();
+  private final KeyText key = ApiKeyGenerator.forNewCluster(new SecureRandom());
+  private final RootKey root = new RootKey(key.id(), key.hash());
+
+  /** A founder's way to the cluster that it shares with the others. */
+  private record Founder(FakeLog log, Proposer proposer, AccessBootstrap founding) {}
+
+  private Founder founder(FakeLog log, String name, @Nullable RootKey told) {
+    Proposer proposer =
+        new Proposer(
+            log,
+            new NodeName(name),
+            new TestingClock(),
+            NodeLimits.DEFAULT,
+            new RecordedFaults(),
+            1);
+    return new Founder(log, proposer, new AccessBootstrap(told, proposer, state(log), scheduler));
+  }
+
+  private static StateReader state(FakeLog log) {
+    return log.store()::read;
+  }
+
+  private void register(Founder founder, String process) {
+    new Registration(founder.proposer(), scheduler, process, new ClusterSecret("ab".repeat(32)))
+        .start()
+        .join();
+  }
+
+  @Test
+  void aClusterBeginsClosedOnceAllFoundersHaveRegistered() {
+    FakeLog log = new FakeLog(new TestingTicker(), "n1", "n2");
+    Founder first = founder(log, "n1", root);
+    Founder second = founder(log.sharing(), "n2", root);
+    register(first, "process-1");
+    CompletableFuture<Void> founded = first.founding().start();
+    scheduler.passMillis(PASSED_MILLIS);
+    assertFalse(founded.isDone());
+    assertFalse(first.founding().isDone());
+    assertEquals(List.of(), log.submitted(AccessCommand.BootstrapAccess.class));
+
+    register(second, "process-2");
+    scheduler.passMillis(PASSED_MILLIS);
+    assertTrue(founded.isDone());
+    assertTrue(second.founding().isDone());
+    AccessRecord access = state(log).read(AccessRecord::of);
+    assertEquals(AccessMode.ENFORCE, access.mode());
+    assertEquals(List.of(key.id()), access.roots());
+    second.founding().start().join();
+    assertEquals(List.of(), second.log().submitted(AccessCommand.BootstrapAccess.class));
+  }
+
+  @Test
+  void whatIsLostOnTheWayIsProposedAgainAndCountsOnce() {
+    FakeLog log = new FakeLog(new TestingTicker(), "n1");
+    Founder founder = founder(log, "n1", root);
+    register(founder, "process-1");
+    log.next(Fate.REFUSE, Fate.LOSE_ENTRY, Fate.LOSE_REPLY);
+    CompletableFuture<Void> founded = founder.founding().start();
+    scheduler.passMillis(PASSED_MILLIS);
+    assertTrue(founded.isDone());
+    AccessRecord access = state(log).read(AccessRecord::of);
+    log.commitLate();
+    assertEquals(access, state(log).read(AccessRecord::of));
+  }
+
+  @Test
+  void aNodeThatWasGivenNoRootKeyWaitsForNothing() {
+    FakeLog log = new FakeLog(new TestingTicker(), "n1");
+    Founder founder = founder(log, "n1", null);
+    assertTrue(founder.founding().isDone());
+    founder.founding().start().join();
+    assertEquals(List.of(), log.submitted());
+  }
+
+  @Test
+  void aFounderJudgesAsIfAccessWereEnforcedUntilTheStateSaysMore() {
+    FakeLog log = new FakeLog(new TestingTicker(), "n1");
+    assertEquals(AccessMode.ENFORCE, new StoredAccess(state(log), true).access().mode());
+    assertEquals(AccessMode.OFF, new StoredAccess(state(log)).access().mode());
+  }
+}

@@ -1,0 +1,284 @@
+package io.tidemark.node.access;
+
+import static io.tidemark.node.access.FakeAccessState.ACME;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.access.AccessMode;
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.KeyText;
+import io.tidemark.access.NamePattern;
+import io.tidemark.access.Permission;
+import io.tidemark.access.Role;
+import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.TenantLimits;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.FakeLog;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.peer.FakePeers;
+import io.tidemark.node.service.AccessControl.Issued;
+import io.tidemark.node.service.AccessControl.Propagation;
+import io.tidemark.node.service.Caller;
+import io.tidemark.node.service.Credential;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Keys and tenants over the real replicated state. */
+final class AccessControlServiceTest {
+  private static final Grants ISSUER =
+      new Grants(List.of(new Grant(Role.ISSUER, List.of(new NamePattern("orders*")))));
+  private static final InetAddress HERE = InetAddress.ofLiteral("10.1.2.3");
+
+  @TempDir private Path directory;
+
+  private final TestingNode node = new TestingNode();
+  private final FakePeers peers = new FakePeers();
+  private final SecureRandom random = new SecureRandom();
+  private Authorizer gate;
+  private AccessControlService desk;
+  private DiskProof proof;
+  private RequestContext root;
+
+  @BeforeEach
+  void makeRoot() throws IOException {
+    StateReader state = stored();
+    QuorumRead quorum = new QuorumRead(node.log, node.sight);
+    Supplier<@Nullable Problem> read = () -> quorum.confirm(node.sight.deadlineNanos());
+    gate =
+        new Authorizer(
+            new StoredAccess(state),
+            new StoredTokens(state),
+            read,
+            new FakeAccessState(),
+            tenant -> (min, wanted) -> Result.of(new DailyQuota.Share(0, wanted)),
+            node.ticker,
+            node.clock);
+    node.log.onApplied((entry, replies) -> gate.renew());
+    proof = DiskProof.in(directory, random);
+    desk =
+        new AccessControlService(
+            FakePeers.N1,
+            new ClientCommands(node.proposer, node.sight),
+            peers,
+            state,
+            read,
+            gate,
+            proof,
+            random,
+            60_000,
+            node.clock);
+    root = by(granted(desk.resetRootKey(RequestContext.ofNode(), shownProof())).key());
+  }
+
+  private String shownProof() throws IOException {
+    return Files.readString(proof.file());
+  }
+
+  private static <T> T granted(Result<T> answer) {
+    if (answer instanceof Result.Success<T>(T value)) {
+      return value;
+    }
+    throw new AssertionError("not granted: " + answer);
+  }
+
+  private static Problem problem(Result<?> answer) {
+    if (answer instanceof Result.Failure<?>(Problem problem)) {
+      return problem;
+    }
+    throw new AssertionError("granted: " + answer);
+  }
+
+  private RequestContext by(KeyText key) {
+    return new RequestContext(
+        granted(gate.authenticate(new Credential(key.reveal(), HERE))), "request-1");
+  }
+
+  private Result<Issued> create(RequestContext context, Grants grants) {
+    return desk.createKey(context, "shop", grants, List.of(), 0, Optional.empty());
+  }
+
+  @Test
+  void aKeyTellsWhereItCounts() {
+    peers.upToDate(FakePeers.N2, FakePeers.N1);
+    Propagation inForce = granted(create(root, ISSUER)).inForce();
+    assertEquals(List.of(FakePeers.N1, FakePeers.N2), inForce.on());
+    assertEquals(List.of(FakePeers.N3), inForce.others());
+    assertEquals(node.clock.instant().plusSeconds(60), inForce.until());
+    peers.upToDate(FakePeers.N1, FakePeers.N2, FakePeers.N3);
+    assertNull(granted(create(root, ISSUER)).inForce().until());
+  }
+
+  @Test
+  void aRevokedKeyChangesNothingAnyMore() {
+    KeyText admin = granted(create(root, new Grants(List.of(new Grant(Role.ADMIN))))).key();
+    RequestContext known = by(admin);
+    assertTrue(create(known, ISSUER) instanceof Result.Success<Issued>);
+    assertEquals(admin.id(), granted(desk.revokeKey(root, admin.id())).value());
+    assertEquals(Problem.Code.NOT_ALLOWED, problem(create(known, ISSUER)).code());
+    assertFalse(by(admin).caller().fault().isEmpty());
+  }
+
+  @Test
+  void aLostAnswerIsReadFromTheState() {
+    node.log.next(FakeLog.Fate.LOSE_REPLY);
+    KeyText made = granted(create(root, ISSUER)).key();
+    node.log.next(FakeLog.Fate.LOSE_REPLY);
+    KeyText next = granted(desk.rotateKey(root, made.id(), Duration.ZERO)).key();
+    assertEquals("", by(next).caller().fault());
+    assertFalse(by(made).caller().fault().isEmpty());
+    assertEquals(1, node.log.submitted(AccessCommand.CreateKey.class).size());
+    assertEquals(1, node.log.submitted(AccessCommand.RotateKey.class).size());
+  }
+
+  /** A second attempt could bring back what was revoked between the two. */
+  @Test
+  void aKeyIsNotProposedTwice() {
+    node.log.next(FakeLog.Fate.LOSE_ENTRY);
+    assertEquals(Problem.Effect.UNKNOWN, problem(create(root, ISSUER)).effect());
+    assertEquals(1, node.log.submitted(AccessCommand.CreateKey.class).size());
+    node.log.next(FakeLog.Fate.REFUSE);
+    assertTrue(create(root, ISSUER) instanceof Result.Success<Issued>);
+  }
+
+  @Test
+  void aRevocationWhoseAnswerIsLostIsNotCalledAFailure() {
+    KeyText key = granted(create(root, ISSUER)).key();
+    node.log.next(FakeLog.Fate.LOSE_REPLY);
+    assertEquals(Problem.Effect.UNKNOWN, problem(desk.revokeKey(root, key.id())).effect());
+    assertEquals(Problem.Effect.REFUSED, problem(desk.revokeKey(root, key.id())).effect());
+  }
+
+  @Test
+  void keysOfAnotherTenantAreNotThere() {
+    granted(desk.putTenant(root, ACME, TenantLimits.NONE));
+    RequestContext there = new RequestContext(granted(gate.switchTenant(root.caller(), ACME)), "");
+    KeyText theirs = granted(create(there, ISSUER)).key();
+    KeyText ours = granted(create(root, ISSUER)).key();
+    assertEquals(Problem.Code.KEY_NOT_FOUND, problem(desk.key(root, theirs.id())).code());
+    assertEquals(Problem.Code.KEY_NOT_FOUND, problem(desk.revokeKey(root, theirs.id())).code());
+    assertEquals(
+        List.of(theirs.id()),
+        granted(desk.keys(there, null, 10)).stream().map(KeyRecord::id).toList());
+    assertEquals(2, granted(desk.keys(root, null, 10)).size());
+    assertEquals(TenantId.DEFAULT, granted(desk.key(root, ours.id())).tenant());
+    assertEquals(
+        List.of(ACME, TenantId.DEFAULT),
+        granted(desk.tenants(root)).stream().map(tenant -> tenant.name()).toList());
+  }
+
+  @Test
+  void oneLearnsWhatAKeyMayDoAndWhy() {
+    KeyText key = granted(create(root, ISSUER)).key();
+    var orders = Optional.of(new NamespaceName("orders-eu"));
+    var refunds = Optional.of(new NamespaceName("refunds"));
+    assertTrue(granted(desk.check(root, key.id(), Permission.ISSUE, orders)).allowed());
+    assertFalse(granted(desk.check(root, key.id(), Permission.ISSUE, refunds)).allowed());
+    assertFalse(granted(desk.check(root, key.id(), Permission.READ, orders)).allowed());
+  }
+
+  @Test
+  void aLostRootKeyIsReplacedByProofOfTheDiskOnly() throws IOException {
+    granted(desk.setMode(root, AccessMode.ENFORCE));
+    assertEquals(
+        Problem.Code.CREDENTIALS_INVALID,
+        problem(desk.resetRootKey(RequestContext.ofNode(), "guessed")).code());
+    String shown = shownProof();
+    RequestContext next = by(granted(desk.resetRootKey(RequestContext.ofNode(), shown)).key());
+    assertEquals(
+        Problem.Code.CREDENTIALS_INVALID,
+        problem(desk.resetRootKey(RequestContext.ofNode(), shown)).code());
+    assertEquals(Problem.Code.NOT_ALLOWED, problem(create(root, ISSUER)).code());
+    assertEquals(1, granted(desk.access(next)).rootKeys());
+    assertEquals(AccessMode.ENFORCE, granted(desk.access(next)).mode());
+  }
+
+  @Test
+  void theUseOfKeysIsReportedOnceAnHour() {
+    KeyText key = granted(create(root, ISSUER)).key();
+    KeyUsageReporter use = new KeyUsageReporter(gate, new StoredAccess(stored()), node.proposer);
+    Caller caller = by(key).caller();
+    assertEquals(key.id(), caller.principal().key().orElseThrow());
+    use.report();
+    assertTrue(granted(desk.key(root, key.id())).usedMillis() > 0);
+    int reports = node.log.submitted(AccessCommand.NoteKeyUse.class).size();
+    gate.renew();
+    Objects.requireNonNull(gate.authenticateCached(new Credential(key.reveal(), HERE)));
+    use.report();
+    assertEquals(reports, node.log.submitted(AccessCommand.NoteKeyUse.class).size());
+  }
+
+  private StateReader stored() {
+    return new StateReader() {
+      @Override
+      public <R> R read(Function<? super View, R> query) {
+        return node.log.store().read(query);
+      }
+    };
+  }
+
+  @Test
+  void rolesThatOlderMembersCannotDecodeNeverReachTheLog() {
+    FeatureLevels.set(node, FeatureLevel.ACCESS);
+    var applied = stored().read(view -> view.cluster().applied());
+    for (Role role : List.of(Role.CLUSTER_AUDITOR, Role.BACKUP)) {
+      Problem refused = problem(create(root, new Grants(List.of(new Grant(role)))));
+      assertEquals(Problem.Code.UNKNOWN_FEATURE, refused.code());
+    }
+    assertEquals(applied, stored().read(view -> view.cluster().applied()));
+  }
+
+  @Test
+  void aTenantGetsNoNewClusterWideCredentialEvenAtLevel5() {
+    FeatureLevels.set(node, FeatureLevel.ACCESS);
+    granted(desk.putTenant(root, ACME, TenantLimits.NONE));
+    RequestContext there = new RequestContext(root.caller().in(ACME), "request-2");
+    Grants operator = new Grants(List.of(new Grant(Role.OPERATOR)));
+    assertEquals(Problem.Code.NOT_ALLOWED, problem(create(there, operator)).code());
+
+    StoredAccess access = new StoredAccess(stored());
+    KeyText old = new ApiKeyGenerator(Objects.requireNonNull(access.secret()), random).generate();
+    node.proposer
+        .propose(
+            new AccessCommand.CreateKey(old.id(), old.hash(), "", operator, List.of(), 0, 0), there)
+        .join();
+    assertTrue(by(old).caller().may(Permission.OPERATE, null));
+    assertEquals(
+        Problem.Code.NOT_ALLOWED, problem(desk.rotateKey(there, old.id(), Duration.ZERO)).code());
+    TokenService tokens =
+        new TokenService(
+            new ClientCommands(node.proposer, node.sight),
+            access,
+            new StoredTokens(stored()),
+            gate,
+            random,
+            node.clock);
+    // A token has the access of its key and ends with it, so programs that use one keep working.
+    granted(tokens.create(new Credential(old.reveal(), HERE), Duration.ofMinutes(1)));
+  }
+}

@@ -1,0 +1,69 @@
+package io.tidemark.node.access;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.access.KeyId;
+import io.tidemark.access.KeyText;
+import io.tidemark.core.value.ClusterSecret;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a cluster draws for people: keys, and the proof of a disk. */
+final class ApiKeyGeneratorTest {
+  private static final ClusterSecret OURS = new ClusterSecret("5e".repeat(ClusterSecret.BYTES));
+  private static final ClusterSecret THEIRS = new ClusterSecret("7a".repeat(ClusterSecret.BYTES));
+
+  private final SecureRandom random = new SecureRandom();
+
+  @Test
+  void onlyTheClusterThatDrewAnIdKnowsIt() {
+    KeyIds ours = new KeyIds(OURS);
+    KeyIds theirs = new KeyIds(THEIRS);
+    int mistaken = 0;
+    Set<KeyId> drawn = new HashSet<>();
+    for (int i = 0; i < 2_000; i++) {
+      KeyId id = new ApiKeyGenerator(OURS, random).generate().id();
+      drawn.add(id);
+      assertTrue(ours.isOwn(id), id::value);
+      mistaken += theirs.isOwn(id) ? 1 : 0;
+    }
+    assertEquals(2_000, drawn.size());
+    assertTrue(mistaken <= 1, () -> "foreign ids pass");
+  }
+
+  @Test
+  void aKeyIsReadAgainAndRotatedUnderItsId() {
+    KeyText key = new ApiKeyGenerator(OURS, random).generate();
+    assertEquals(Optional.of(key), KeyText.parse(key.reveal()));
+    KeyText next = ApiKeyGenerator.secretFor(key.id(), random);
+    assertEquals(key.id(), next.id());
+    assertNotEquals(key.secret(), next.secret());
+  }
+
+  @Test
+  void aProofCountsOnceAndIsTheOwnersAlone(@TempDir Path directory) throws IOException {
+    DiskProof proof = DiskProof.in(directory, random);
+    String first = Files.readString(proof.file());
+    assertEquals(
+        "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(proof.file())));
+    assertFalse(proof.take(""));
+    assertFalse(proof.take(first.substring(1)));
+    assertTrue(proof.take(first));
+    assertFalse(proof.take(first));
+    String second = Files.readString(proof.file());
+    DiskProof restarted = DiskProof.in(directory, random);
+    assertFalse(restarted.take(second));
+    assertTrue(restarted.take(Files.readString(restarted.file()).strip()));
+  }
+}

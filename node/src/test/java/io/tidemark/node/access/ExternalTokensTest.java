@@ -1,0 +1,194 @@
+package io.tidemark.node.access;
+
+import static io.tidemark.node.access.TokenCluster.caller;
+import static io.tidemark.node.access.TokenCluster.shown;
+import static io.tidemark.node.issue.TestingNode.problem;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.MACSigner;
+import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jwt.PlainJWT;
+import com.nimbusds.jwt.SignedJWT;
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.Permission;
+import io.tidemark.access.Role;
+import io.tidemark.core.access.IssuerName;
+import io.tidemark.core.access.TokenIssuer;
+import io.tidemark.node.outbound.OutboundTrust;
+import io.tidemark.node.service.AccessControl.Propagation;
+import io.tidemark.node.service.Caller;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.Result;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Date;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tokens of an issuer that really signs and publishes, on this machine. */
+final class ExternalTokensTest {
+
+  private static final IssuerName CORP = new IssuerName("corp");
+
+  private final TokenCluster cluster = new TokenCluster();
+  private final Authorizer gate = cluster.gate;
+  private final TokenIssuerService desk =
+      new TokenIssuerService(
+          cluster.commands(),
+          new StoredTokens(cluster.state),
+          () -> null,
+          position -> new Propagation(List.of(), List.of(), null),
+          new KeyFetcher(new OutboundTrust(null)));
+  private final IssuerKeys keys =
+      new IssuerKeys(
+          new StoredTokens(cluster.state),
+          gate.externalTokens(),
+          () -> true,
+          new KeyFetcher(new OutboundTrust(null)),
+          cluster.node.proposer,
+          cluster.node.ticker);
+  private TestingIssuer issuer;
+
+  @BeforeEach
+  void trust() throws IOException, JOSEException {
+    issuer = new TestingIssuer();
+    assertInstanceOf(Result.Success.class, put(issuer.address()));
+  }
+
+  @AfterEach
+  void close() {
+    issuer.close();
+  }
+
+  private Result<?> put(String keysFrom) {
+    return desk.put(
+        cluster.rootContext(),
+        CORP,
+        new TokenIssuer(
+            issuer.address(),
+            TestingIssuer.AUDIENCE,
+            List.of("RS256"),
+            List.of("repo:acme/*"),
+            keysFrom,
+            new Grants(List.of(new Grant(Role.ISSUER)))),
+        "");
+  }
+
+  private long now() {
+    return cluster.node.clock.millis();
+  }
+
+  private void assertWrong(String text, String fault) {
+    Caller caller = caller(gate, text);
+    assertTrue(caller.isAnonymous(), caller::toString);
+    assertTrue(caller.fault().contains(fault), caller.fault());
+  }
+
+  @Test
+  void aTokenCountsForWhatItsIssuerIsTrustedWith() throws JOSEException {
+    Caller caller = caller(gate, issuer.sign(issuer.claims(now())));
+    assertEquals("token:corp:repo:acme/shop", caller.principal().text());
+    assertTrue(caller.may(Permission.ISSUE, null));
+    assertTrue(!caller.may(Permission.READ, null));
+    assertInstanceOf(Result.Success.class, desk.delete(cluster.rootContext(), CORP));
+    assertWrong(issuer.sign(issuer.claims(now())), "issuer or audience is not trusted");
+  }
+
+  /** RFC 8725, and what people have been caught by. */
+  @Test
+  void forgedTokensAreRefused() throws JOSEException {
+    assertWrong(new PlainJWT(issuer.claims(now()).build()).serialize(), "not a signed JWT");
+    SignedJWT symmetric =
+        new SignedJWT(
+            new JWSHeader.Builder(JWSAlgorithm.HS256).keyID("k1").build(),
+            issuer.claims(now()).build());
+    symmetric.sign(new MACSigner(issuer.key.toRSAPublicKey().getEncoded()));
+    assertWrong(symmetric.serialize(), "another algorithm");
+    assertWrong(
+        issuer.sign(issuer.claims(now()).audience("others")), "issuer or audience is not trusted");
+    assertWrong(
+        issuer.sign(issuer.claims(now()).issuer("https://evil.example")),
+        "issuer or audience is not trusted");
+    assertWrong(issuer.sign(issuer.claims(now()).subject("repo:evil/shop")), "subject");
+    assertWrong(issuer.sign(issuer.claims(now()).subject(null)), "subject");
+    assertWrong(issuer.sign(issuer.claims(now()).subject("repo:acme/a\nrefused: b")), "subject");
+    assertWrong(
+        issuer.sign(
+            issuer.claims(now()).expirationTime(Date.from(Instant.ofEpochMilli(now() - 61_000)))),
+        "expired");
+    assertWrong(issuer.sign(issuer.claims(now()).expirationTime(null)), "expired");
+    assertWrong(
+        issuer.sign(
+            issuer.claims(now()).notBeforeTime(Date.from(Instant.ofEpochMilli(now() + 120_000)))),
+        "yet");
+    assertWrong(TestingIssuer.sign(TestingIssuer.draw("k1"), issuer.claims(now())), "signature");
+  }
+
+  @Test
+  void inventedKeysMakeNobodyCallTheIssuerForEachRequest() throws JOSEException {
+    int before = issuer.calls.get();
+    RSAKey own = TestingIssuer.draw("x");
+    for (int i = 0; i < 1_000; i++) {
+      RSAKey named = new RSAKey.Builder(own).keyID("x" + i).build();
+      Caller caller =
+          gate.authenticateCached(shown(TestingIssuer.sign(named, issuer.claims(now()))));
+      assertTrue(caller != null && caller.fault().contains("has not published"));
+      keys.poll();
+    }
+    await().until(() -> issuer.calls.get() > before);
+    keys.poll();
+    assertEquals(before + 1, issuer.calls.get());
+    assertEquals(0, cluster.looks.get());
+  }
+
+  @Test
+  void aNewKeyOfTheIssuerIsTakenUpAndAnOldOneStaysWhileItIsDown() throws JOSEException {
+    String old = issuer.sign(issuer.claims(now()));
+    keys.poll();
+    cluster.passMillis(61_000);
+    issuer.status = 500;
+    issuer.key = TestingIssuer.draw("k2");
+    String young = issuer.sign(issuer.claims(now()));
+    assertWrong(young, "has not published");
+    int before = issuer.calls.get();
+    keys.poll();
+    await().until(() -> issuer.calls.get() > before);
+    assertEquals("token:corp:repo:acme/shop", caller(gate, old).principal().text());
+
+    issuer.status = 200;
+    cluster.passMillis(61_000);
+    assertWrong(young, "has not published");
+    keys.poll();
+    await().until(() -> !caller(cluster.gate(), young).isAnonymous());
+    assertWrong(old, "has not published");
+  }
+
+  @Test
+  void keysAreFetchedFromWhereTheyShouldBeOnly() {
+    for (String address :
+        List.of(
+            "http://id.example.com/keys",
+            "file:///etc/passwd",
+            "https://user@id.example.com/keys",
+            "http://localhost.example.com/keys",
+            "nowhere")) {
+      Problem refused = problem(put(address));
+      assertEquals(Problem.Code.ISSUER_KEYS_MISSING, refused.code());
+      assertTrue(refused.detail().contains("https only"), refused.detail());
+    }
+    issuer.status = 302;
+    assertTrue(problem(put(issuer.address())).detail().contains("did not return keys"));
+    issuer.status = 200;
+    issuer.padding = " ".repeat(300_000);
+    assertTrue(problem(put(issuer.address())).detail().contains("did not return keys"));
+  }
+}

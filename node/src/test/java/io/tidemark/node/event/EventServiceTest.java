@@ -1,0 +1,198 @@
+package io.tidemark.node.event;
+
+import static io.tidemark.node.issue.TestingNode.get;
+import static io.tidemark.node.issue.TestingNode.later;
+import static io.tidemark.node.issue.TestingNode.problem;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.Principal;
+import io.tidemark.access.Role;
+import io.tidemark.core.event.EventChain;
+import io.tidemark.core.event.EventCommand;
+import io.tidemark.core.event.PersonRecord;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.FakeLog;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.service.Caller;
+import io.tidemark.node.service.Events.Checkpoint;
+import io.tidemark.node.service.Events.Event;
+import io.tidemark.node.service.Events.Missing;
+import io.tidemark.node.service.Events.Page;
+import io.tidemark.node.service.IdQuota;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+final class EventServiceTest {
+
+  private static final RequestContext CONTEXT = new RequestContext(TenantId.DEFAULT, "shop", "r-1");
+  private static final int ALL = 1_000;
+
+  private final TestingNode node = new TestingNode();
+  private final StateReader state =
+      new StateReader() {
+        @Override
+        public <R> R read(Function<? super View, R> query) {
+          return node.log.store().read(query);
+        }
+      };
+  private final EventService desk =
+      new EventService(
+          new ClientCommands(node.proposer, node.sight),
+          state,
+          new QuorumRead(node.log, node.sight),
+          node.sight,
+          (event, hash, time) -> Result.of(event + " " + hash),
+          System::nanoTime);
+
+  EventServiceTest() {
+    node.put("orders", SequenceRule.DEFAULT);
+    node.put("invoices", SequenceRule.DEFAULT);
+  }
+
+  private static <T> T granted(Supplier<Result<T>> call) {
+    Result<T> answer = get(later(call));
+    if (answer instanceof Result.Success<T>(T value)) {
+      return value;
+    }
+    throw new AssertionError("not granted: " + answer);
+  }
+
+  private Page after(String id, int limit) {
+    return granted(() -> desk.after(CONTEXT, Optional.of(id), limit, Duration.ZERO));
+  }
+
+  private List<Event> all() {
+    return granted(() -> desk.after(CONTEXT, Optional.empty(), ALL, Duration.ZERO)).events();
+  }
+
+  @Test
+  void aReaderGoesOnWhereItLeftOff() {
+    List<Event> all = all();
+    assertTrue(all.size() > 2, all::toString);
+    Page page = after(all.getFirst().id(), 1);
+    assertEquals(new Page(Optional.empty(), List.of(all.get(1)), all.get(1).id()), page);
+    assertEquals(List.of(), after(all.getLast().id(), ALL).events());
+    assertEquals(List.of(), after("latest", ALL).events());
+  }
+
+  @Test
+  void aReaderThatWaitsHearsOfTheNextEvent() {
+    String last = all().getLast().id();
+    CompletableFuture<Result<Page>> waiting =
+        later(() -> desk.after(CONTEXT, Optional.of(last), ALL, Duration.ofSeconds(60)));
+    node.put("receipts", SequenceRule.DEFAULT);
+    Page page = ((Result.Success<Page>) get(waiting)).value();
+    assertTrue(page.events().getFirst().line().contains("\"object\":\"receipts\""));
+  }
+
+  @Test
+  void anEventThatThisClusterNeverHadIsAFork() {
+    Event last = all().getLast();
+    String future = EventChain.id(FakeLog.CLUSTER_ID, 1_000_000);
+    assertEquals(
+        new Page(
+            Optional.of(new Missing("forked", future, Optional.of(last.id()))),
+            List.of(),
+            last.id()),
+        after(future, ALL));
+    String other = EventChain.id("00000000-0000-4000-8000-000000000001", 2);
+    Page page = after(other, ALL);
+    assertEquals(Optional.of(new Missing("forked", other, Optional.empty())), page.missing());
+    assertEquals(all(), page.events());
+  }
+
+  @Test
+  void anotherTenantsEventsAreNotTold() {
+    RequestContext elsewhere = new RequestContext(new TenantId("other"), "shop", "r-2");
+    assertEquals(
+        List.of(),
+        granted(() -> desk.after(elsewhere, Optional.empty(), ALL, Duration.ZERO)).events());
+  }
+
+  @Test
+  void aClusterAuditorReadsTheEventsOfAllTenants() {
+    RequestContext elsewhere = new RequestContext(new TenantId("other"), "shop", "r-2");
+    var _ = get(node.proposer.propose(new EventCommand.RecordBackup(), elsewhere));
+    assertEquals(all(), readAs(Role.AUDITOR));
+    List<Event> events = readAs(Role.CLUSTER_AUDITOR);
+    assertEquals(all(), events.subList(0, events.size() - 1));
+    assertTrue(events.getLast().line().contains("\"tenant\":\"other\""), events::toString);
+  }
+
+  private List<Event> readAs(Role role) {
+    Grants grants = new Grants(List.of(new Grant(role)));
+    Caller caller =
+        new Caller(
+            new Principal("key:a"), TenantId.DEFAULT, grants, false, "", "", IdQuota.UNLIMITED);
+    RequestContext context = new RequestContext(caller, "r-3");
+    return granted(() -> desk.after(context, Optional.empty(), ALL, Duration.ZERO)).events();
+  }
+
+  @Test
+  void aCheckpointHoldsTheHashOfTheLastLine() {
+    Event last = all().getLast();
+    Checkpoint checkpoint = granted(() -> desk.checkpoint(CONTEXT, Optional.empty()));
+    assertEquals(last.id(), checkpoint.event());
+    assertEquals(EventChain.hash(last.line()), checkpoint.hash());
+    assertEquals(checkpoint.event() + " " + checkpoint.hash(), checkpoint.signature());
+  }
+
+  @Test
+  void aPersonCanBeFoundAndThenErased() {
+    RequestContext ann = new RequestContext(TenantId.DEFAULT, "token:corp:ann@example.com", "r-3");
+    String name = node.log.store().read(v -> PersonRecord.nameOf(v.cluster(), ann.principal()));
+    assertEquals(
+        Problem.Code.PERSON_NOT_FOUND, problem(get(later(() -> desk.erase(CONTEXT, name)))).code());
+    granted(
+        () ->
+            new ClientCommands(node.proposer, node.sight)
+                .proposeWithoutRetry(
+                    ann, new EventCommand.RecordBackup(), (outcome, position) -> outcome));
+    assertEquals(ann.principal(), granted(() -> desk.person(CONTEXT, name)));
+    assertTrue(granted(() -> desk.erase(CONTEXT, name)));
+    assertEquals(
+        Problem.Code.PERSON_NOT_FOUND,
+        problem(get(later(() -> desk.person(CONTEXT, name)))).code());
+  }
+
+  @Test
+  void copiesThatAreTakenTogetherAreToldOnce() {
+    BackupRecorder telling =
+        new BackupRecorder(new ClientCommands(node.proposer, node.sight), () -> 0);
+    int before = all().size();
+    granted(
+        () -> {
+          telling.accept(CONTEXT);
+          telling.accept(CONTEXT);
+          return Result.of(true);
+        });
+    assertEquals(before + 1, all().size());
+    assertTrue(all().getLast().line().contains("backup.taken"));
+  }
+
+  @Test
+  void whatIsNoIdIsRefused() {
+    for (String text : List.of("", "17", FakeLog.CLUSTER_ID, FakeLog.CLUSTER_ID + "-x")) {
+      assertEquals(
+          Problem.Code.PAGE_TOKEN_INVALID,
+          problem(get(later(() -> desk.after(CONTEXT, Optional.of(text), ALL, Duration.ZERO))))
+              .code());
+    }
+  }
+}

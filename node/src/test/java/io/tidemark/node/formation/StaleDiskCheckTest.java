@@ -1,0 +1,55 @@
+package io.tidemark.node.formation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.exchange.Probe.ObservedProgress;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class StaleDiskCheckTest {
+
+  private static final ObservedProgress OWN = new ObservedProgress(4, "process-4", 100);
+
+  @Test
+  void aDiskThatKnowsAllThatOthersHaveSeenIsAccepted() {
+    assertEquals(Optional.empty(), check(new ObservedProgress(4, "process-4", 100)));
+    assertEquals(Optional.empty(), check(new ObservedProgress(3, "process-3", 99)));
+    assertEquals(Optional.empty(), check(ObservedProgress.NOTHING));
+  }
+
+  @Test
+  void aNodeKilledBetweenItsRegistrationAndTheNoteOfItsNumberIsAccepted() {
+    assertEquals(
+        Optional.empty(),
+        StaleDiskCheck.refusal(
+            new NodeName("n1"),
+            new ObservedProgress(4, "process-5", 100),
+            sightings(new ObservedProgress(5, "process-5", 100))));
+  }
+
+  @Test
+  void aDiskThatHasForgottenAnIncarnationIsRefused() {
+    assertTrue(
+        check(new ObservedProgress(5, "process-5", 0)).orElseThrow().contains("incarnation 5"));
+  }
+
+  @Test
+  void aDiskThatHasForgottenAnEntryIsRefused() {
+    assertTrue(check(new ObservedProgress(0, "", 101)).orElseThrow().contains("log index 101"));
+  }
+
+  private static Optional<String> check(ObservedProgress seen) {
+    return StaleDiskCheck.refusal(new NodeName("n1"), OWN, sightings(seen));
+  }
+
+  private static SortedMap<NodeName, ObservedProgress> sightings(ObservedProgress seen) {
+    TreeMap<NodeName, ObservedProgress> sightings = new TreeMap<>();
+    sightings.put(new NodeName("n2"), ObservedProgress.NOTHING);
+    sightings.put(new NodeName("n3"), seen);
+    return sightings;
+  }
+}

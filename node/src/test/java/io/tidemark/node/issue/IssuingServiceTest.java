@@ -1,0 +1,423 @@
+package io.tidemark.node.issue;
+
+import static io.tidemark.node.issue.TestingNode.get;
+import static io.tidemark.node.issue.TestingNode.id;
+import static io.tidemark.node.issue.TestingNode.key;
+import static io.tidemark.node.issue.TestingNode.later;
+import static io.tidemark.node.issue.TestingNode.problem;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.log.FakeLog.Fate;
+import io.tidemark.node.log.ReplicatedLog.ReadPoint;
+import io.tidemark.node.log.TestingClock;
+import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.Idempotency;
+import io.tidemark.node.service.IdempotentIds;
+import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssueRequest.Source;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
+import io.tidemark.period.Reset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+final class IssuingServiceTest {
+
+  private static final Problem DRAINING =
+      Problem.unavailable(Problem.Code.DRAINING, "the node is stopping");
+
+  /** A bound that a test can reach. */
+  private static final int WAITERS_MAX = 3;
+
+  private final TestingNode node = new TestingNode();
+
+  /** What this node has applied: what is committed reaches it only by {@link #catchUp}. */
+  private final Map<NamespaceKey, NamespaceRecord> applied = new HashMap<>();
+
+  private final Issuers issuers =
+      new Issuers(node.context, applied::get, TestingClock.START_MILLIS);
+  private final IssuingService desk = new IssuingService(limits(), node.sight, node.log);
+
+  private static NodeLimits limits() {
+    NodeLimits usual = NodeLimits.DEFAULT;
+    return new NodeLimits(
+        usual.requestMillisMax(),
+        usual.changeMillisMax(),
+        usual.leaderlessMillisMax(),
+        usual.holdMillisMax(),
+        usual.demandMillis(),
+        usual.windowAheadMillis(),
+        usual.clockReportMillis(),
+        usual.proposalMillisMax(),
+        usual.entryCommandsMax(),
+        usual.entriesInFlightMax(),
+        usual.queuedCommandsMax(),
+        WAITERS_MAX,
+        usual.electionMillisMin(),
+        usual.electionMillisMax(),
+        usual.snapshotEntries(),
+        usual.snapshotBytes(),
+        usual.logKeptEntries(),
+        usual.logSegmentBytes(),
+        usual.drainMillisMax());
+  }
+
+  private static IssueRequest of(String namespace) {
+    return new IssueRequest(
+        RequestContext.ofNode(), new Source.OfNamespace(new NamespaceName(namespace)), 1);
+  }
+
+  private static IssueRequest of(Kind kind) {
+    return new IssueRequest(RequestContext.ofNode(), new Source.OfKind(kind), 1);
+  }
+
+  private Result<List<String>> issue(IssueRequest request) {
+    return get(later(() -> desk.issue(request)));
+  }
+
+  private void catchUp(String name) {
+    NamespaceRecord live = node.live(key(name));
+    if (live == null) {
+      applied.remove(key(name));
+    } else {
+      applied.put(key(name), live);
+    }
+  }
+
+  private void readsCatchUp(String name) {
+    node.log.reads(
+        () -> {
+          catchUp(name);
+          return new ReadPoint.Reached(new LogPosition(1, 1));
+        });
+  }
+
+  @Test
+  void beforeItOpensEveryRequestIsTold() {
+    assertEquals(Problem.Code.NOT_READY, problem(tryIssue(of(Kind.UUID7))).code());
+    assertEquals(Problem.Code.NOT_READY, problem(issue(of(Kind.UUID7))).code());
+  }
+
+  @Test
+  void whatIsHeldIsIssuedWithoutAReadAndTheRestWaitsForItsReservation() {
+    desk.open(issuers);
+    assertNull(tryIssue(of(Kind.ULID)));
+    assertNotNull(id(issue(of(Kind.ULID))));
+    assertNotNull(id(tryIssue(of(Kind.ULID))));
+    assertEquals(0, node.log.readCount());
+  }
+
+  @Test
+  void anUnknownNamespaceIsDeniedOnlyAfterALinearizableRead() {
+    desk.open(issuers);
+    assertNull(tryIssue(of("nobody")));
+    assertEquals(0, node.log.readCount());
+    Problem problem = problem(issue(of("nobody")));
+    assertEquals(Problem.Code.NAMESPACE_NOT_FOUND, problem.code());
+    assertEquals(1, node.log.readCount());
+  }
+
+  @Test
+  void withoutAQuorumAnUnknownNamespaceIsNotDeniedButUnavailable() {
+    desk.open(issuers);
+    node.log.reads(
+        () -> {
+          node.ticker.advanceMillis(500);
+          return new ReadPoint.Unreachable("no majority");
+        });
+    Problem problem = problem(issue(of("nobody")));
+    assertEquals(Problem.Code.NO_QUORUM, problem.code());
+    assertTrue(problem.retryable());
+    assertEquals(4, node.log.readCount(), "as often as the deadline allows");
+
+    node.log.loseLeader();
+    node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
+    assertEquals(Problem.Code.NO_QUORUM, problem(issue(of("nobody"))).code());
+    assertEquals(4, node.log.readCount());
+  }
+
+  @Test
+  void aNamespaceThatWasPutThroughAnotherNodeIsServedAtOnce() {
+    desk.open(issuers);
+    node.put("orders", SequenceRule.DEFAULT);
+    readsCatchUp("orders");
+    assertEquals("1", id(issue(of("orders"))));
+    assertEquals(1, node.log.readCount());
+  }
+
+  @Test
+  void aRuleThatWasChangedThroughAnotherNodeIsResolvedAnew() {
+    desk.open(issuers);
+    node.put("orders", SequenceRule.DEFAULT);
+    catchUp("orders");
+    node.put("orders", new SequenceRule(SequenceMode.RANGE, 1, 1, 400, 200, 300));
+    readsCatchUp("orders");
+    assertEquals("1", id(issue(of("orders"))));
+    assertEquals(1, node.log.readCount());
+    assertEquals(
+        List.of(1L, 2L),
+        node.log.submitted(LineCommand.ReserveRange.class).stream()
+            .map(LineCommand.ReserveRange::generation)
+            .toList());
+  }
+
+  @Test
+  void aNamespaceThatWasDeletedThroughAnotherNodeIsGoneOnceNothingIsHeld() {
+    desk.open(issuers);
+    node.put("orders", SequenceRule.DEFAULT);
+    catchUp("orders");
+    var _ =
+        node.outcomeOf(
+            new NamespaceCommand.DeleteNamespace(new NamespaceName("orders"), Precondition.none()));
+    readsCatchUp("orders");
+    assertEquals(Problem.Code.NAMESPACE_NOT_FOUND, problem(issue(of("orders"))).code());
+  }
+
+  @Test
+  void aRequestThatWaitsWhileItsIssuerIsDroppedIsServedByTheNext() {
+    desk.open(issuers);
+    node.put("orders", SequenceRule.DEFAULT);
+    catchUp("orders");
+    node.log.next(Fate.HOLD);
+    CompletableFuture<Result<List<String>>> waiting = later(() -> desk.issue(of("orders")));
+    await().until(() -> node.log.held() == 1);
+    issuers.dropHeld(key("orders"));
+    assertEquals("1", id(get(waiting)));
+    node.log.release(0);
+    assertEquals("3", id(desk.issue(of("orders"))));
+    assertEquals(0, node.log.readCount());
+  }
+
+  private CompletableFuture<Result<Consumer<IdText>>> issuedLater(String name) {
+    return Objects.requireNonNull(desk.issueAsync(of(name)));
+  }
+
+  private static String written(CompletableFuture<Result<Consumer<IdText>>> issued) {
+    if (get(issued) instanceof Result.Success<Consumer<IdText>>(var ids)) {
+      IdText text = new IdText();
+      ids.accept(text);
+      return id(Result.of(text.ids()));
+    }
+    throw new AssertionError("not granted: " + get(issued));
+  }
+
+  private void putMonotonic() {
+    node.put("orders", SequenceRule.DEFAULT.withMode(SequenceMode.MONOTONIC));
+    catchUp("orders");
+  }
+
+  @Test
+  void aNumberThatIsReservedFirstNeedsNoThreadThatWaits() throws InterruptedException {
+    assertNull(desk.issueAsync(of("orders")), "not open");
+    desk.open(issuers);
+    assertNull(desk.issueAsync(of("orders")), "not known");
+    putMonotonic();
+    node.log.next(Fate.HOLD);
+    var issued = issuedLater("orders");
+    await().until(() -> node.log.held() == 1);
+    assertFalse(desk.awaitIdle(0));
+    node.log.release(0);
+    assertEquals("1", written(issued));
+    assertTrue(desk.awaitIdle(0));
+    assertNull(desk.issueAsync(of(Kind.UUID7)), "comes from memory, or is waited for");
+  }
+
+  @Test
+  void whatWaitsWithoutAThreadGoesOnWithOneIfTheRuleWasChanged() {
+    desk.open(issuers);
+    putMonotonic();
+    node.put("orders", SequenceRule.DEFAULT);
+    readsCatchUp("orders");
+    assertEquals("1", written(issuedLater("orders")));
+    assertEquals(1, node.log.readCount());
+  }
+
+  @Test
+  void whatWaitsWithoutAThreadIsDeniedAtTheDeadline() throws InterruptedException {
+    desk.open(issuers);
+    putMonotonic();
+    node.log.next(Fate.HOLD);
+    var issued = issuedLater("orders");
+    await().until(() -> node.log.held() == 1);
+    node.ticker.advanceMillis(node.limits.requestMillisMax() - 1);
+    desk.expireWaits();
+    assertFalse(issued.isDone());
+    node.ticker.advanceMillis(1);
+    desk.expireWaits();
+    assertEquals(Problem.Code.RANGE_EXHAUSTED, problem(get(issued)).code());
+    assertTrue(desk.awaitIdle(0));
+    node.log.release(0);
+    assertEquals("2", written(issuedLater("orders")), "the first one's is burned");
+  }
+
+  @Test
+  void moreRequestsThanMayWaitAreTurnedAwayWithoutAThreadToo() {
+    desk.open(issuers);
+    putMonotonic();
+    node.log.next(Fate.HOLD);
+    var first = issuedLater("orders");
+    await().until(() -> node.log.held() == 1);
+    IntStream.range(1, WAITERS_MAX).forEach(i -> assertNotNull(desk.issueAsync(of("orders"))));
+    assertNull(desk.issueAsync(of("orders")));
+    assertEquals(Problem.Code.OVERLOADED, problem(issue(of("orders"))).code());
+    node.log.release(0);
+    assertEquals("1", written(first));
+    await().until(() -> desk.waiting() == 0);
+    assertEquals("4", written(issuedLater("orders")));
+  }
+
+  private String numberOf(String key) {
+    return numberOf(new Idempotency.ByKey(key), desk);
+  }
+
+  private static String numberOf(Idempotency name, IssuingService desk) {
+    IssueRequest request = of("orders").withIdempotency(name);
+    Result<IdempotentIds> answer = get(Objects.requireNonNull(desk.issueIdempotentAsync(request)));
+    return assertInstanceOf(Result.Success.class, answer).value() instanceof IdempotentIds once
+        ? once.ids().getFirst()
+        : "";
+  }
+
+  @Test
+  void aRequestWithAKeyGetsItsNumberWithoutAThreadThatWaits() throws InterruptedException {
+    desk.open(issuers);
+    putMonotonic();
+    assertEquals("1", numberOf("a"));
+    assertEquals("2", numberOf("b"));
+    catchUp("orders");
+    assertEquals("1", numberOf("a"));
+    assertEquals(0, node.log.readCount());
+    assertTrue(desk.awaitIdle(0));
+  }
+
+  @Test
+  void aRequestWithAKeyIsAskedAgainIfNobodyKnowsWhatBecameOfIt() throws InterruptedException {
+    desk.open(issuers);
+    putMonotonic();
+    readsCatchUp("orders");
+    node.log.next(Fate.LOSE_REPLY);
+    assertEquals("1", numberOf("a"));
+    node.log.next(Fate.REFUSE);
+    assertEquals("2", numberOf("b"));
+    assertTrue(desk.awaitIdle(0));
+  }
+
+  /** Another node prints by the last rule, and this one has heard of the one before alone. */
+  private IssuingService nodeAhead() {
+    desk.open(issuers);
+    putPrinting("A-{seq}");
+    catchUp("orders");
+    putPrinting("B-{seq}");
+    IssuingService ahead = new IssuingService(limits(), node.sight, node.log);
+    ahead.open(new Issuers(node.context, node::live, TestingClock.START_MILLIS));
+    return ahead;
+  }
+
+  @ParameterizedTest
+  @MethodSource("names")
+  void aNodeThatIsBehindTellsANumberAgainAsItWasPrinted(Idempotency name) {
+    assertEquals("B-1", numberOf(name, nodeAhead()));
+    readsCatchUp("orders");
+    assertEquals("B-1", numberOf(name, desk));
+  }
+
+  @ParameterizedTest
+  @MethodSource("names")
+  void aNodeThatCanNotCatchUpDoesNotDenyThatThereIsANumber(Idempotency name) {
+    assertEquals("B-1", numberOf(name, nodeAhead()));
+    node.log.loseLeader();
+    node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
+    IssueRequest request = of("orders").withIdempotency(name);
+    assertEquals(
+        Problem.Effect.UNKNOWN, problem(get(later(() -> desk.issueIdempotent(request)))).effect());
+  }
+
+  private static List<Idempotency> names() {
+    return List.of(new Idempotency.ByKey("a"), new Idempotency.ByRef("invoice 8812"));
+  }
+
+  private void putPrinting(String template) {
+    node.put("orders", SequenceRule.DEFAULT.withTemplate(template, Reset.NONE, "UTC"));
+  }
+
+  @Test
+  void moreRequestsThanMayWaitAreTurnedAway() throws InterruptedException {
+    desk.open(issuers);
+    node.log.always(Fate.HOLD);
+    List<CompletableFuture<Result<List<String>>>> waiting = new ArrayList<>();
+    IntStream.range(0, WAITERS_MAX)
+        .forEach(i -> waiting.add(later(() -> desk.issue(of(Kind.UUID7)))));
+    await().until(() -> desk.waiting() == WAITERS_MAX);
+    assertEquals(Problem.Code.OVERLOADED, problem(issue(of(Kind.UUID4))).code());
+    assertFalse(desk.awaitIdle(0));
+    node.log.releaseAll();
+    waiting.forEach(w -> assertNotNull(id(get(w))));
+  }
+
+  @Test
+  void aClosedDeskDeniesWhatComesAndIsQuietOnceWhatWaitsIsServed() throws InterruptedException {
+    desk.open(issuers);
+    node.log.next(Fate.HOLD);
+    CompletableFuture<Result<List<String>>> waiting = later(() -> desk.issue(of(Kind.UUID7)));
+    await().until(() -> node.log.held() == 1);
+    desk.close(DRAINING);
+    assertEquals(DRAINING, problem(tryIssue(of(Kind.UUID7))));
+    assertEquals(DRAINING, problem(issue(of(Kind.UUID7))));
+    assertFalse(desk.awaitIdle(1));
+
+    node.log.release(0);
+    assertNotNull(id(get(waiting)));
+    assertTrue(desk.awaitIdle(5_000));
+    assertEquals(DRAINING, problem(issue(of(Kind.UUID7))), "not overloaded");
+  }
+
+  @Test
+  void aRequestWhoseIssuerIsDroppedByTheEndOfTheNodeIsToldThatItStops() {
+    desk.open(issuers);
+    node.put("orders", SequenceRule.DEFAULT);
+    catchUp("orders");
+    node.log.always(Fate.HOLD);
+    CompletableFuture<Result<List<String>>> waiting = later(() -> desk.issue(of("orders")));
+    await().until(() -> node.log.held() == 1);
+    desk.close(DRAINING);
+    issuers.drop();
+    assertEquals(DRAINING, problem(get(waiting)));
+  }
+
+  private @Nullable Result<List<String>> tryIssue(IssueRequest request) {
+    IdText text = new IdText();
+    return switch (desk.tryIssue(request, text)) {
+      case null -> null;
+      case Result.Success<IdText> _ -> Result.of(text.ids());
+      case Result.Failure<IdText>(var problem) -> Result.failure(problem);
+    };
+  }
+}

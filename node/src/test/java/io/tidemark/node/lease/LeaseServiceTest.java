@@ -1,0 +1,110 @@
+package io.tidemark.node.lease;
+
+import static io.tidemark.node.issue.TestingNode.get;
+import static io.tidemark.node.issue.TestingNode.later;
+import static io.tidemark.node.issue.TestingNode.problem;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.core.access.TenantLimits;
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.lease.PoolRecord;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.log.TestingTicker;
+import io.tidemark.node.process.VoterClocks;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+final class LeaseServiceTest {
+
+  private static final TenantId ACME = new TenantId("acme");
+  private static final Duration LIFE = Duration.ofMinutes(1);
+
+  private final TestingNode node = new TestingNode();
+  private final StateReader state =
+      new StateReader() {
+        @Override
+        public <R> R read(Function<? super View, R> query) {
+          return node.log.store().read(query);
+        }
+      };
+  private final LeaseService desk =
+      new LeaseService(
+          new ClientCommands(node.proposer, node.sight),
+          state,
+          new QuorumRead(node.log, node.sight),
+          node.sight,
+          node.context.shares(),
+          new VoterClocks(new NodeName("n1"), _ -> Map.of(), node.clock, node.ticker),
+          new TestingTicker());
+
+  /** A tenant has half of the pools that there can be. */
+  private void fillPools() {
+    node.log
+        .store()
+        .writeOnly(
+            tables -> {
+              tables
+                  .table(TenantRecord.TABLE)
+                  .put(ACME, new TenantRecord(ACME, TenantLimits.NONE, 0, 0, 0, 0));
+              for (int i = 0; i < PoolRecord.TABLE.userRowsMax() / 2; i++) {
+                NamespaceName name = new NamespaceName("known-" + i);
+                tables
+                    .table(PoolRecord.TABLE)
+                    .put(new NamespaceKey(ACME, name), new PoolRecord(10, 0));
+              }
+            });
+  }
+
+  private Result<?> claim(TenantId tenant, String pool) {
+    return asked(() -> desk.claimNumber(context(tenant), new NamespaceName(pool), "me", 10, LIFE));
+  }
+
+  private static <T> Result<T> asked(Supplier<Result<T>> call) {
+    return get(later(call));
+  }
+
+  private static <T> T granted(Supplier<Result<T>> call) {
+    return switch (asked(call)) {
+      case Result.Success<T>(T value) -> value;
+      case Result.Failure<T>(Problem problem) -> throw new AssertionError(problem.detail());
+    };
+  }
+
+  private static RequestContext context(TenantId tenant) {
+    return new RequestContext(tenant, "shop", "r-1");
+  }
+
+  @Test
+  void whoHasAsManyWorkerPoolsAsAreLeftGetsNoFurtherOne() {
+    fillPools();
+    assertEquals(Problem.Code.LIMIT_REACHED, problem(claim(ACME, "new")).code());
+    assertInstanceOf(Result.Success.class, claim(ACME, "known-7"));
+    assertInstanceOf(Result.Success.class, claim(TenantId.DEFAULT, "new"));
+  }
+
+  @Test
+  void onlyWhoHoldsALeaseIsToldThatItWasGivenBack() {
+    NamespaceName lease = new NamespaceName("nightly-report");
+    RequestContext context = context(TenantId.DEFAULT);
+    long token = granted(() -> desk.acquire(context, lease, "host-7", LIFE)).token();
+    assertFalse(granted(() -> desk.release(context, lease, token - 1)));
+    assertTrue(granted(() -> desk.release(context, lease, token)));
+  }
+}

@@ -1,0 +1,598 @@
+package io.tidemark.node.namespace;
+
+import static io.tidemark.node.issue.TestingNode.get;
+import static io.tidemark.node.issue.TestingNode.later;
+import static io.tidemark.node.issue.TestingNode.problem;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.NamePattern;
+import io.tidemark.access.Principal;
+import io.tidemark.access.Role;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.namespace.Form;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.EpochFloor;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.FieldFault;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.layout.UuidRendering;
+import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.FakeLog.Fate;
+import io.tidemark.node.log.Proposer;
+import io.tidemark.node.log.ReplicatedLog.ReadPoint;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.peer.FakePeers;
+import io.tidemark.node.service.Caller;
+import io.tidemark.node.service.IdQuota;
+import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.Namespaces.Change;
+import io.tidemark.node.service.Namespaces.Consistency;
+import io.tidemark.node.service.Namespaces.Listed;
+import io.tidemark.node.service.Namespaces.Page;
+import io.tidemark.node.service.Namespaces.Preview;
+import io.tidemark.node.service.Namespaces.Raised;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
+import io.tidemark.period.Reset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+final class NamespaceServiceTest {
+
+  private static final RequestContext CONTEXT =
+      new RequestContext(TenantId.DEFAULT, "ops", "request-1");
+  private static final NamespaceName ORDERS = new NamespaceName("orders");
+  private static final NamespaceRule RULE = NamespaceRule.of(SequenceRule.DEFAULT);
+
+  private final TestingNode node = new TestingNode();
+  private final FakePeers peers = new FakePeers();
+  private final NamespaceService desk = desk(node.proposer);
+
+  private NamespaceService desk(Proposer proposer) {
+    StateReader state =
+        new StateReader() {
+          @Override
+          public <R> R read(Function<? super View, R> query) {
+            return node.log.store().read(query);
+          }
+        };
+    return new NamespaceService(
+        new ClientCommands(proposer, node.sight),
+        node.log,
+        peers,
+        state,
+        node.limits,
+        node.sight,
+        node.clock,
+        node.context.printing());
+  }
+
+  private static <T> T granted(Result<T> answer) {
+    if (answer instanceof Result.Success<T>(T value)) {
+      return value;
+    }
+    throw new AssertionError("not granted: " + answer);
+  }
+
+  private static <T> Result<T> run(Supplier<Result<T>> call) {
+    return get(later(call));
+  }
+
+  private Result<Change> put(NamespaceRule rule, Precondition precondition) {
+    return run(() -> desk.put(CONTEXT, ORDERS, rule, precondition));
+  }
+
+  private Result<Change> delete(Precondition precondition) {
+    return run(() -> desk.delete(CONTEXT, ORDERS, precondition));
+  }
+
+  private Result<Raised> raise(long to) {
+    return run(() -> desk.raise(CONTEXT, ORDERS, Optional.empty(), to));
+  }
+
+  private List<Long> noncesOf(Class<? extends Command> kind) {
+    return node.log.submitted().stream()
+        .flatMap(entry -> entry.envelopes().stream())
+        .filter(envelope -> kind.isInstance(envelope.command()))
+        .map(Envelope::nonce)
+        .toList();
+  }
+
+  @Test
+  void aRuleThatAnOlderMemberCouldNotReadIsRefusedBeforeItGetsIntoTheLog() {
+    node.log
+        .store()
+        .writeOnly(
+            tables -> {
+              ClusterRecord c = tables.cluster();
+              tables.putCluster(
+                  new ClusterRecord(
+                      c.clusterId(),
+                      c.epoch(),
+                      1,
+                      c.applied(),
+                      c.replicatedTimeMillis(),
+                      c.nextIncarnation(),
+                      c.nextNamespaceNumber(),
+                      c.rows(),
+                      c.rowsMax(),
+                      c.members(),
+                      c.clockMillis(),
+                      c.current(),
+                      c.secret(),
+                      c.lineage()));
+            });
+    Result<Change> answer = put(NamespaceRule.of(Kind.KSUID), Precondition.none());
+    assertEquals(Problem.Code.UNKNOWN_FEATURE, problem(answer).code());
+    assertEquals(List.of(), noncesOf(NamespaceCommand.PutNamespace.class));
+    granted(put(NamespaceRule.of(Kind.ULID), Precondition.none()));
+  }
+
+  @Test
+  void aChangeIsProposedOnBehalfOfItsCallerAndSaysWhereItIsInForce() {
+    Change change = granted(put(RULE, Precondition.none()));
+    assertTrue(change.created());
+    assertEquals(1, change.namespace().generation());
+    assertEquals(List.of(FakePeers.N1, FakePeers.N2, FakePeers.N3), change.inForceOn());
+    assertEquals(List.of(), change.stillHolding());
+    assertEquals(node.clock.millis(), change.heldUntilMillis());
+    Envelope envelope = node.log.submitted().getLast().envelopes().getFirst();
+    assertEquals("ops", envelope.principal());
+    assertEquals("request-1", envelope.requestId());
+  }
+
+  @Test
+  void membersThatDidNotApplyAChangeMayHoldForAsLongAsAHoldingLasts() {
+    granted(put(RULE, Precondition.none()));
+    peers.upToDate(FakePeers.N1);
+    Change change = granted(delete(Precondition.none()));
+    assertEquals(List.of(FakePeers.N1), change.inForceOn());
+    assertEquals(List.of(FakePeers.N2, FakePeers.N3), change.stillHolding());
+    assertEquals(node.clock.millis() + node.limits.holdMillisMax(), change.heldUntilMillis());
+  }
+
+  @Test
+  void conditionsAreHonoured() {
+    assertEquals(
+        Problem.Code.PRECONDITION_FAILED, problem(put(RULE, new Precondition.Present())).code());
+    granted(put(RULE, new Precondition.Absent()));
+    assertEquals(
+        Problem.Code.PRECONDITION_FAILED, problem(put(RULE, new Precondition.Absent())).code());
+    assertEquals(
+        Problem.Code.PRECONDITION_FAILED, problem(delete(new Precondition.AtGeneration(7))).code());
+    granted(delete(new Precondition.AtGeneration(1)));
+    assertEquals(Problem.Code.NAMESPACE_NOT_FOUND, problem(delete(Precondition.none())).code());
+  }
+
+  @Test
+  void refusalsNameTheFields() {
+    NamespaceRule contradicting =
+        NamespaceRule.of(new SequenceRule(SequenceMode.RANGE, 10, 0, 5, 1, 1));
+    Problem invalid = problem(put(contradicting, Precondition.none()));
+    assertEquals(Problem.Code.RULE_INVALID, invalid.code());
+    assertEquals(List.of("step", "max"), invalid.faults().stream().map(FieldFault::field).toList());
+
+    granted(put(NamespaceRule.of(Kind.ULID), Precondition.none()));
+    Problem frozen = problem(put(RULE, Precondition.none()));
+    assertEquals(Problem.Code.RULE_FROZEN, frozen.code());
+    assertEquals(List.of("kind"), frozen.faults().stream().map(FieldFault::field).toList());
+  }
+
+  @Test
+  void aMarkIsRaisedForwardOnly() {
+    granted(put(RULE, Precondition.none()));
+    assertEquals(new Raised(1, 5_000), granted(raise(5_000)));
+    assertEquals(Problem.Code.MARK_NOT_RAISED, problem(raise(5_000)).code());
+    Listed listed = granted(run(() -> desk.get(CONTEXT, ORDERS, Consistency.LOCAL)));
+    assertEquals(OptionalLong.of(5_000), listed.highWaterMark());
+  }
+
+  @Test
+  void aChangeWhoseAnswerWasLostIsRepeatedWithItsNonceAndMadeOnce() {
+    node.log.next(Fate.LOSE_REPLY);
+    Change change = granted(put(RULE, new Precondition.Absent()));
+    assertTrue(change.created());
+    assertEquals(1, change.namespace().generation());
+    node.log.next(Fate.LOSE_REPLY);
+    assertEquals(5_000, granted(raise(5_000)).to());
+    node.log.next(Fate.LOSE_REPLY);
+    assertEquals(2, granted(delete(Precondition.none())).namespace().generation());
+    for (Class<? extends Command> kind :
+        List.of(
+            NamespaceCommand.PutNamespace.class,
+            LineCommand.RaiseHighWaterMark.class,
+            NamespaceCommand.DeleteNamespace.class)) {
+      List<Long> nonces = noncesOf(kind);
+      assertEquals(2, nonces.size());
+      assertEquals(1, nonces.stream().distinct().count());
+    }
+  }
+
+  @Test
+  void aRepetitionRefusedForWhatItsFirstAttemptMayHaveDoneIsUnknown() {
+    granted(put(RULE, Precondition.none()));
+    TestingNode other = node.sibling("n2");
+    node.log.next(Fate.LOSE_REPLY);
+    node.log.onApplied(
+        (entry, replies) -> {
+          if (entry.envelopes().getFirst().command() instanceof LineCommand.RaiseHighWaterMark raise
+              && raise.to() == 5_000
+              && node.log.submitted(LineCommand.RaiseHighWaterMark.class).size() == 1) {
+            var _ =
+                other.outcomeOf(
+                    new LineCommand.RaiseHighWaterMark(ORDERS, PeriodLabel.NONE, 9_000));
+          }
+        });
+    Problem problem = problem(raise(5_000));
+    assertEquals(Problem.Effect.UNKNOWN, problem.effect());
+  }
+
+  @ParameterizedTest
+  @MethodSource
+  void aChangeThatIsRepeatedDoesNotUndoAnotherOperators(Precondition condition) {
+    granted(put(RULE, Precondition.none()));
+    TestingNode other = node.sibling("n2");
+    node.log.next(Fate.LOSE_REPLY);
+    node.log.onApplied(
+        (entry, replies) -> {
+          if (entry.envelopes().getFirst().command() instanceof NamespaceCommand.PutNamespace put
+              && put.rule().equals(described("mine"))
+              && stored().generation() == 2) {
+            var _ =
+                other.outcomeOf(
+                    new NamespaceCommand.PutNamespace(
+                        ORDERS, described("theirs"), Precondition.none()));
+          }
+        });
+    Problem problem = problem(put(described("mine"), condition));
+    assertEquals(Problem.Effect.UNKNOWN, problem.effect());
+    assertEquals(described("theirs"), stored().rule());
+  }
+
+  static List<Precondition> aChangeThatIsRepeatedDoesNotUndoAnotherOperators() {
+    return List.of(Precondition.none(), new Precondition.Present());
+  }
+
+  @Test
+  void aConditionThatSomethingIsThereIsRefusedWhereNothingIs() {
+    Problem problem = problem(put(RULE, new Precondition.Present()));
+    assertEquals(Problem.Code.PRECONDITION_FAILED, problem.code());
+  }
+
+  @Test
+  void aChangeWithoutAConditionThatAnotherOneOvertakesIsMadeOnTopOfIt() {
+    granted(put(RULE, Precondition.none()));
+    TestingNode other = node.sibling("n2");
+    node.log.next(Fate.HOLD);
+    CompletableFuture<Result<Change>> mine =
+        later(() -> desk.put(CONTEXT, ORDERS, described("mine"), Precondition.none()));
+    await().until(() -> node.log.held() == 1);
+    var _ =
+        other.outcomeOf(
+            new NamespaceCommand.PutNamespace(ORDERS, described("theirs"), Precondition.none()));
+    node.log.release(0);
+    assertEquals(3, granted(get(mine)).namespace().generation());
+    assertEquals(described("mine"), stored().rule());
+  }
+
+  private static NamespaceRule described(String description) {
+    return new NamespaceRule(
+        Kind.SEQUENCE, SequenceRule.DEFAULT, description, Collections.emptySortedMap());
+  }
+
+  private NamespaceRecord stored() {
+    NamespaceRecord stored =
+        node.log
+            .store()
+            .read(
+                view ->
+                    view.table(NamespaceRecord.TABLE)
+                        .get(new NamespaceKey(TenantId.DEFAULT, ORDERS)));
+    if (stored == null) {
+      throw new AssertionError("not stored");
+    }
+    return stored;
+  }
+
+  @Test
+  void whatIsUndecidedAtTheDeadlineIsUnknownAndWhatNeverLeftIsRefused() {
+    node.log.always(
+        () -> {
+          node.ticker.advanceMillis(node.limits.changeMillisMax() / 3 + 1);
+          return Fate.LOSE_ENTRY;
+        });
+    Problem unknown = problem(put(RULE, Precondition.none()));
+    assertEquals(Problem.Effect.UNKNOWN, unknown.effect());
+    assertEquals(3, noncesOf(NamespaceCommand.PutNamespace.class).size());
+    assertEquals(1, noncesOf(NamespaceCommand.PutNamespace.class).stream().distinct().count());
+
+    node.log.always(
+        () -> {
+          node.ticker.advanceMillis(node.limits.changeMillisMax() / 3 + 1);
+          return Fate.REFUSE;
+        });
+    Problem refused = problem(put(RULE, Precondition.none()));
+    assertEquals(Problem.Effect.REFUSED, refused.effect());
+    assertEquals(Problem.Code.NO_QUORUM, refused.code());
+  }
+
+  /** Clients and leaders may be slow for longer than a request for IDs may wait. */
+  @Test
+  void aChangeWaitsLongerForItsDecisionThanARequestForIds() {
+    node.log.always(
+        () -> {
+          node.ticker.advanceMillis(node.limits.requestMillisMax());
+          return noncesOf(NamespaceCommand.PutNamespace.class).size() < 3
+              ? Fate.LOSE_ENTRY
+              : Fate.COMMIT;
+        });
+    assertTrue(granted(put(RULE, Precondition.none())).created());
+  }
+
+  @Test
+  void anAttemptThatMayHaveTakenEffectIsNotForgottenWhenTheNextIsRefused() {
+    node.log.next(Fate.LOSE_ENTRY);
+    node.log.always(
+        () -> {
+          node.ticker.advanceMillis(node.limits.changeMillisMax() / 3 + 1);
+          return Fate.REFUSE;
+        });
+    assertEquals(Problem.Effect.UNKNOWN, problem(put(RULE, Precondition.none())).effect());
+  }
+
+  @Test
+  void withoutALeaderAChangeIsRefusedBeforeItIsProposed() {
+    node.log.loseLeader();
+    node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
+    int submitted = node.log.submitted().size();
+    Problem problem = problem(put(RULE, Precondition.none()));
+    assertEquals(Problem.Code.NO_QUORUM, problem.code());
+    assertEquals(Problem.Effect.REFUSED, problem.effect());
+    assertEquals(submitted, node.log.submitted().size());
+  }
+
+  @Test
+  void beforeItIsRegisteredANodeChangesNothing() {
+    Proposer unregistered =
+        new Proposer(node.log, FakePeers.N1, node.clock, node.limits, node.faults, 7);
+    assertEquals(IncarnationNumber.NONE, unregistered.incarnation());
+    NamespaceService early = desk(unregistered);
+    Result<Change> answer = run(() -> early.put(CONTEXT, ORDERS, RULE, Precondition.none()));
+    assertEquals(Problem.Code.NOT_READY, problem(answer).code());
+  }
+
+  @Test
+  void pagesFollowOneAnotherWithoutGapOrTombstone() {
+    List<String> expected = new ArrayList<>(List.of("default"));
+    for (int i = 10; i < 35; i++) {
+      node.put("ns-" + i, SequenceRule.DEFAULT);
+      expected.add("ns-" + i);
+    }
+    var _ =
+        node.outcomeOf(
+            new NamespaceCommand.DeleteNamespace(new NamespaceName("ns-20"), Precondition.none()));
+    expected.remove("ns-20");
+
+    List<String> listed = new ArrayList<>();
+    Optional<String> token = Optional.empty();
+    int pages = 0;
+    do {
+      Optional<String> from = token;
+      Page page = granted(run(() -> desk.list(CONTEXT, 10, from, Consistency.LINEARIZABLE)));
+      page.namespaces().forEach(each -> listed.add(each.namespace().name().value()));
+      assertTrue(page.namespaces().size() <= 10);
+      token = page.nextPageToken();
+      pages++;
+    } while (token.isPresent());
+    assertEquals(expected, listed);
+    assertEquals(3, pages);
+  }
+
+  @Test
+  void aPageThatEndsWithTheLastNamespaceIsTheLast() {
+    node.put("orders", SequenceRule.DEFAULT);
+    Page page = granted(run(() -> desk.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL)));
+    assertEquals(2, page.namespaces().size());
+    assertEquals(Optional.empty(), page.nextPageToken());
+    assertFalse(page.namespaces().getFirst().highWaterMark().isPresent(), "uuid7 has no line");
+    assertEquals(OptionalLong.of(1), page.namespaces().getLast().highWaterMark());
+  }
+
+  @Test
+  void aReaderOfSomeNamespacesSeesNoOthers() {
+    for (String name : List.of("orders-a", "orders-b", "orders-c", "refunds")) {
+      node.put(name, SequenceRule.DEFAULT);
+    }
+    Grants grants =
+        new Grants(List.of(new Grant(Role.READER, List.of(new NamePattern("orders*")))));
+    Caller reader =
+        new Caller(
+            new Principal("key:reader"),
+            TenantId.DEFAULT,
+            grants,
+            false,
+            "",
+            "",
+            IdQuota.UNLIMITED);
+    RequestContext context = new RequestContext(reader, "request-1");
+    Page first = granted(run(() -> desk.list(context, 2, Optional.empty(), Consistency.LOCAL)));
+    Page last = granted(run(() -> desk.list(context, 2, first.nextPageToken(), Consistency.LOCAL)));
+    assertEquals(
+        List.of("orders-a", "orders-b", "orders-c"),
+        Stream.concat(first.namespaces().stream(), last.namespaces().stream())
+            .map(each -> each.namespace().name().value())
+            .toList());
+    assertEquals(Optional.empty(), last.nextPageToken());
+  }
+
+  @Test
+  void aPageTokenOfSomethingElseIsRefused() {
+    Result<Page> answer =
+        run(() -> desk.list(CONTEXT, 10, Optional.of("No Name!"), Consistency.LOCAL));
+    assertEquals(Problem.Code.PAGE_TOKEN_INVALID, problem(answer).code());
+  }
+
+  @Test
+  void withoutAQuorumOnlyALocalReadIsAnswered() {
+    node.put("orders", SequenceRule.DEFAULT);
+    node.log.reads(
+        () -> {
+          node.ticker.advanceMillis(1_000);
+          return new ReadPoint.Unreachable("no majority");
+        });
+    Result<Listed> linearizable = run(() -> desk.get(CONTEXT, ORDERS, Consistency.LINEARIZABLE));
+    assertEquals(Problem.Code.NO_QUORUM, problem(linearizable).code());
+    Listed local = granted(run(() -> desk.get(CONTEXT, ORDERS, Consistency.LOCAL)));
+    assertEquals(ORDERS, local.namespace().name());
+  }
+
+  private static NamespaceRule templated(String template) {
+    return NamespaceRule.of(
+        SequenceRule.DEFAULT.withTemplate(template, Reset.NONE, SequenceRule.ZONE_DEFAULT));
+  }
+
+  private Preview preview(NamespaceRule rule, boolean neverIssued) {
+    return granted(run(() -> desk.preview(CONTEXT, ORDERS, Optional.of(rule), neverIssued)));
+  }
+
+  static List<Arguments> aPreviewWarnsOfWhatACaseBlindColumnConfuses() {
+    return List.of(
+        arguments(NamespaceRule.of(Kind.KSUID), "ulid"),
+        arguments(NamespaceRule.of(Kind.NANOID), "ulid"),
+        arguments(
+            NamespaceRule.of(Kind.UUID7, new Form.Rendered(UuidRendering.BASE58)), "no_dashes"),
+        arguments(templated("{seq:6:base62}"), "base36"),
+        arguments(templated("{opaque:8:base58}"), "base36"));
+  }
+
+  @ParameterizedTest
+  @MethodSource
+  void aPreviewWarnsOfWhatACaseBlindColumnConfuses(NamespaceRule rule, String instead) {
+    Preview preview = preview(rule, false);
+    assertEquals(10, preview.examples().stream().distinct().count(), preview.toString());
+    assertEquals(1, preview.warnings().size(), preview.toString());
+    String warning = preview.warnings().getFirst();
+    assertTrue(warning.contains("case") && warning.contains(instead), warning);
+  }
+
+  @Test
+  void aPreviewWarnsOfWhatLooksLikeACardNumber() {
+    for (String template : List.of("{seq:15}{check:luhn}", "{opaque:12}-{check:luhn}")) {
+      List<String> warnings = preview(templated(template), false).warnings();
+      assertTrue(warnings.toString().contains("card numbers"), template);
+    }
+    for (String template :
+        List.of("ORD-{seq:15}-{check:luhn}", "{seq:8}{check:luhn}", "{seq:15}{check:damm}")) {
+      assertEquals(List.of(), preview(templated(template), false).warnings(), template);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(value = Kind.class, names = "SEQUENCE", mode = EnumSource.Mode.EXCLUDE)
+  void otherKindsThanSequencesArePreviewedByMadeUpIds(Kind kind) {
+    Preview preview = preview(NamespaceRule.of(kind), false);
+    assertEquals(10, preview.examples().stream().distinct().count(), preview.toString());
+    assertEquals(Optional.empty(), preview.period());
+    assertEquals(
+        kind == Kind.KSUID || kind == Kind.NANOID, !preview.warnings().isEmpty(), kind.toString());
+  }
+
+  /** As in a cluster whose operator said that any line can have risen by so much. */
+  private void restore(EpochFloor floor) {
+    node.log
+        .store()
+        .writeOnly(
+            tables -> {
+              ClusterRecord c = tables.cluster();
+              tables.putCluster(
+                  new ClusterRecord(
+                      c.clusterId(),
+                      c.epoch(),
+                      c.featureLevel(),
+                      c.applied(),
+                      c.replicatedTimeMillis(),
+                      c.nextIncarnation(),
+                      c.nextNamespaceNumber(),
+                      c.rows(),
+                      c.rowsMax(),
+                      c.members(),
+                      c.clockMillis(),
+                      c.current(),
+                      c.secret(),
+                      c.lineage(),
+                      floor));
+            });
+  }
+
+  @Test
+  void afterARestoreAShortSequenceSaysWhyItIsUsedUpAndHowItIssues() {
+    restore(new EpochFloor(1_000_000, node.clock.millis(), true));
+    NamespaceRule vouchers = templated("V{seq:4}");
+    Preview before = preview(vouchers, false);
+    assertEquals(List.of(), before.examples());
+    assertTrue(before.warnings().getFirst().contains("never_issued"), before.toString());
+    assertEquals("V0001", preview(vouchers, true).examples().getFirst());
+
+    granted(put(vouchers, Precondition.none()));
+    IssueRequest request =
+        new IssueRequest(CONTEXT, new IssueRequest.Source.OfNamespace(ORDERS), 1);
+    Problem ended = Problem.refused(Problem.Code.SEQUENCE_EXHAUSTED, "0 values left");
+    String refusal = problem(desk.explained(request, Result.failure(ended))).detail();
+    assertTrue(refusal.startsWith("0 values left; 1000000 values were passed over"), refusal);
+    assertTrue(refusal.contains("never_issued"), refusal);
+
+    granted(run(() -> desk.put(CONTEXT, ORDERS, vouchers, Precondition.none(), true)));
+    assertEquals(ended, problem(desk.explained(request, Result.failure(ended))));
+    Preview after = granted(run(() -> desk.preview(CONTEXT, ORDERS, Optional.empty(), false)));
+    assertEquals("V0001", after.examples().getFirst());
+    assertEquals(List.of(), after.warnings());
+  }
+
+  @Test
+  void aClusterThatAnEarlierVersionRestoredCantHeedAWord() {
+    restore(new EpochFloor(1_000_000, node.clock.millis(), false));
+    Problem refused =
+        problem(run(() -> desk.put(CONTEXT, ORDERS, RULE, Precondition.none(), true)));
+    assertEquals("never_issued", refused.faults().getFirst().field());
+    assertEquals(List.of(), noncesOf(NamespaceCommand.PutNamespace.class));
+  }
+
+  @Test
+  void whereNothingWasRestoredAWordIsNotEvenProposed() {
+    granted(run(() -> desk.put(CONTEXT, ORDERS, RULE, Precondition.none(), true)));
+    assertFalse(node.log.submitted(NamespaceCommand.PutNamespace.class).getFirst().neverIssued());
+  }
+}

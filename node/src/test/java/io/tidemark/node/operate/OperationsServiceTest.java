@@ -1,0 +1,185 @@
+package io.tidemark.node.operate;
+
+import static io.tidemark.node.issue.TestingNode.get;
+import static io.tidemark.node.issue.TestingNode.later;
+import static io.tidemark.node.issue.TestingNode.problem;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.FakeLog.Fate;
+import io.tidemark.node.peer.DrainControl;
+import io.tidemark.node.peer.FakePeers;
+import io.tidemark.node.peer.LeadershipTransfer;
+import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.SnapshotResult;
+import io.tidemark.node.service.ClusterOperations.Commit;
+import io.tidemark.node.service.ClusterOperations.DrainChange;
+import io.tidemark.node.service.ClusterOperations.Snapshot;
+import io.tidemark.node.service.ClusterOperations.Transfer;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Test;
+
+final class OperationsServiceTest {
+
+  private static final RequestContext CONTEXT =
+      new RequestContext(TenantId.DEFAULT, "ops", "request-1");
+
+  private final TestingNode node = new TestingNode();
+  private final FakePeers peers = new FakePeers();
+  private final OperationsService desk =
+      new OperationsService(
+          new ClientCommands(node.proposer, node.sight),
+          node.log,
+          peers,
+          node.sight,
+          node.ticker,
+          9_000);
+
+  private Result<Commit> commit() {
+    return get(later(() -> desk.commit(CONTEXT)));
+  }
+
+  private Result<Transfer> transfer(Optional<NodeName> to) {
+    return get(later(() -> desk.transferLeadership(CONTEXT, to)));
+  }
+
+  private static MemberStatus member(
+      NodeName name, MemberStatus.Role role, MemberStatus.State state) {
+    return new MemberStatus(
+        name, role, state, "h:1", null, null, null, -1, -1, -1, null, true, "", -1, null);
+  }
+
+  @Test
+  void aCommitTellsWhereItStandsAndWhatTimeItTook() {
+    node.log.next(Fate.HOLD);
+    var committing = later(() -> desk.commit(CONTEXT));
+    await().until(() -> node.log.held() == 1);
+    node.ticker.advanceMillis(7);
+    node.log.release(0);
+    if (!(get(committing) instanceof Result.Success<Commit>(Commit commit))) {
+      throw new AssertionError("not committed");
+    }
+    assertEquals(7_000_000, commit.nanos());
+    assertTrue(commit.position().index() > 0);
+  }
+
+  @Test
+  void whatIsNotCommittedIsRefusedOrUnknown() {
+    node.log.next(Fate.REFUSE);
+    assertEquals(Problem.Effect.REFUSED, problem(commit()).effect());
+    node.log.next(Fate.LOSE_ENTRY);
+    assertEquals(Problem.Effect.UNKNOWN, problem(commit()).effect());
+  }
+
+  @Test
+  void withoutALeaderNothingIsTried() {
+    node.log.loseLeader();
+    node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
+    assertEquals(Problem.Code.NO_QUORUM, problem(commit()).code());
+    assertEquals(Problem.Code.NO_QUORUM, problem(transfer(Optional.empty())).code());
+    assertEquals(List.of(), peers.asked);
+  }
+
+  @Test
+  void leadershipPassesOnOrItIsSaidWhyNot() {
+    Problem failed = problem(transfer(Optional.empty()));
+    assertTrue(failed.detail().contains("nobody leads"), failed.detail());
+    assertEquals(Problem.Effect.UNKNOWN, failed.effect());
+    peers.handover = new LeadershipTransfer.Done(FakePeers.N3);
+    if (!(transfer(Optional.empty()) instanceof Result.Success<Transfer>(Transfer done))) {
+      throw new AssertionError("not handed over");
+    }
+    assertEquals(FakePeers.N3, done.leader());
+  }
+
+  @Test
+  void aMemberThatAnswersIsDrainedAndAnyOtherIsNamed() {
+    peers.statuses =
+        List.of(
+            member(FakePeers.N2, MemberStatus.Role.VOTER, MemberStatus.State.UP),
+            member(FakePeers.N3, MemberStatus.Role.VOTER, MemberStatus.State.DOWN));
+    assertTrue(drain(FakePeers.N2) instanceof Result.Success<DrainChange>);
+    assertEquals(List.of("n2 off if fit"), peers.drains);
+    assertEquals(Problem.Code.MEMBER_UNFIT, problem(drain(FakePeers.N3)).code());
+    Problem unknown = problem(drain(new NodeName("n9")));
+    assertEquals(Problem.Code.MEMBER_NOT_FOUND, unknown.code());
+    assertTrue(unknown.detail().contains("[n1, n2, n3]"), unknown.detail());
+    assertEquals(1, peers.drains.size());
+
+    peers.duty = answered(DrainControl.Verdict.LAST_SERVING);
+    assertEquals(Problem.Code.LAST_SERVING_MEMBER, problem(drain(FakePeers.N2)).code());
+    peers.duty = answered(DrainControl.Verdict.NOT_SERVING);
+    assertEquals(Problem.Code.MEMBER_UNFIT, problem(drain(FakePeers.N2)).code());
+    peers.duty = CompletableFuture.failedFuture(new TimeoutException("no answer"));
+    assertEquals(Problem.Effect.UNKNOWN, problem(drain(FakePeers.N2)).effect());
+  }
+
+  private Result<DrainChange> drain(NodeName member) {
+    return desk.drain(CONTEXT, member, true, false);
+  }
+
+  private static CompletableFuture<DrainControl.Result> answered(DrainControl.Verdict verdict) {
+    return CompletableFuture.completedFuture(DrainControl.Result.refused(verdict, "because"));
+  }
+
+  @Test
+  void aMemberTakesItsSnapshotOrItIsSaidWhyNot() {
+    peers.statuses =
+        List.of(
+            member(FakePeers.N2, MemberStatus.Role.VOTER, MemberStatus.State.UP),
+            member(FakePeers.N3, MemberStatus.Role.VOTER, MemberStatus.State.DOWN));
+    peers.snapshot =
+        CompletableFuture.completedFuture(
+            new SnapshotResult(SnapshotResult.Verdict.UNCHANGED, 3, 77, 649, 12, ""));
+    assertEquals(
+        Result.of(new Snapshot(FakePeers.N2, false, new LogPosition(3, 77), 649, 12)),
+        takeSnapshot(FakePeers.N2));
+    assertEquals(Problem.Code.MEMBER_UNFIT, problem(takeSnapshot(FakePeers.N3)).code());
+    assertEquals(Problem.Code.MEMBER_NOT_FOUND, problem(takeSnapshot(new NodeName("n9"))).code());
+    assertEquals(Problem.Code.SNAPSHOT_RUNNING, afterSnapshot(SnapshotResult.Verdict.BUSY).code());
+    assertEquals(Problem.Code.SNAPSHOT_FAILED, afterSnapshot(SnapshotResult.Verdict.FAILED).code());
+    assertEquals(
+        Problem.Code.MEMBER_UNFIT, afterSnapshot(SnapshotResult.Verdict.NOT_SERVING).code());
+    peers.snapshot = CompletableFuture.failedFuture(new TimeoutException("no answer"));
+    Problem late = problem(takeSnapshot(FakePeers.N2));
+    assertEquals(Problem.Code.SNAPSHOT_RUNNING, late.code());
+    assertEquals(Problem.Effect.UNKNOWN, late.effect());
+  }
+
+  private Problem afterSnapshot(SnapshotResult.Verdict verdict) {
+    peers.snapshot = CompletableFuture.completedFuture(SnapshotResult.notTaken(verdict, "because"));
+    return problem(takeSnapshot(FakePeers.N2));
+  }
+
+  private Result<Snapshot> takeSnapshot(NodeName member) {
+    return desk.takeSnapshot(CONTEXT, member);
+  }
+
+  @Test
+  void whoCanNotLeadIsRefusedBeforeTheLeaderIsAsked() {
+    peers.handover = new LeadershipTransfer.Done(FakePeers.N2);
+    peers.statuses =
+        List.of(
+            member(FakePeers.N1, MemberStatus.Role.LISTENER, MemberStatus.State.UP),
+            member(FakePeers.N2, MemberStatus.Role.VOTER, MemberStatus.State.UP),
+            member(FakePeers.N3, MemberStatus.Role.VOTER, MemberStatus.State.DOWN));
+    assertEquals(Problem.Code.MEMBER_UNFIT, problem(transfer(Optional.of(FakePeers.N1))).code());
+    assertEquals(Problem.Code.MEMBER_UNFIT, problem(transfer(Optional.of(FakePeers.N3))).code());
+    assertEquals(
+        Problem.Code.MEMBER_NOT_FOUND, problem(transfer(Optional.of(new NodeName("n9")))).code());
+    assertEquals(List.of(), peers.asked);
+    assertTrue(transfer(Optional.of(FakePeers.N2)) instanceof Result.Success<Transfer>);
+  }
+}

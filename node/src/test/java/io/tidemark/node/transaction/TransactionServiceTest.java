@@ -1,0 +1,288 @@
+package io.tidemark.node.transaction;
+
+import static io.tidemark.node.issue.TestingNode.get;
+import static io.tidemark.node.issue.TestingNode.later;
+import static io.tidemark.node.issue.TestingNode.problem;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionCommand;
+import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.FakeLog.Fate;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.ReplicatedLog.ReadPoint;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.service.Gaps.Gap;
+import io.tidemark.node.service.Gaps.Report;
+import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.Result;
+import io.tidemark.node.service.Transactions.Item;
+import io.tidemark.node.service.Transactions.Name;
+import io.tidemark.node.service.Transactions.OpenRequest;
+import io.tidemark.node.service.Transactions.Page;
+import io.tidemark.node.service.Transactions.TransactionStatus;
+import io.tidemark.period.Reset;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class TransactionServiceTest {
+
+  private static final RequestContext CONTEXT = new RequestContext(TenantId.DEFAULT, "shop", "r-1");
+  private static final NamespaceName INVOICES = new NamespaceName("invoices");
+  private static final SequenceRule RULE =
+      SequenceRule.DEFAULT
+          .withMode(SequenceMode.GAPLESS)
+          .withTemplate("{date:yyyy}-{seq:4}", Reset.YEARLY, "UTC");
+
+  private final TestingNode node = new TestingNode();
+  private final AtomicLong drawn = new AtomicLong();
+  private final StateReader state =
+      new StateReader() {
+        @Override
+        public <R> R read(Function<? super View, R> query) {
+          return node.log.store().read(query);
+        }
+      };
+  private final QuorumRead quorumRead = new QuorumRead(node.log, node.sight);
+  private final TransactionService desk = deskThatReads(state);
+  private final GapService gaps =
+      new GapService(state, quorumRead, node.sight, node.context.printing());
+
+  TransactionServiceTest() {
+    node.put("invoices", RULE);
+  }
+
+  private TransactionService deskThatReads(StateReader applied) {
+    return new TransactionService(
+        new ClientCommands(node.proposer, node.sight),
+        applied,
+        quorumRead,
+        node.sight,
+        node.context.shares(),
+        node.context.printing(),
+        drawn::incrementAndGet);
+  }
+
+  private static <T> T granted(Supplier<Result<T>> call) {
+    Result<T> answer = get(later(call));
+    if (answer instanceof Result.Success<T>(T value)) {
+      return value;
+    }
+    throw new AssertionError("not granted: " + answer);
+  }
+
+  private static Problem.Code code(Supplier<Result<TransactionStatus>> call) {
+    return problem(get(later(call))).code();
+  }
+
+  private static OpenRequest opening(Name name, boolean early) {
+    return new OpenRequest(
+        name,
+        List.of(new Item(INVOICES, 1, early)),
+        "order-8812",
+        Duration.ofMinutes(15),
+        List.of());
+  }
+
+  private TransactionStatus reserve(String id, boolean early) {
+    return granted(() -> desk.reserve(CONTEXT, opening(new Name.Given(id), early)));
+  }
+
+  private List<String> committed(String id) {
+    TransactionStatus standing = granted(() -> desk.commit(CONTEXT, id, false));
+    assertEquals(TransactionState.COMMITTED, standing.state());
+    return standing.numbers().getFirst().ids();
+  }
+
+  private Report report() {
+    return granted(() -> gaps.report(CONTEXT, INVOICES, Optional.empty(), 10, Optional.empty()));
+  }
+
+  @Test
+  void aLostAnswerChangesNothing() {
+    node.log.next(Fate.LOSE_REPLY);
+    assertTrue(reserve("a", false).replayed());
+    node.log.next(Fate.LOSE_REPLY, Fate.LOSE_ENTRY);
+    assertEquals(List.of("2026-0001"), committed("a"));
+    node.log.commitLate();
+    assertEquals(List.of("2026-0001"), committed("a"));
+    assertEquals(1, report().issued());
+  }
+
+  @Test
+  void aNodeThatIsBehindTellsNumbersByTheRuleThatTheyWereGivenBy() {
+    AtomicBoolean caughtUp = new AtomicBoolean();
+    node.log.reads(
+        () -> {
+          caughtUp.set(true);
+          return new ReadPoint.Reached(new LogPosition(1, 1));
+        });
+    List<String> ids =
+        state.read(
+            before -> {
+              node.put("invoices", RULE.withTemplate("R{date:yyyy}-{seq:4}", Reset.YEARLY, "UTC"));
+              StateReader behind =
+                  new StateReader() {
+                    @Override
+                    public <R> R read(Function<? super View, R> query) {
+                      return caughtUp.get() ? state.read(query) : query.apply(before);
+                    }
+                  };
+              OpenRequest opening = opening(new Name.Given("a"), true);
+              return granted(() -> deskThatReads(behind).reserve(CONTEXT, opening))
+                  .numbers()
+                  .getFirst()
+                  .ids();
+            });
+    assertEquals(List.of("R2026-0001"), ids);
+  }
+
+  @Test
+  void theKeyOfARequestLeadsToTheSameTransaction() {
+    Name key = new Name.ByKey("k-1");
+    TransactionStatus first = granted(() -> desk.reserve(CONTEXT, opening(key, true)));
+    TransactionStatus again = granted(() -> desk.reserve(CONTEXT, opening(key, true)));
+    assertFalse(first.replayed());
+    assertTrue(again.replayed());
+    assertEquals(first.id(), again.id());
+    assertEquals(first.numbers(), again.numbers());
+    assertEquals(
+        Problem.Code.IDEMPOTENCY_KEY_REUSED,
+        code(() -> desk.reserve(CONTEXT, opening(key, false))));
+    Name none = new Name.Generated();
+    assertFalse(
+        granted(() -> desk.reserve(CONTEXT, opening(none, true)))
+            .id()
+            .equals(granted(() -> desk.reserve(CONTEXT, opening(none, true))).id()));
+  }
+
+  @Test
+  void theReportSaysWhatBecameOfEveryNumber() {
+    reserve("a", true);
+    reserve("b", true);
+    committed("b");
+    assertFalse(report().complete());
+    granted(() -> desk.annul(CONTEXT, "a", "the card was declined"));
+    Report report = report();
+    assertEquals(Optional.of("2026"), report.period());
+    assertEquals(1, report.issued());
+    Gap gap = report.gaps().getFirst();
+    assertEquals("2026-0001", gap.first());
+    assertEquals("voided", gap.cause());
+    assertEquals("the card was declined", gap.reason());
+    assertEquals("shop", gap.by());
+    assertFalse(report.complete(), "the year goes on");
+  }
+
+  @Test
+  void anEndThatIsNotTheOneAskedForIsAConflict() {
+    reserve("a", false);
+    committed("a");
+    assertEquals(Problem.Code.TRANSACTION_ENDED, code(() -> desk.annul(CONTEXT, "a", "")));
+    assertEquals(
+        TransactionState.CANCELLED, granted(() -> desk.cancel(CONTEXT, "a", "sent back")).state());
+    assertEquals(Problem.Code.TRANSACTION_ENDED, code(() -> desk.commit(CONTEXT, "a", false)));
+  }
+
+  @Test
+  void whatNobodyKnowsIsForgottenOrNeverWas() {
+    assertEquals(
+        Problem.Code.TRANSACTION_NOT_FOUND, code(() -> desk.commit(CONTEXT, "never", false)));
+    assertEquals(
+        Problem.Code.TRANSACTION_FORGOTTEN,
+        code(() -> desk.commit(CONTEXT, "tx_%012x%016x".formatted(1_700_000_000_000L, 7), false)));
+    assertEquals(TransactionState.VOIDED, granted(() -> desk.annul(CONTEXT, "never", "")).state());
+    assertEquals(
+        Problem.Code.TRANSACTION_ENDED,
+        code(() -> desk.reserve(CONTEXT, opening(new Name.Given("never"), false))));
+  }
+
+  @Test
+  void listsGoOnWhereThePageBeforeEnded() {
+    for (String id : List.of("a", "b", "c")) {
+      reserve(id, false);
+    }
+    committed("b");
+    Page first =
+        granted(() -> desk.list(CONTEXT, TransactionState.OPEN, INVOICES, 1, Optional.empty()));
+    assertEquals(List.of("a"), first.transactions().stream().map(TransactionStatus::id).toList());
+    Page second =
+        granted(() -> desk.list(CONTEXT, TransactionState.OPEN, null, 1, first.nextPageToken()));
+    assertEquals(List.of("c"), second.transactions().stream().map(TransactionStatus::id).toList());
+    assertEquals(Optional.empty(), second.nextPageToken());
+  }
+
+  private void setFeatureLevel(int level) {
+    node.log
+        .store()
+        .write(
+            tables -> {
+              ClusterRecord c = tables.cluster();
+              tables.putCluster(
+                  new ClusterRecord(
+                      c.clusterId(),
+                      c.epoch(),
+                      level,
+                      c.applied(),
+                      c.replicatedTimeMillis(),
+                      c.nextIncarnation(),
+                      c.nextNamespaceNumber(),
+                      c.rows(),
+                      c.rowsMax(),
+                      c.members(),
+                      c.clockMillis(),
+                      c.current(),
+                      c.secret(),
+                      c.lineage()));
+              return level;
+            });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {FeatureLevel.ACCESS, FeatureLevel.REGISTRY})
+  void anAttemptIsCheckedAtEveryLevelButLoggedOnlyWhenAllMembersUnderstandIt(int level) {
+    setFeatureLevel(level);
+    long attempt = reserve("a", true).attempt();
+    long stale = attempt - 1;
+    assertEquals(
+        Problem.Code.TRANSACTION_ENDED, code(() -> desk.commit(CONTEXT, "a", false, stale)));
+    assertEquals(Problem.Code.TRANSACTION_ENDED, code(() -> desk.annul(CONTEXT, "a", "", stale)));
+    assertEquals(
+        Problem.Code.TRANSACTION_NOT_FOUND, code(() -> desk.annul(CONTEXT, "b", "", stale)));
+    assertEquals(attempt, granted(() -> desk.commit(CONTEXT, "a", false, attempt)).attempt());
+    granted(() -> desk.annul(CONTEXT, "b", ""));
+
+    assertEquals(
+        level, node.log.submitted(TransactionCommand.Commit.class).getFirst().featureLevel());
+    assertEquals(
+        level, node.log.submitted(TransactionCommand.Annul.class).getFirst().featureLevel());
+  }
+
+  @Test
+  void aVoidBeforeTheOpeningBindsOtherCallers() {
+    granted(() -> desk.annul(new RequestContext(TenantId.DEFAULT, "support", "r-2"), "a", ""));
+    assertEquals(
+        Problem.Code.TRANSACTION_ENDED,
+        code(() -> desk.reserve(CONTEXT, opening(new Name.Given("a"), false))));
+  }
+}

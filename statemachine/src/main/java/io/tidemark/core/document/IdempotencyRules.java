@@ -1,0 +1,223 @@
+package io.tidemark.core.document;
+
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.line.LineRules;
+import io.tidemark.core.line.RangeKey;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRules;
+import io.tidemark.core.state.EntryIdempotencyRecords;
+import io.tidemark.core.state.IdempotencyBatch;
+import io.tidemark.core.state.IdempotencyRecord;
+import io.tidemark.core.state.IdempotencyRecordKey;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes requests idempotent across retries and nodes.
+ *
+ * <ol>
+ *   <li>One command both looks up and executes a request. A retry is simply later in the log, so
+ *       there is no lock and no waiting.
+ *   <li>Only successful outcomes are stored. A rejection changes nothing, and a retry is decided
+ *       again.
+ *   <li>Records expire in {@linkplain Transition#servedMillis served time}, and later entries
+ *       delete a few at a time. They are never evicted early: when the table is full, new requests
+ *       are rejected. With several tenants, a tenant is also rejected once it has as many records
+ *       as there is room left.
+ *   <li>The number of a document is permanent. The text of its ref can be erased, but not the hash
+ *       by which it is found.
+ * </ol>
+ */
+public final class IdempotencyRules {
+
+  /**
+   * The minimum number of expired records that a command deletes, so that deletion outpaces growth.
+   */
+  private static final int DELETED_MIN = 3;
+
+  /** The minimum number that a clock report deletes, so that an idle cluster is cleaned up too. */
+  public static final int DELETED_BY_CLOCK_MIN = 1_000;
+
+  private IdempotencyRules() {}
+
+  public static Outcome decide(
+      Transition transition, Envelope envelope, IdempotentCommand command) {
+    return switch (command) {
+      case IdempotentCommand.Execute c -> once(transition, envelope, c);
+      case IdempotentCommand.KeepIds c -> keep(transition, envelope, c);
+      case IdempotentCommand.BindRef c -> bind(transition, envelope, c);
+      case IdempotentCommand.EraseRef c -> erase(transition, envelope, c);
+    };
+  }
+
+  private static Outcome once(
+      Transition transition, Envelope envelope, IdempotentCommand.Execute command) {
+    long now = transition.servedMillis();
+    IdempotencyRecordKey key = new IdempotencyRecordKey(envelope.tenant(), command.request());
+    EntryIdempotencyRecords answers = transition.idempotencyRecords();
+    IdempotencyRecord known = answers.get(key);
+    if (known != null && known.endMillis() > now) {
+      return known.fingerprint().equals(command.fingerprint())
+          ? new IdempotentOutcome.Executed(known, true, known.endMillis() - now)
+          : Rejected.of(
+              RejectionReason.KEY_REUSED,
+              "this Idempotency-Key was used for another request; give each request its own");
+    }
+    answers.scheduleExpiry(DELETED_MIN);
+    Rejected full =
+        refusal(
+            transition.view(),
+            envelope.tenant(),
+            answers.size(),
+            answers.sizeOf(envelope.tenant()));
+    if (full != null) {
+      return full;
+    }
+    Outcome outcome = execute(transition, envelope, command.command());
+    if (outcome instanceof Rejected) {
+      return outcome;
+    }
+    IdempotencyRecord answer = transition.putIdempotencyRecord(key, command.fingerprint(), outcome);
+    return new IdempotentOutcome.Executed(answer, false, answer.endMillis() - now);
+  }
+
+  /**
+   * Returns a rejection if there is no room for another record of the tenant, or null.
+   *
+   * @param size the number of records of all tenants
+   * @param own the number of records of this tenant
+   */
+  static @Nullable Rejected refusal(View view, TenantId tenant, long size, long own) {
+    long left = IdempotencyBatch.TABLE.userRowsMax() - size;
+    if (left <= 0) {
+      return Rejected.of(
+          RejectionReason.LIMIT_REACHED,
+          "the cluster has reached its limit of idempotency records; they expire after a day");
+    }
+    if (own >= left && TenantRecord.areSeveral(view)) {
+      return Rejected.of(
+          RejectionReason.LIMIT_REACHED,
+          "tenant %s has used its share of idempotency records; they expire after a day"
+              .formatted(tenant));
+    }
+    return null;
+  }
+
+  private static Outcome execute(Transition transition, Envelope envelope, Command command) {
+    return switch (command) {
+      case LineCommand.ReserveRange c -> LineRules.reserveForOne(transition, envelope, c);
+      case LineCommand.RaiseHighWaterMark c -> LineRules.raise(transition, envelope, c);
+      case IdempotentCommand.KeepIds c -> keep(transition, envelope, c);
+      default ->
+          Rejected.of(
+              RejectionReason.BAD_COMMAND, "this command does not support an idempotency key");
+    };
+  }
+
+  private static Outcome keep(
+      Transition transition, Envelope envelope, IdempotentCommand.KeepIds command) {
+    if (command.ids().isEmpty() || command.ids().size() > IdempotentCommand.KeepIds.IDS_MAX) {
+      return Rejected.of(
+          RejectionReason.BAD_COMMAND,
+          "%d IDs are not within 1..%d"
+              .formatted(command.ids().size(), IdempotentCommand.KeepIds.IDS_MAX));
+    }
+    NamespaceName name = command.namespace();
+    if (name != null) {
+      NamespaceRecord namespace = NamespaceRules.live(transition, envelope.tenant(), name);
+      if (namespace == null) {
+        return NamespaceRules.notFound(name);
+      }
+      if (namespace.generation() != command.generation()) {
+        return Rejected.of(
+            RejectionReason.STALE_GENERATION,
+            "namespace %s is at generation %d, not %d"
+                .formatted(name, namespace.generation(), command.generation()));
+      }
+    }
+    return new IdempotentOutcome.IdsKept(command.ids());
+  }
+
+  private static Outcome bind(
+      Transition transition, Envelope envelope, IdempotentCommand.BindRef command) {
+    LineCommand.ReserveRange reservation = command.reservation();
+    NamespaceRecord namespace =
+        NamespaceRules.live(transition, envelope.tenant(), reservation.namespace());
+    if (namespace == null) {
+      return NamespaceRules.notFound(reservation.namespace());
+    }
+    RefKey key = RefKey.of(namespace, command.ref());
+    RefRecord known = transition.view().table(RefRecord.TABLE).get(key);
+    if (known != null) {
+      return new IdempotentOutcome.RefBound(namespace.number(), known, true);
+    }
+    if (command.ref().isEmpty()
+        || command.ref().length() > IdempotentCommand.BindRef.REF_LENGTH_MAX
+        || reservation.countMin() != 1
+        || reservation.countWanted() != 1) {
+      return Rejected.of(
+          RejectionReason.BAD_COMMAND,
+          "a document has one number, and a name of 1..255 characters");
+    }
+    if (transition.isNearlyFull(RefRecord.TABLE)) {
+      return Rejected.of(
+          RejectionReason.LIMIT_REACHED, "the cluster has reached its limit of documents");
+    }
+    Outcome outcome = LineRules.reserveForOne(transition, envelope, reservation);
+    if (!(outcome instanceof LineOutcome.RangeReserved reserved)) {
+      return outcome;
+    }
+    RefRecord bound =
+        new RefRecord(
+            command.ref(),
+            reserved.label(),
+            reserved.period(),
+            reserved.range().first(),
+            transition.replicatedTimeMillis(),
+            transition.cluster().epoch());
+    transition.put(RefRecord.TABLE, key, bound);
+    transition.put(RefOfValue.TABLE, valueKey(namespace, bound), new RefOfValue(key.ref()));
+    return new IdempotentOutcome.RefBound(namespace.number(), bound, false);
+  }
+
+  /** Erases a ref. This also works in a deleted namespace, whose documents keep their numbers. */
+  private static Outcome erase(
+      Transition transition, Envelope envelope, IdempotentCommand.EraseRef command) {
+    NamespaceRecord namespace =
+        transition
+            .view()
+            .table(NamespaceRecord.TABLE)
+            .get(new NamespaceKey(envelope.tenant(), command.namespace()));
+    if (namespace == null) {
+      return NamespaceRules.notFound(command.namespace());
+    }
+    RefKey key = new RefKey(namespace.tenant(), namespace.number(), command.ref());
+    RefRecord known = transition.view().table(RefRecord.TABLE).get(key);
+    if (known == null) {
+      return Rejected.of(RejectionReason.BAD_COMMAND, "no document of that name has a number");
+    }
+    boolean erased = known.ref().isEmpty();
+    RefRecord nameless = known.withoutName();
+    if (!erased) {
+      transition.put(RefRecord.TABLE, key, nameless);
+    }
+    return new IdempotentOutcome.RefBound(namespace.number(), nameless, erased);
+  }
+
+  private static RangeKey valueKey(NamespaceRecord namespace, RefRecord ref) {
+    return new RangeKey(
+        new LineKey(namespace.tenant(), namespace.number(), ref.label()), ref.value());
+  }
+}

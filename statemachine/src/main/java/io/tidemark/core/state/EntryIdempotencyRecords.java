@@ -1,0 +1,129 @@
+package io.tidemark.core.state;
+
+import io.tidemark.core.value.TenantId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The idempotency records as one log entry reads and changes them. Used by one thread, for one
+ * entry.
+ */
+public final class EntryIdempotencyRecords {
+
+  /** How far time may advance within an entry before it needs a second batch. */
+  private static final long SLACK_MILLIS = 1_000;
+
+  private final EntryTables tables;
+  private final EntryTable<Long, IdempotencyBatch> stored;
+  private final RequestIndex index;
+  private final long sizeBefore;
+
+  /** The records that this entry added, in order. */
+  private final Map<IdempotencyRecordKey, IdempotencyRecord> added = new LinkedHashMap<>();
+
+  private long endMillis;
+  private long deletionsMin;
+
+  EntryIdempotencyRecords(EntryTables tables, RequestIndex index) {
+    this.tables = tables;
+    this.stored = tables.table(IdempotencyBatch.TABLE);
+    this.index = index;
+    this.sizeBefore = IdempotencyCount.of(tables);
+  }
+
+  /** Returns the number of records. */
+  public long size() {
+    return sizeBefore + added.size();
+  }
+
+  /** Returns the number of records that a tenant had before this entry. */
+  public long sizeOf(TenantId tenant) {
+    return index.sizeOf(tenant);
+  }
+
+  /**
+   * Schedules the deletion of expired records for the end of the entry. Expiry depends only on
+   * time, so it need not be rolled back if the command is rejected.
+   *
+   * @param countMin the minimum number to delete, if that many have expired
+   */
+  public void scheduleExpiry(int countMin) {
+    deletionsMin += countMin;
+  }
+
+  /** Returns the latest record of a request, or null. */
+  public @Nullable IdempotencyRecord get(IdempotencyRecordKey key) {
+    IdempotencyRecord now = added.get(key);
+    if (now != null) {
+      return now;
+    }
+    List<IdempotencyRecord> found = new ArrayList<>(1);
+    index.find(
+        key,
+        end -> {
+          IdempotencyBatch batch = stored.get(end);
+          IdempotencyRecord answer = batch == null ? null : batch.find(key, end);
+          if (answer != null && (found.isEmpty() || found.getFirst().endMillis() < end)) {
+            found.addFirst(answer);
+          }
+        });
+    return found.isEmpty() ? null : found.getFirst();
+  }
+
+  /** Returns the expiry time of a record created now: a day from now, plus up to a second. */
+  long endMillis(long nowMillis) {
+    long needed = nowMillis + IdempotencyRecord.KEPT_MILLIS;
+    if (endMillis < needed) {
+      endMillis = Math.max(needed + SLACK_MILLIS, Math.max(endMillis, index.last()) + 1);
+    }
+    return endMillis;
+  }
+
+  /** Adds a record. Returns the one that this entry added earlier for the same key, or null. */
+  @Nullable IdempotencyRecord put(IdempotencyRecordKey key, IdempotencyRecord answer) {
+    return added.put(key, answer);
+  }
+
+  /** Undoes {@link #put}. */
+  void restore(IdempotencyRecordKey key, @Nullable IdempotencyRecord last) {
+    if (last == null) {
+      added.remove(key);
+    } else {
+      added.put(key, last);
+    }
+  }
+
+  /** Finishes the entry: stores the added records and deletes expired ones. */
+  void store(long epoch, long nowMillis) {
+    Map<Long, List<IdempotencyBatch.Item>> batches = new TreeMap<>();
+    added.forEach(
+        (key, answer) ->
+            batches
+                .computeIfAbsent(answer.endMillis(), end -> new ArrayList<>())
+                .add(new IdempotencyBatch.Item(key, answer.fingerprint(), answer.outcome())));
+    batches.forEach((end, items) -> stored.put(end, new IdempotencyBatch(epoch, items)));
+    long size = size() - deleteExpired(nowMillis);
+    if (size != sizeBefore) {
+      tables.table(IdempotencyCount.TABLE).put(OneRow.KEY, new IdempotencyCount(size));
+    }
+  }
+
+  private long deleteExpired(long nowMillis) {
+    long deleted = 0;
+    while (deleted < deletionsMin && index.lowest() <= nowMillis) {
+      List<Map.Entry<Long, IdempotencyBatch>> first = new ArrayList<>(1);
+      stored.scanAll((end, batch) -> !first.add(Map.entry(end, batch)));
+      long lowest = first.isEmpty() ? Long.MAX_VALUE : first.getFirst().getKey();
+      index.beginsAt(lowest);
+      if (lowest <= nowMillis) {
+        stored.delete(lowest);
+        deleted += first.getFirst().getValue().items().size();
+      }
+    }
+    return deleted;
+  }
+}

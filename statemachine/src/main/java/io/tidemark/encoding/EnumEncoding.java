@@ -1,0 +1,233 @@
+package io.tidemark.encoding;
+
+import io.tidemark.access.AccessMode;
+import io.tidemark.access.Role;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.compensation.CompensationState;
+import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.layout.SnowflakeLayout.FieldOrder;
+import io.tidemark.layout.UuidRendering;
+import io.tidemark.period.Reset;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * The stored names of an enum's constants, which are independent of their Java names.
+ *
+ * @param <E> enumeration
+ */
+final class EnumEncoding<E extends Enum<E>> {
+
+  static final EnumEncoding<Kind> KIND =
+      new EnumEncoding<>(
+          "kind",
+          Kind.values(),
+          kind ->
+              switch (kind) {
+                case UUID7 -> "uuid7";
+                case UUID4 -> "uuid4";
+                case ULID -> "ulid";
+                case SNOWFLAKE -> "snowflake";
+                case SEQUENCE -> "sequence";
+                case SNOWFLAKE53 -> "snowflake53";
+                case TYPEID -> "typeid";
+                case KSUID -> "ksuid";
+                case NANOID -> "nanoid";
+                case OBJECTID -> "objectid";
+              });
+
+  static final EnumEncoding<UuidRendering> RENDERING =
+      new EnumEncoding<>(
+          "rendering",
+          UuidRendering.values(),
+          rendering ->
+              switch (rendering) {
+                case CANONICAL -> "canonical";
+                case NO_DASHES -> "no_dashes";
+                case UPPER_CASE -> "upper_case";
+                case BASE58 -> "base58";
+                case URN -> "urn";
+              });
+
+  static final EnumEncoding<FieldOrder> ORDER =
+      new EnumEncoding<>(
+          "order of fields",
+          FieldOrder.values(),
+          order ->
+              switch (order) {
+                case TIME_WORKER_SEQUENCE -> "time_worker_sequence";
+                case TIME_SEQUENCE_WORKER -> "time_sequence_worker";
+              });
+
+  static final EnumEncoding<SequenceMode> MODE =
+      new EnumEncoding<>(
+          "mode",
+          SequenceMode.values(),
+          mode ->
+              switch (mode) {
+                case RANGE -> "range";
+                case MONOTONIC -> "monotonic";
+                case GAPLESS -> "gapless";
+              });
+
+  static final EnumEncoding<TransactionState> TRANSACTION =
+      new EnumEncoding<>(
+          "state of a transaction",
+          TransactionState.values(),
+          state ->
+              switch (state) {
+                case OPEN -> "open";
+                case COMMITTED -> "committed";
+                case VOIDED -> "voided";
+                case EXPIRED -> "expired";
+                case CANCELLED -> "cancelled";
+                case UNKNOWN -> "unknown";
+              });
+
+  static final EnumEncoding<CompensationState> COMPENSATION =
+      new EnumEncoding<>(
+          "state of a compensation",
+          CompensationState.values(),
+          state ->
+              switch (state) {
+                case WAITING -> "waiting";
+                case PENDING -> "pending";
+                case DONE -> "done";
+                case DEAD -> "dead";
+                case DISMISSED -> "dismissed";
+              });
+
+  static final EnumEncoding<GapRecord.Cause> GAP =
+      new EnumEncoding<>(
+          "cause of a gap",
+          GapRecord.Cause.values(),
+          cause ->
+              switch (cause) {
+                case OPEN -> "open";
+                case VOIDED -> "voided";
+                case EXPIRED -> "expired";
+                case CANCELLED -> "cancelled";
+                case RAISED -> "raised";
+                case RESTORED -> "restored";
+              });
+
+  static final EnumEncoding<Reset> RESET =
+      new EnumEncoding<>(
+          "reset",
+          Reset.values(),
+          reset ->
+              switch (reset) {
+                case NONE -> "none";
+                case HOURLY -> "hourly";
+                case DAILY -> "daily";
+                case WEEKLY -> "weekly";
+                case MONTHLY -> "monthly";
+                case QUARTERLY -> "quarterly";
+                case YEARLY -> "yearly";
+              });
+
+  static final EnumEncoding<AccessMode> ACCESS =
+      new EnumEncoding<>(
+          "access mode",
+          AccessMode.values(),
+          mode ->
+              switch (mode) {
+                case OFF -> "off";
+                case REPORT -> "report";
+                case ENFORCE -> "enforce";
+              });
+
+  static final EnumEncoding<Role> ROLE =
+      new EnumEncoding<>(
+          "role",
+          Role.values(),
+          role ->
+              switch (role) {
+                case ROOT -> "root";
+                case OPERATOR -> "operator";
+                case ADMIN -> "admin";
+                case ISSUER -> "issuer";
+                case READER -> "reader";
+                case AUDITOR -> "auditor";
+                case MONITOR -> "monitor";
+                case CLUSTER_AUDITOR -> "cluster-auditor";
+                case BACKUP -> "backup";
+              });
+
+  static final EnumEncoding<RejectionReason> REASON =
+      new EnumEncoding<>(
+          "rejection reason",
+          RejectionReason.values(),
+          reason ->
+              switch (reason) {
+                case UNKNOWN_FEATURE -> "unknown_feature";
+                case SUPERSEDED_INCARNATION -> "superseded_incarnation";
+                case NOT_A_MEMBER -> "not_a_member";
+                case BAD_COMMAND -> "bad_command";
+                case NAMESPACE_NOT_FOUND -> "namespace_not_found";
+                case STALE_GENERATION -> "stale_generation";
+                case WRONG_KIND -> "wrong_kind";
+                case SEQUENCE_EXHAUSTED -> "sequence_exhausted";
+                case RULE_FROZEN -> "rule_frozen";
+                case RULE_INVALID -> "rule_invalid";
+                case PRECONDITION_FAILED -> "precondition_failed";
+                case DEFAULT_NAMESPACE -> "default_namespace";
+                case MARK_NOT_RAISED -> "mark_not_raised";
+                case WINDOW_CONFLICT -> "window_conflict";
+                case CLOCK_OUT_OF_BOUNDS -> "clock_out_of_bounds";
+                case NO_WORKER_FREE -> "no_worker_free";
+                case NOT_OWNER -> "not_owner";
+                case STATE_FULL -> "state_full";
+                case INCARNATIONS_EXHAUSTED -> "incarnations_exhausted";
+                case NOT_ALLOWED -> "not_allowed";
+                case KEY_NOT_FOUND -> "key_not_found";
+                case LAST_ROOT_KEY -> "last_root_key";
+                case TENANT_NOT_FOUND -> "tenant_not_found";
+                case TENANT_IN_USE -> "tenant_in_use";
+                case LIMIT_REACHED -> "limit_reached";
+                case KEY_REUSED -> "key_reused";
+                case NOT_REPEATABLE -> "not_repeatable";
+                case KEY_REQUIRED -> "key_required";
+                case TRANSACTION_NOT_FOUND -> "transaction_not_found";
+                case TRANSACTION_ENDED -> "transaction_ended";
+                case NUMBERS_PROMISED -> "numbers_promised";
+                case LEASE_HELD -> "lease_held";
+                case PERSON_NOT_FOUND -> "person_not_found";
+                case TOKEN_ISSUER_NOT_FOUND -> "token_issuer_not_found";
+                case COMPENSATION_NOT_FOUND -> "compensation_not_found";
+                case COMPENSATION_CONFLICT -> "compensation_conflict";
+                case DESTINATION_NOT_ALLOWED -> "destination_not_allowed";
+                case DESTINATION_NOT_FOUND -> "destination_not_found";
+              });
+
+  private final String what;
+  private final Function<E, String> wordOf;
+  private final Map<String, E> byWord = new HashMap<>();
+
+  private EnumEncoding(String what, E[] values, Function<E, String> wordOf) {
+    this.what = what;
+    this.wordOf = wordOf;
+    for (E value : values) {
+      if (byWord.put(wordOf.apply(value), value) != null) {
+        throw new IllegalStateException("duplicate stored name: " + value);
+      }
+    }
+  }
+
+  void write(CborWriter out, E value) {
+    out.text(wordOf.apply(value));
+  }
+
+  E read(CborReader in) {
+    String word = in.text();
+    E value = byWord.get(word);
+    if (value == null) {
+      throw UnsupportedVersionException.ofWord(what, word);
+    }
+    return value;
+  }
+}

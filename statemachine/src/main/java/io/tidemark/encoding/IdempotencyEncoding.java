@@ -1,0 +1,248 @@
+package io.tidemark.encoding;
+
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.document.IdempotentOutcome;
+import io.tidemark.core.document.RefKey;
+import io.tidemark.core.document.RefOfValue;
+import io.tidemark.core.document.RefRecord;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.RangeKey;
+import io.tidemark.core.state.AgeRecord;
+import io.tidemark.core.state.IdempotencyBatch;
+import io.tidemark.core.state.IdempotencyCount;
+import io.tidemark.core.state.IdempotencyRecord;
+import io.tidemark.core.state.IdempotencyRecordKey;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.RequestHash;
+import io.tidemark.core.value.TenantId;
+
+/** Encodes the commands, outcomes and records of idempotent requests and refs. */
+final class IdempotencyEncoding {
+
+  private static final int VERSION = 1;
+
+  static final TableEncoding<Long, IdempotencyBatch> IDEMPOTENCY_BATCHES =
+      new TableEncoding<>(
+          IdempotencyBatch.TABLE,
+          (out, endMillis) -> out.cluster().number(endMillis, Long.BYTES),
+          in -> in.cluster().number(Long.BYTES),
+          (out, batch) ->
+              out.array(3)
+                  .number(VERSION)
+                  .number(batch.epoch())
+                  .list(batch.items(), IdempotencyEncoding::writeItem)
+                  .end(),
+          in -> {
+            in.open().version(VERSION);
+            IdempotencyBatch batch =
+                new IdempotencyBatch(in.number(), in.list(IdempotencyEncoding::readItem));
+            in.close();
+            return batch;
+          });
+
+  static final TableEncoding<OneRow, IdempotencyCount> IDEMPOTENCY_COUNT =
+      new TableEncoding<>(
+          IdempotencyCount.TABLE,
+          (out, key) -> out.cluster(),
+          in -> {
+            in.cluster();
+            return OneRow.KEY;
+          },
+          (out, count) -> out.array(2).number(VERSION).number(count.requests()).end(),
+          in -> {
+            in.open().version(VERSION);
+            IdempotencyCount count = new IdempotencyCount(in.number());
+            in.close();
+            return count;
+          });
+
+  static final TableEncoding<RefKey, RefRecord> REFS =
+      new TableEncoding<>(
+          RefRecord.TABLE,
+          (out, key) ->
+              out.text(key.tenant().value())
+                  .number(key.namespaceNumber(), Long.BYTES)
+                  .text(key.ref().hex()),
+          in ->
+              new RefKey(
+                  new TenantId(in.text()), in.number(Long.BYTES), new RequestHash(in.text())),
+          IdempotencyEncoding::writeRef,
+          IdempotencyEncoding::readRef);
+
+  static final TableEncoding<RangeKey, RefOfValue> REFS_BY_VALUE =
+      new TableEncoding<>(
+          RefOfValue.TABLE,
+          TableEncoding::writeRangeKey,
+          TableEncoding::readRangeKey,
+          (out, ref) -> out.array(2).number(VERSION).text(ref.document().hex()).end(),
+          in -> {
+            in.open().version(VERSION);
+            RefOfValue ref = new RefOfValue(readHash(in));
+            in.close();
+            return ref;
+          });
+
+  static final TableEncoding<OneRow, AgeRecord> AGE =
+      new TableEncoding<>(
+          AgeRecord.TABLE,
+          (out, key) -> out.cluster(),
+          in -> {
+            in.cluster();
+            return OneRow.KEY;
+          },
+          (out, age) -> out.array(2).number(VERSION).number(age.lostMillis()).end(),
+          in -> {
+            in.open().version(VERSION);
+            AgeRecord age = new AgeRecord(in.number());
+            in.close();
+            return age;
+          });
+
+  private IdempotencyEncoding() {}
+
+  /** Begins the command's array and writes its items. */
+  static void writeCommand(CborWriter out, IdempotentCommand command) {
+    switch (command) {
+      case IdempotentCommand.Execute c ->
+          out.array(4)
+              .text("once")
+              .text(c.request().hex())
+              .text(c.fingerprint().hex())
+              .item(c.command(), CommandEncoding::write);
+      case IdempotentCommand.KeepIds c -> {
+        NamespaceName namespace = c.namespace();
+        out.array(4).text("keep_ids");
+        (namespace == null ? out.nullValue() : out.text(namespace.value()))
+            .number(c.generation())
+            .list(c.ids(), CborWriter::text);
+      }
+      case IdempotentCommand.BindRef c ->
+          out.array(3).text("bind_ref").text(c.ref()).item(c.reservation(), CommandEncoding::write);
+      case IdempotentCommand.EraseRef c ->
+          out.array(3).text("erase_ref").text(c.namespace().value()).text(c.ref().hex());
+    }
+  }
+
+  /** Reads the fields of a command of the given type. */
+  static Command readCommand(String type, CborReader in) {
+    return switch (type) {
+      case "once" ->
+          new IdempotentCommand.Execute(readHash(in), readHash(in), CommandEncoding.read(in));
+      case "keep_ids" ->
+          new IdempotentCommand.KeepIds(
+              in.optional(name -> new NamespaceName(name.text())),
+              in.number(),
+              in.list(CborReader::text));
+      case "bind_ref" -> {
+        String ref = in.text();
+        if (!(CommandEncoding.read(in) instanceof LineCommand.ReserveRange reservation)) {
+          throw in.malformed("a document gets its number by a reservation");
+        }
+        yield new IdempotentCommand.BindRef(ref, reservation);
+      }
+      case "erase_ref" ->
+          new IdempotentCommand.EraseRef(new NamespaceName(in.text()), readHash(in));
+      default -> new Command.Unrecognized(type);
+    };
+  }
+
+  /** Begins the outcome's array and writes its items. */
+  static void writeOutcome(CborWriter out, IdempotentOutcome outcome) {
+    switch (outcome) {
+      case IdempotentOutcome.Executed o ->
+          out.array(4)
+              .text("answered")
+              .item(o.stored(), IdempotencyEncoding::writeIdempotencyRecord)
+              .flag(o.replayed())
+              .number(o.keptMillis());
+      case IdempotentOutcome.IdsKept o ->
+          out.array(2).text("ids_kept").list(o.ids(), CborWriter::text);
+      case IdempotentOutcome.RefBound o ->
+          out.array(4)
+              .text("ref_bound")
+              .number(o.namespaceNumber())
+              .item(o.ref(), IdempotencyEncoding::writeRef)
+              .flag(o.replayed());
+    }
+  }
+
+  /** Reads the fields of an outcome of the given type. */
+  static Outcome readOutcome(String type, CborReader in) {
+    return switch (type) {
+      case "answered" ->
+          new IdempotentOutcome.Executed(readIdempotencyRecord(in), in.flag(), in.number());
+      case "ids_kept" -> new IdempotentOutcome.IdsKept(in.list(CborReader::text));
+      case "ref_bound" -> new IdempotentOutcome.RefBound(in.number(), readRef(in), in.flag());
+      default -> throw UnsupportedVersionException.ofWord("outcome", type);
+    };
+  }
+
+  static void writeIdempotencyRecord(CborWriter out, IdempotencyRecord answer) {
+    out.array(5)
+        .number(VERSION)
+        .text(answer.fingerprint().hex())
+        .number(answer.endMillis())
+        .number(answer.epoch())
+        .item(answer.outcome(), OutcomeEncoding::write)
+        .end();
+  }
+
+  static IdempotencyRecord readIdempotencyRecord(CborReader in) {
+    in.open().version(VERSION);
+    IdempotencyRecord answer =
+        new IdempotencyRecord(readHash(in), in.number(), in.number(), OutcomeEncoding.read(in));
+    in.close();
+    return answer;
+  }
+
+  static void writeRef(CborWriter out, RefRecord ref) {
+    out.array(7)
+        .number(VERSION)
+        .text(ref.ref())
+        .text(ref.label().value())
+        .item(ref.period(), ValueEncoding::writeWindow)
+        .number(ref.value())
+        .number(ref.boundMillis())
+        .number(ref.epoch())
+        .end();
+  }
+
+  static RefRecord readRef(CborReader in) {
+    in.open().version(VERSION);
+    RefRecord ref =
+        new RefRecord(
+            in.text(),
+            CommandEncoding.readLabel(in),
+            ValueEncoding.readWindow(in),
+            in.number(),
+            in.number(),
+            in.number());
+    in.close();
+    return ref;
+  }
+
+  private static void writeItem(CborWriter out, IdempotencyBatch.Item item) {
+    out.array(4)
+        .text(item.key().tenant().value())
+        .text(item.key().request().hex())
+        .text(item.fingerprint().hex())
+        .item(item.outcome(), OutcomeEncoding::write)
+        .end();
+  }
+
+  private static IdempotencyBatch.Item readItem(CborReader in) {
+    in.open();
+    IdempotencyRecordKey key = new IdempotencyRecordKey(new TenantId(in.text()), readHash(in));
+    IdempotencyBatch.Item item =
+        new IdempotencyBatch.Item(key, readHash(in), OutcomeEncoding.read(in));
+    in.close();
+    return item;
+  }
+
+  private static RequestHash readHash(CborReader in) {
+    return new RequestHash(in.text());
+  }
+}
