@@ -2,7 +2,6 @@ package io.tidemark.tools;
 
 import io.tidemark.tools.access.AccessCommand;
 import io.tidemark.tools.access.KeyCommand;
-import io.tidemark.tools.access.TenantCommand;
 import io.tidemark.tools.access.TokenCommand;
 import io.tidemark.tools.bench.BenchCommand;
 import io.tidemark.tools.certs.CertsCommand;
@@ -27,6 +26,7 @@ import io.tidemark.tools.server.ServerCommand;
 import io.tidemark.tools.server.ServingMember;
 import io.tidemark.tools.ship.ShipCommand;
 import io.tidemark.tools.snapshot.SnapshotCommand;
+import io.tidemark.tools.tenant.TenantCommand;
 import io.tidemark.tools.transaction.TransactionCommand;
 import java.io.PrintWriter;
 import java.util.List;

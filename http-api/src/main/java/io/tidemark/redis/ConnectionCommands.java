@@ -2,13 +2,13 @@ package io.tidemark.redis;
 
 import io.tidemark.access.Permission;
 import io.tidemark.http.edge.BlockingExecutor;
-import io.tidemark.http.edge.ServerLimits;
-import io.tidemark.node.service.Caller;
-import io.tidemark.node.service.Credential;
+import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.node.service.NodeServices;
-import io.tidemark.node.service.Problem;
-import io.tidemark.node.service.Result;
 import io.tidemark.node.service.ServingNode;
+import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.Credential;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Result;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;

@@ -1,6 +1,6 @@
 package io.tidemark.redis;
 
-import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.request.Problem;
 import java.util.Locale;
 
 /**

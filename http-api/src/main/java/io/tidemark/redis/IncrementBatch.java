@@ -2,8 +2,8 @@ package io.tidemark.redis;
 
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.IdText;
-import io.tidemark.node.service.Problem;
-import io.tidemark.node.service.Result;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Result;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,9 +2,9 @@ package io.tidemark.redis;
 
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.node.service.Admission;
-import io.tidemark.node.service.Caller;
-import io.tidemark.node.service.Credential;
-import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.Credential;
+import io.tidemark.node.service.request.RequestContext;
 import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.Namespaces.Listed;
-import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.request.Problem;
 
 /**
  * Suggests the CLI commands to run when a key can't be created or set. {@code SET} takes the last

@@ -11,7 +11,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.tidemark.http.RunningServer.Reply;
-import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.request.Problem;
 import java.io.ByteArrayInputStream;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -296,7 +296,7 @@ final class ErrorsTest {
     server.node.fault = new IllegalStateException("the secret inside");
     List<ILoggingEvent> logged =
         logged(
-            "io.tidemark.http.edge.Errors",
+            "io.tidemark.http.edge.ErrorHandler",
             Level.ERROR,
             () -> {
               Reply reply =
@@ -380,7 +380,7 @@ final class ErrorsTest {
     server.node.problem = Problem.unavailable(Problem.Code.CLOCK_OUT_OF_BOUNDS, "it is off");
     List<ILoggingEvent> logged =
         logged(
-            "io.tidemark.http.edge.RefusalLog",
+            "io.tidemark.http.edge.ServerErrorLog",
             Level.WARN,
             () -> {
               server.post("/generate", "{}", "X-Request-Id", "r-1");

@@ -1,6 +1,6 @@
 package io.tidemark.http;
 
-import io.tidemark.http.resource.Diagnostics;
+import io.tidemark.http.resource.cluster.Diagnostics;
 import java.util.Map;
 
 /** A process that has little to tell. */

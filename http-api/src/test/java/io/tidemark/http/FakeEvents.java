@@ -1,9 +1,9 @@
 package io.tidemark.http;
 
 import io.tidemark.node.service.Events;
-import io.tidemark.node.service.Problem;
-import io.tidemark.node.service.RequestContext;
-import io.tidemark.node.service.Result;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

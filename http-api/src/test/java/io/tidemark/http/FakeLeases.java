@@ -2,9 +2,9 @@ package io.tidemark.http;
 
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.Leases;
-import io.tidemark.node.service.Problem;
-import io.tidemark.node.service.RequestContext;
-import io.tidemark.node.service.Result;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.tidemark.http;
 
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.service.Credential;
-import io.tidemark.node.service.Problem;
-import io.tidemark.node.service.Result;
 import io.tidemark.node.service.Tokens;
+import io.tidemark.node.service.request.Credential;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Result;
 import java.time.Duration;
 import java.util.List;
 

@@ -13,7 +13,7 @@ import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
-import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.request.Problem;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

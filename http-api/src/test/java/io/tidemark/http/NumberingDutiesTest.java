@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IssueRequest;
-import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.request.Problem;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

@@ -21,7 +21,7 @@ import io.tidemark.node.service.ClusterObservation.Health;
 import io.tidemark.node.service.ClusterObservation.Overview;
 import io.tidemark.node.service.Decoding.Origin;
 import io.tidemark.node.service.Decoding.Reading;
-import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.request.Problem;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

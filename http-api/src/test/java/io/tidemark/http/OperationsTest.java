@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.RunningServer.Reply;
-import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.request.Problem;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;

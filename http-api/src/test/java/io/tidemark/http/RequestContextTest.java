@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
-import io.tidemark.node.service.Problem;
-import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.CorsPolicy;
-import io.tidemark.http.resource.Release;
+import io.tidemark.http.resource.cluster.Release;
 import io.tidemark.node.config.TlsFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IdempotentIds;
 import io.tidemark.node.service.IssueRequest;
-import io.tidemark.node.service.Result;
+import io.tidemark.node.service.request.Result;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

@@ -2,7 +2,7 @@ package io.tidemark.node;
 
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
-import io.tidemark.node.issue.AppliedState;
+import io.tidemark.node.issue.support.AppliedState;
 import io.tidemark.node.log.StateReader;
 
 /** Gives issuers access to this node's copy of the replicated state. */

@@ -3,7 +3,7 @@ package io.tidemark.tools.server;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
-import io.tidemark.http.resource.Diagnostics;
+import io.tidemark.http.resource.cluster.Diagnostics;
 import java.lang.management.LockInfo;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;

@@ -9,7 +9,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tidemark.http.HttpServer;
 import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.CorsPolicy;
-import io.tidemark.http.resource.Release;
+import io.tidemark.http.resource.cluster.Release;
 import io.tidemark.node.Node;
 import io.tidemark.node.config.ConfigReport;
 import io.tidemark.node.config.HostPort;

@@ -5,11 +5,13 @@ import io.micronaut.web.router.RouteMatch;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.node.service.Admission;
-import io.tidemark.node.service.Caller;
-import io.tidemark.node.service.Problem;
-import io.tidemark.node.service.RequestContext;
-import io.tidemark.node.service.Result;
+import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
 import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.tidemark.http.edge;
 
-import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.request.Problem;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletableFuture;

@@ -1,5 +1,7 @@
 package io.tidemark.http.edge;
 
+import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.HttpProblem;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;

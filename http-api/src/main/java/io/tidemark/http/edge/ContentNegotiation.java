@@ -1,5 +1,8 @@
 package io.tidemark.http.edge;
 
+import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.HttpProblem;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.tidemark.http.edge;
 
 import io.micronaut.http.HttpRequest;
-import io.tidemark.node.service.Credential;
+import io.tidemark.node.service.request.Credential;
 import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 

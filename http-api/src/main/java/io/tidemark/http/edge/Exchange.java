@@ -1,7 +1,9 @@
 package io.tidemark.http.edge;
 
 import io.micronaut.http.HttpRequest;
-import io.tidemark.node.service.RequestContext;
+import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.node.service.request.RequestContext;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

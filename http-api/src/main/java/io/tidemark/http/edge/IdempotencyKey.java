@@ -1,6 +1,8 @@
 package io.tidemark.http.edge;
 
 import io.netty.util.AsciiString;
+import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.node.service.Idempotency;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

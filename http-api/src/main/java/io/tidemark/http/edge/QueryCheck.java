@@ -1,5 +1,6 @@
 package io.tidemark.http.edge;
 
+import io.tidemark.http.problem.ApiErrorException;
 import java.util.Set;
 
 /** Rejects query parameters that a client would expect to have an effect but the route ignores. */

@@ -1,5 +1,8 @@
 package io.tidemark.http.edge;
 
+import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.HttpProblem;
+import io.tidemark.http.problem.ProblemType;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;

@@ -16,9 +16,9 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.util.ReferenceCountUtil;
-import io.tidemark.http.edge.ApiError;
-import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Ticker;
+import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.ApiErrorException;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 

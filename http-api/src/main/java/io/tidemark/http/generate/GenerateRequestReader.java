@@ -4,9 +4,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.RequestContexts;
-import io.tidemark.http.edge.ServerLimits;
+import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.ServerLimits;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,7 +8,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
 import io.tidemark.core.access.KeyRecord;
 import io.tidemark.core.access.TokenIssuer;
-import io.tidemark.node.service.Problem.Code;
+import io.tidemark.node.service.request.Problem.Code;
 import java.util.List;
 
 /** The operations on API keys, tokens, tenants and the access mode. */

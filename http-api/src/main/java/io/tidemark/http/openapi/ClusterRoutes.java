@@ -3,7 +3,7 @@ package io.tidemark.http.openapi;
 import io.micronaut.http.HttpStatus;
 import io.tidemark.access.AccessMode;
 import io.tidemark.node.peer.MemberStatus;
-import io.tidemark.node.service.Problem.Code;
+import io.tidemark.node.service.request.Problem.Code;
 import java.util.List;
 
 /** The operations on the cluster and its members. */

@@ -1,11 +1,11 @@
 package io.tidemark.http.openapi;
 
-import io.tidemark.http.edge.ApiError;
-import io.tidemark.http.edge.HttpProblem;
 import io.tidemark.http.edge.IdempotencyKey;
-import io.tidemark.http.edge.ProblemType;
+import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.HttpProblem;
+import io.tidemark.http.problem.ProblemType;
 import io.tidemark.node.service.Namespaces.Consistency;
-import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.request.Problem;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package io.tidemark.http.openapi;
 
 import io.tidemark.node.service.Events;
-import io.tidemark.node.service.Problem.Code;
+import io.tidemark.node.service.request.Problem.Code;
 import java.util.List;
 
 /** The operations on the audit log. */

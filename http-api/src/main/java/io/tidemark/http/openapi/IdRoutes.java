@@ -7,7 +7,7 @@ import io.tidemark.http.edge.Requests;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
-import io.tidemark.node.service.Problem.Code;
+import io.tidemark.node.service.request.Problem.Code;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package io.tidemark.http.openapi;
 
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.lease.PoolRecord;
-import io.tidemark.node.service.Problem.Code;
+import io.tidemark.node.service.request.Problem.Code;
 import java.util.List;
 
 /** The operations on leases and worker numbers. */

@@ -8,7 +8,7 @@ import io.tidemark.layout.SnowflakeLayout.FieldOrder;
 import io.tidemark.layout.SnowflakePreset;
 import io.tidemark.layout.UuidRendering;
 import io.tidemark.node.service.Namespaces;
-import io.tidemark.node.service.Problem.Code;
+import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.period.Reset;
 import java.util.List;
 import java.util.stream.Stream;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.access.Permission;
-import io.tidemark.http.edge.ApiError;
+import io.tidemark.http.problem.ApiError;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.tidemark.http.openapi;
 
 import io.tidemark.core.value.FieldFault;
-import io.tidemark.http.edge.ApiError;
-import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.QueryCheck;
+import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.ApiErrorException;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
 import java.util.List;

@@ -9,8 +9,8 @@ import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.node.service.Compensations;
 import io.tidemark.node.service.Compensations.Phase;
-import io.tidemark.node.service.Problem.Code;
 import io.tidemark.node.service.Transactions;
+import io.tidemark.node.service.request.Problem.Code;
 import java.util.List;
 
 /** The operations on transactions, compensations and their destinations. */

@@ -3,20 +3,20 @@ package io.tidemark.http.resource;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.http.edge.ApiError;
-import io.tidemark.http.edge.ApiErrorException;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.ResponseFactory;
+import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.node.service.NodeServices;
-import io.tidemark.node.service.Problem;
-import io.tidemark.node.service.RequestContext;
 import io.tidemark.node.service.ServingNode;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 
 /** Gives the resources access to the node's services. */
 @Singleton
-final class Services {
+public final class Services {
 
   private final NodeServices node;
   private final ResponseFactory responses;
@@ -27,7 +27,8 @@ final class Services {
   }
 
   /** Returns the request's context, switched to {@code tenant} if one is given. */
-  RequestContext forTenant(Exchange exchange, Optional<TenantId> tenant) throws ApiErrorException {
+  public RequestContext forTenant(Exchange exchange, Optional<TenantId> tenant)
+      throws ApiErrorException {
     RequestContext context = exchange.context();
     return tenant.isEmpty()
         ? context
@@ -37,7 +38,7 @@ final class Services {
   }
 
   /** Rejects the request unless the caller has the permission on the namespace. */
-  void require(Exchange exchange, Permission permission, NamespaceName namespace)
+  public void require(Exchange exchange, Permission permission, NamespaceName namespace)
       throws ApiErrorException {
     Problem refusal = node.admission().refusal(exchange.context().caller(), permission, namespace);
     if (refusal != null) {
@@ -46,7 +47,7 @@ final class Services {
   }
 
   /** Returns the node's services, or rejects the request while the node is starting or stopping. */
-  ServingNode open() throws ApiErrorException {
+  public ServingNode open() throws ApiErrorException {
     return responses.valueOrThrow(node.serving());
   }
 }

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.node.service.Problem;
+import io.tidemark.http.problem.HttpProblem;
+import io.tidemark.http.problem.ProblemType;
+import io.tidemark.node.service.request.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

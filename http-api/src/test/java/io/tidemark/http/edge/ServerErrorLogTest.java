@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.node.service.Problem;
-import io.tidemark.node.service.Problem.Code;
+import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.HttpProblem;
+import io.tidemark.http.problem.ProblemType;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Problem.Code;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

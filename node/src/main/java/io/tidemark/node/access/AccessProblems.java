@@ -2,8 +2,8 @@ package io.tidemark.node.access;
 
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.node.service.Caller;
-import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.Problem;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the problems that explain why a caller is not authorized, and what it needs. */

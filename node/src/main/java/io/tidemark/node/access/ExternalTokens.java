@@ -4,6 +4,8 @@ import io.tidemark.core.access.IssuerName;
 import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.node.access.TokenVerifier.Verification;
+import io.tidemark.node.access.jwt.PublishedKeys;
+import io.tidemark.node.access.jwt.SignedToken;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.tidemark.node.access;
 
-import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.request.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,7 +5,7 @@ import io.tidemark.core.access.ClusterRoles;
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.request.Problem;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the grants of a new credential before anything is proposed. */

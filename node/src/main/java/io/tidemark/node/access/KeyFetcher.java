@@ -1,5 +1,6 @@
 package io.tidemark.node.access;
 
+import io.tidemark.node.access.jwt.PublishedKeys;
 import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.node.outbound.RequestFailure;
 import java.net.URI;

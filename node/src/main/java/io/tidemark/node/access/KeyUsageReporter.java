@@ -4,7 +4,7 @@ import io.tidemark.access.KeyId;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.KeyRecord;
 import io.tidemark.node.log.Proposer;
-import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.request.RequestContext;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.service.Caller;
+import io.tidemark.node.service.request.Caller;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

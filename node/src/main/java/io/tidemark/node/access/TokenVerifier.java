@@ -7,6 +7,8 @@ import io.tidemark.core.access.KeyRecord;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.node.access.jwt.SignedToken;
+import io.tidemark.node.access.jwt.SigningKey;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

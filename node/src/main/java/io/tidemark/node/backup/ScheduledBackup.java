@@ -7,7 +7,7 @@ import io.tidemark.files.PrivateFiles;
 import io.tidemark.node.config.BackupSchedule;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.request.Problem;
 import io.tidemark.snapshot.Sealing;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.SnapshotSource;

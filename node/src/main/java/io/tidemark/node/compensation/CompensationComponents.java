@@ -49,7 +49,7 @@ public final class CompensationComponents {
       LongSupplier nanos) {
     QuorumRead quorumRead = new QuorumRead(log, sight);
     this.state = state;
-    this.compensations = new CompensationsService(commands, state, quorumRead, sight);
+    this.compensations = new CompensationService(commands, state, quorumRead, sight);
     this.destinations = new DestinationService(commands, state, quorumRead, sight, random);
     HttpPost post =
         new HttpPost(

@@ -6,7 +6,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.layout.TypeIdText;
 import io.tidemark.layout.UuidRendering;
-import io.tidemark.node.issue.PeriodCalendar;
+import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.period.Period;
 import io.tidemark.template.Template;
 import io.tidemark.template.TemplateContext;

@@ -1,9 +1,12 @@
 package io.tidemark.node.issue;
 
 import io.tidemark.core.namespace.Kind;
+import io.tidemark.node.issue.support.Issuer;
+import io.tidemark.node.issue.support.IssuingContext;
+import io.tidemark.node.issue.support.ReservationResult;
 import io.tidemark.node.service.IdText;
-import io.tidemark.node.service.Problem;
-import io.tidemark.node.service.Result;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Result;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

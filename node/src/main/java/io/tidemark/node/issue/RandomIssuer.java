@@ -4,8 +4,12 @@ import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.layout.NanoIdText;
 import io.tidemark.layout.Uuid4Layout;
+import io.tidemark.node.issue.support.Issuer;
+import io.tidemark.node.issue.support.IssuingContext;
+import io.tidemark.node.issue.support.RandomBits;
+import io.tidemark.node.issue.window.StampPrinter;
 import io.tidemark.node.service.IdText;
-import io.tidemark.node.service.Result;
+import io.tidemark.node.service.request.Result;
 import java.util.List;
 import java.util.function.BiConsumer;
 

@@ -1,9 +1,10 @@
 package io.tidemark.node.issue;
 
 import io.tidemark.core.namespace.Kind;
+import io.tidemark.node.issue.support.Issuer;
 import io.tidemark.node.service.IdText;
-import io.tidemark.node.service.Problem;
-import io.tidemark.node.service.Result;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Result;
 import java.util.List;
 
 /** Fails every request for a sequence with a fixed problem. */

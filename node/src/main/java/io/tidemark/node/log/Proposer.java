@@ -17,7 +17,7 @@ import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.Submission.Committed;
-import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.request.RequestContext;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.tidemark.node.log;
 
-import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.request.Problem;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;

@@ -1,6 +1,8 @@
 package io.tidemark.node.member;
 
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.node.member.start.AddressBook;
+import io.tidemark.node.member.start.ClusterMove;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

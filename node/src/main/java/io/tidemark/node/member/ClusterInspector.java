@@ -8,6 +8,7 @@ import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.exchange.Probe;
 import io.tidemark.node.exchange.WrongPeerException;
+import io.tidemark.node.member.start.StartExchange;
 import io.tidemark.node.peer.MemberChange.Verdict;
 import io.tidemark.node.peer.MemberStatus;
 import java.util.List;

@@ -8,6 +8,8 @@ import io.tidemark.node.exchange.Dismiss;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.Inquiry;
 import io.tidemark.node.exchange.PeerRpc;
+import io.tidemark.node.member.read.CatchUp;
+import io.tidemark.node.member.read.ReadIndexes;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.MemberChange.Result;
 import io.tidemark.node.peer.MemberChange.Verdict;

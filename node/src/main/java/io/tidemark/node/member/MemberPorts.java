@@ -1,6 +1,7 @@
 package io.tidemark.node.member;
 
 import io.tidemark.core.fault.FaultHandler;
+import io.tidemark.node.member.start.SelfReport;
 import io.tidemark.node.peer.DrainControl;
 import io.tidemark.replica.AppliedListener;
 import io.tidemark.replica.RaftEvents;

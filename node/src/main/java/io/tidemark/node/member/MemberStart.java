@@ -13,6 +13,20 @@ import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.identity.StartRefusedException.Kind;
+import io.tidemark.node.member.start.AddressBook;
+import io.tidemark.node.member.start.AddressCheck;
+import io.tidemark.node.member.start.ClusterMove;
+import io.tidemark.node.member.start.FirstStart;
+import io.tidemark.node.member.start.MembershipCheck;
+import io.tidemark.node.member.start.PeerProgressStore;
+import io.tidemark.node.member.start.ProbeRounds;
+import io.tidemark.node.member.start.RaftStorageFiles;
+import io.tidemark.node.member.start.RootCause;
+import io.tidemark.node.member.start.SkipAgreement;
+import io.tidemark.node.member.start.StartExchange;
+import io.tidemark.node.member.start.StartProgress;
+import io.tidemark.node.member.start.TlsModeCheck;
+import io.tidemark.node.member.start.TransportReport;
 import io.tidemark.node.tls.PeerTransport;
 import io.tidemark.replica.RaftSettings;
 import io.tidemark.replica.disk.DamagedLogException;
@@ -36,9 +50,6 @@ import org.slf4j.LoggerFactory;
 public final class MemberStart {
 
   private static final Logger LOG = LoggerFactory.getLogger(MemberStart.class);
-
-  /** The pause between two rounds of probes. */
-  static final long ROUND_PAUSE_MILLIS = 100;
 
   /**
    * Attempts to detect a running duplicate of this node. Each takes a second if nothing responds.
@@ -231,7 +242,7 @@ public final class MemberStart {
       progress.waiting(
           "node %s waits to be moved in cluster %s; run: tidemark member move %s %s"
               .formatted(config.name(), clusterId, config.name(), address));
-      TimeUnit.MILLISECONDS.sleep(ROUND_PAUSE_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(ProbeRounds.ROUND_PAUSE_MILLIS);
     }
   }
 
@@ -289,7 +300,7 @@ public final class MemberStart {
     while (check.runRound() instanceof MembershipCheck.Verdict.Waiting(String reason)) {
       directory.claim();
       progress.waiting(reason);
-      TimeUnit.MILLISECONDS.sleep(ROUND_PAUSE_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(ProbeRounds.ROUND_PAUSE_MILLIS);
     }
     return check;
   }

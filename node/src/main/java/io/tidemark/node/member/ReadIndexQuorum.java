@@ -2,6 +2,7 @@ package io.tidemark.node.member;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.exchange.Inquiry;
+import io.tidemark.node.member.read.ReadIndexes;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;

@@ -7,6 +7,8 @@ import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.exchange.ReadIndex;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
+import io.tidemark.node.member.read.CatchUp;
+import io.tidemark.node.member.read.ReadIndexes;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -4,6 +4,7 @@ import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.node.member.read.AppliedWaits;
 import io.tidemark.replica.AppliedListener;
 import java.util.List;
 

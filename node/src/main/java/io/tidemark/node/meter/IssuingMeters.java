@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.tidemark.core.namespace.Kind;
-import io.tidemark.node.issue.IssuingMetrics;
+import io.tidemark.node.issue.support.IssuingMetrics;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;

@@ -8,7 +8,7 @@ import io.tidemark.node.peer.LeadershipTransfer;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.schedule.Recurring;
-import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.request.Problem;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.schedule.Recurring;
-import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.request.RequestContext;
 import java.time.InstantSource;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;

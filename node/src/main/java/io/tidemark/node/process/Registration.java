@@ -6,7 +6,7 @@ import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.Proposer;
-import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.request.RequestContext;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;

@@ -13,6 +13,8 @@ import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

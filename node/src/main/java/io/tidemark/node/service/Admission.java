@@ -3,6 +3,10 @@ package io.tidemark.node.service;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.Credential;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Result;
 import org.jspecify.annotations.Nullable;
 
 /** Authenticates callers and authorizes their requests. Thread-safe. */

@@ -1,5 +1,7 @@
 package io.tidemark.node.service;
 
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
 import io.tidemark.snapshot.SnapshotSummary;
 import java.io.InputStream;
 

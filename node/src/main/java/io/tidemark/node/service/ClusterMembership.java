@@ -1,6 +1,8 @@
 package io.tidemark.node.service;
 
 import io.tidemark.node.peer.MemberChange;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
 
 /**
  * Changes the cluster's membership. Every method can block for several seconds, so call it from a

@@ -5,6 +5,7 @@ import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.PendingMember;
+import io.tidemark.node.service.request.RequestContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,6 +2,8 @@ package io.tidemark.node.service;
 
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

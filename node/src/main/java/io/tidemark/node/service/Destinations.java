@@ -2,6 +2,8 @@ package io.tidemark.node.service;
 
 import io.tidemark.core.compensation.WebhookSecret;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.tidemark.node.service;
 
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.service.request.Caller;
 
 /**
  * Decides which tenants' events a caller reads. No scope is narrower than a tenant: a grant that is

@@ -1,5 +1,7 @@
 package io.tidemark.node.service;
 
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.tidemark.node.service;
 
+import io.tidemark.node.service.request.Result;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

@@ -1,5 +1,6 @@
 package io.tidemark.node.service;
 
+import io.tidemark.node.service.request.Result;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

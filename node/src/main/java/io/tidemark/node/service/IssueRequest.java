@@ -3,6 +3,8 @@ package io.tidemark.node.service;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.RequestContext;
 import org.jspecify.annotations.Nullable;
 
 /**

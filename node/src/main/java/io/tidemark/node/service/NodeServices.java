@@ -1,6 +1,7 @@
 package io.tidemark.node.service;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.service.request.Result;
 
 /** All services that a node offers to its protocols. */
 public interface NodeServices extends IdIssuing, ClusterObservation {

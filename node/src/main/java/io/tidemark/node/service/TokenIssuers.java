@@ -4,6 +4,8 @@ import io.tidemark.core.access.IssuerName;
 import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.node.service.AccessControl.Changed;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
 import java.util.List;
 
 /**

@@ -1,6 +1,8 @@
 package io.tidemark.node.service;
 
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.service.request.Credential;
+import io.tidemark.node.service.request.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -4,6 +4,8 @@ import io.tidemark.core.compensation.Compensation;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

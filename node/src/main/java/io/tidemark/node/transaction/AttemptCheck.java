@@ -8,9 +8,9 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Problem;
-import io.tidemark.node.service.RequestContext;
-import io.tidemark.node.service.Result;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
 import java.util.Optional;
 import java.util.function.LongFunction;
 

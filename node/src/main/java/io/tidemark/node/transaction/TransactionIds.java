@@ -2,10 +2,10 @@ package io.tidemark.node.transaction;
 
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.RequestHash;
-import io.tidemark.node.issue.RandomBits;
-import io.tidemark.node.service.Problem;
-import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.issue.support.RandomBits;
 import io.tidemark.node.service.Transactions.Name;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -11,7 +11,7 @@ import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.issue.SequencePrinting;
+import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.service.Transactions.Numbers;
 import io.tidemark.node.service.Transactions.TransactionStatus;
 import java.time.Instant;

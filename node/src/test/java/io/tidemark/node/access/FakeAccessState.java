@@ -14,7 +14,7 @@ import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.request.Problem;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,9 +23,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What one node has applied, behind a majority that may know more. */
-final class FakeAccessState implements AccessState, TokenState, Freshness {
+public final class FakeAccessState implements AccessState, TokenState, Freshness {
 
-  static final TenantId ACME = new TenantId("acme");
+  public static final TenantId ACME = new TenantId("acme");
   static final long START_MILLIS = 1_767_225_600_000L;
 
   private static final ClusterSecret SECRET = new ClusterSecret("5e".repeat(ClusterSecret.BYTES));

@@ -23,11 +23,11 @@ import io.tidemark.node.log.StateReader;
 import io.tidemark.node.service.Compensations.CompensationStatus;
 import io.tidemark.node.service.Compensations.Page;
 import io.tidemark.node.service.Compensations.Phase;
-import io.tidemark.node.service.RequestContext;
-import io.tidemark.node.service.Result;
 import io.tidemark.node.service.Transactions.Item;
 import io.tidemark.node.service.Transactions.Name;
 import io.tidemark.node.service.Transactions.OpenRequest;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
 import io.tidemark.node.transaction.TransactionService;
 import java.io.IOException;
 import java.time.Duration;
@@ -61,8 +61,8 @@ final class CompensationCallsTest {
       };
   private final ClientCommands commands = new ClientCommands(node.proposer, node.sight);
   private final QuorumRead quorumRead = new QuorumRead(node.log, node.sight);
-  private final CompensationsService desk =
-      new CompensationsService(commands, state, quorumRead, node.sight);
+  private final CompensationService desk =
+      new CompensationService(commands, state, quorumRead, node.sight);
   private final TransactionService transactions =
       new TransactionService(
           commands,

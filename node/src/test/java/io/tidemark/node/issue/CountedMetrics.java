@@ -1,15 +1,16 @@
 package io.tidemark.node.issue;
 
 import io.tidemark.core.namespace.Kind;
+import io.tidemark.node.issue.support.IssuingMetrics;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Metrics that a test can read. */
 public final class CountedMetrics implements IssuingMetrics {
 
-  final AtomicLong issued = new AtomicLong();
+  public final AtomicLong issued = new AtomicLong();
   final AtomicLong granted = new AtomicLong();
   final AtomicLong failed = new AtomicLong();
-  final AtomicLong clockRefusals = new AtomicLong();
+  public final AtomicLong clockRefusals = new AtomicLong();
   final AtomicLong waits = new AtomicLong();
 
   @Override

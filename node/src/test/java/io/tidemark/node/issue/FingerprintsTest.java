@@ -7,7 +7,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
-import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.request.RequestContext;
 import org.junit.jupiter.api.Test;
 
 /** With other hashes, a request that is repeated across an upgrade would not get its IDs again. */

@@ -1,5 +1,6 @@
 package io.tidemark.node.issue;
 
+import io.tidemark.node.issue.support.RandomBits;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Random bits that a seed determines (SplitMix64). */

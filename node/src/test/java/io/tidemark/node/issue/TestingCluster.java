@@ -9,30 +9,30 @@ import io.tidemark.node.log.TestingTicker;
 import java.util.List;
 
 /** Three voters that share a log; each has a wall clock of its own. */
-final class TestingCluster {
+public final class TestingCluster {
 
-  final TestingTicker ticker = new TestingTicker();
-  final List<TestingNode> nodes;
+  public final TestingTicker ticker = new TestingTicker();
+  public final List<TestingNode> nodes;
 
-  TestingCluster() {
+  public TestingCluster() {
     FakeLog log = new FakeLog(ticker, "n1", "n2", "n3");
     TestingNode first = new TestingNode("n1", log, ticker, new TestingClock());
     nodes = List.of(first, first.sibling("n2"), first.sibling("n3"));
     reportClocks();
   }
 
-  TestingNode node(int number) {
+  public TestingNode node(int number) {
     return nodes.get(number - 1);
   }
 
   /** Lets time pass on every clock, and makes it known as idle nodes do. */
-  void passMillis(long millis) {
+  public void passMillis(long millis) {
     ticker.advanceMillis(millis);
     nodes.forEach(node -> node.clock.stepMillis(millis));
     reportClocks();
   }
 
-  long replicatedMillis() {
+  public long replicatedMillis() {
     return node(1).log.store().read(view -> view.cluster().replicatedTimeMillis());
   }
 

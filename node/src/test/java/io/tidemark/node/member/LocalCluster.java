@@ -14,14 +14,14 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 
 /** Nodes that make a cluster on loopback. */
-final class LocalCluster implements AutoCloseable {
+public final class LocalCluster implements AutoCloseable {
 
   static final Duration WAIT_MAX = Duration.ofSeconds(60);
 
   final SortedMap<NodeName, HostPort> peers = new TreeMap<>();
   final List<LocalNode> nodes = new ArrayList<>();
 
-  LocalCluster(Path root, int size) {
+  public LocalCluster(Path root, int size) {
     for (int i = 1; i <= size; i++) {
       peers.put(new NodeName("n" + i), new HostPort("127.0.0.1", TestPorts.next()));
     }
@@ -30,12 +30,12 @@ final class LocalCluster implements AutoCloseable {
         .forEach(name -> nodes.add(new LocalNode(name, root.resolve(name.value()), peers)));
   }
 
-  LocalNode node(int number) {
+  public LocalNode node(int number) {
     return nodes.get(number - 1);
   }
 
   /** Starts all nodes and waits until each is registered. */
-  void startAll() throws Exception {
+  public void startAll() throws Exception {
     List<CompletableFuture<RaftMember>> starts = nodes.stream().map(LocalNode::start).toList();
     for (CompletableFuture<RaftMember> start : starts) {
       start.get(WAIT_MAX.toSeconds(), TimeUnit.SECONDS);

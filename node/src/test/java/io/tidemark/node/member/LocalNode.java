@@ -17,6 +17,7 @@ import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.member.start.SelfReport;
 import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.Vitals;
 import io.tidemark.replica.AppliedListener;
@@ -37,12 +38,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** One node on loopback in this JVM, started and stopped as a test wants. */
-final class LocalNode implements AutoCloseable, SelfReport, DrainControl, AppliedListener {
+public final class LocalNode implements AutoCloseable, SelfReport, DrainControl, AppliedListener {
 
   static final long SUBMIT_MILLIS = 3_000;
 
   final NodeName name;
-  NodeConfig config;
+  public NodeConfig config;
   StoreFactory stores = directory -> new MemoryStore();
   final Queue<Fault> faults = new ConcurrentLinkedQueue<>();
   final Map<Long, Long> appliedNanos = new ConcurrentHashMap<>();
@@ -126,7 +127,7 @@ final class LocalNode implements AutoCloseable, SelfReport, DrainControl, Applie
     return member != null;
   }
 
-  RaftMember member() {
+  public RaftMember member() {
     RaftMember running = member;
     if (running == null) {
       throw new IllegalStateException(name + " does not run");
@@ -153,7 +154,7 @@ final class LocalNode implements AutoCloseable, SelfReport, DrainControl, Applie
     }
   }
 
-  CompletableFuture<Submission> submit(Command command) {
+  public CompletableFuture<Submission> submit(Command command) {
     return member().submit(entry(command), SUBMIT_MILLIS);
   }
 

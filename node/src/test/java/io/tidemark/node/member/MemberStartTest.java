@@ -18,6 +18,7 @@ import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.identity.StartRefusedException.Kind;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.member.start.PeerProgressStore;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -9,6 +9,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
+import io.tidemark.node.member.start.AddressBook;
 import io.tidemark.node.tls.PeerTransport;
 import java.nio.file.Path;
 import java.util.SortedMap;

@@ -15,6 +15,7 @@ import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.member.start.AddressBook;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.MemberChange.Action;
 import io.tidemark.node.peer.MemberChange.Verdict;

@@ -17,6 +17,8 @@ import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.exchange.Probe;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.member.start.ProbeRounds;
+import io.tidemark.node.member.start.SkipAgreement;
 import io.tidemark.replica.disk.SkippedEntries;
 import io.tidemark.snapshot.StateHash;
 import java.io.IOException;

@@ -14,7 +14,7 @@ import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.peer.LeadershipTransfer;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.schedule.TestingScheduler;
-import io.tidemark.node.service.Problem;
+import io.tidemark.node.service.request.Problem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

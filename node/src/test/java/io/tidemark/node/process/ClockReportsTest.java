@@ -18,7 +18,7 @@ import io.tidemark.node.log.RecordedFaults;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
 import io.tidemark.node.schedule.TestingScheduler;
-import io.tidemark.node.service.RequestContext;
+import io.tidemark.node.service.request.RequestContext;
 import java.util.EnumSet;
 import org.junit.jupiter.api.Test;
 

@@ -1,0 +1,30 @@
+package io.tidemark.tools.tenant;
+
+import io.tidemark.tools.client.ApiCall;
+import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.output.Fields;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Deletes an empty tenant. */
+@Command(
+    name = "delete",
+    description = "Delete a tenant that has no keys or namespaces.",
+    footer = {"", "Example:", "  tidemark tenant delete acme"})
+final class TenantDeleteCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @Mixin private ClientOptions client;
+
+  @Parameters(paramLabel = "NAME", description = "The tenant.")
+  private String name = "";
+
+  @Override
+  public Integer call() {
+    return Fields.print(
+        spec, client, client.call(ApiCall.change("DELETE", TenantPath.of(name), null)));
+  }
+}

@@ -1,0 +1,122 @@
+package io.tidemark.http.resource.namespace;
+
+import io.micronaut.http.HttpHeaders;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.edge.Exchange;
+import io.tidemark.http.edge.Preconditions;
+import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.node.service.Namespaces;
+import io.tidemark.node.service.Namespaces.Change;
+import io.tidemark.node.service.Namespaces.Consistency;
+import io.tidemark.node.service.Namespaces.Listed;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Result;
+import java.util.Optional;
+
+/** Applies conditional and read-modify-write changes to namespaces. */
+final class NamespaceChanges {
+
+  /** The maximum number of attempts of a read-modify-write change. */
+  private static final int ATTEMPTS_MAX = 5;
+
+  private final Namespaces node;
+
+  NamespaceChanges(Namespaces node) {
+    this.node = node;
+  }
+
+  /** Computes the new definition of a namespace from the stored one. */
+  @FunctionalInterface
+  interface Revision {
+    /**
+     * Returns the definition to store. Called again after a concurrent change.
+     *
+     * @param stored the namespace, if it exists
+     */
+    NamespaceBody of(Optional<NamespaceRecord> stored) throws ApiErrorException;
+  }
+
+  /** Updates a namespace with compare-and-set, so that no concurrent change is lost. */
+  Result<Change> revise(Exchange exchange, NamespaceName name, Revision revision)
+      throws ApiErrorException {
+    Preconditions conditions = conditions(exchange);
+    for (int attempt = 1; ; attempt++) {
+      Optional<NamespaceRecord> stored = stored(exchange, name);
+      requireMet(conditions, name, stored);
+      NamespaceBody body = revision.of(stored);
+      Precondition unchanged =
+          stored.isPresent()
+              ? new Precondition.AtGeneration(stored.get().generation())
+              : new Precondition.Absent();
+      Result<Change> result =
+          node.put(exchange.context(), name, body.rule(), unchanged, body.neverIssued());
+      if (!isConflict(result) || attempt == ATTEMPTS_MAX) {
+        return result;
+      }
+    }
+  }
+
+  /**
+   * Returns the precondition of a change. If the request accepts several generations, this picks
+   * the current one, so that the change remains a compare-and-set and fails if the namespace
+   * changes after this read.
+   */
+  Precondition precondition(Exchange exchange, NamespaceName name) throws ApiErrorException {
+    Preconditions conditions = conditions(exchange);
+    return switch (conditions) {
+      case Preconditions.One(Precondition precondition) -> precondition;
+      case Preconditions.OneOf _ -> {
+        Optional<NamespaceRecord> stored = stored(exchange, name);
+        requireMet(conditions, name, stored);
+        yield new Precondition.AtGeneration(stored.orElseThrow().generation());
+      }
+    };
+  }
+
+  private static Preconditions conditions(Exchange exchange) throws ApiErrorException {
+    HttpHeaders headers = exchange.request().getHeaders();
+    return Preconditions.parse(
+        headers.getAll(HttpHeaders.IF_MATCH), headers.getAll(HttpHeaders.IF_NONE_MATCH));
+  }
+
+  private static void requireMet(
+      Preconditions conditions, NamespaceName name, Optional<NamespaceRecord> stored)
+      throws ApiErrorException {
+    long generation = stored.map(NamespaceRecord::generation).orElse(0L);
+    boolean met =
+        switch (conditions) {
+          case Preconditions.One(Precondition.None _) -> true;
+          case Preconditions.One(Precondition.Absent _) -> stored.isEmpty();
+          case Preconditions.One(Precondition.Present _) -> stored.isPresent();
+          case Preconditions.One(Precondition.AtGeneration(long one)) -> generation == one;
+          case Preconditions.OneOf(var generations) -> generations.contains(generation);
+        };
+    if (!met) {
+      throw Preconditions.unmet(
+          stored.isEmpty()
+              ? "namespace %s does not exist".formatted(name)
+              : "namespace %s exists, at generation %d".formatted(name, generation));
+    }
+  }
+
+  private Optional<NamespaceRecord> stored(Exchange exchange, NamespaceName name)
+      throws ApiErrorException {
+    Result<Listed> result = node.get(exchange.context(), name, Consistency.LINEARIZABLE);
+    return switch (result) {
+      case Result.Success<Listed>(Listed listed) -> Optional.of(listed.namespace());
+      case Result.Failure<Listed>(Problem problem)
+          when problem.code() == Problem.Code.NAMESPACE_NOT_FOUND ->
+          Optional.empty();
+      case Result.Failure<Listed>(Problem problem) -> throw ApiError.of(problem).asException();
+    };
+  }
+
+  private static boolean isConflict(Result<Change> result) {
+    return result instanceof Result.Failure<Change>(Problem problem)
+        && problem.code() == Problem.Code.PRECONDITION_FAILED
+        && problem.effect() == Problem.Effect.REFUSED;
+  }
+}

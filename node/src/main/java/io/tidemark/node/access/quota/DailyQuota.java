@@ -1,0 +1,160 @@
+package io.tidemark.node.access.quota;
+
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.node.service.request.IdQuota;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Result;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A tenant's cluster-wide daily ID quota. Each node reserves shares of it through the log and
+ * serves requests from them, so the limit is never exceeded and few requests wait. The unused part
+ * of a share expires with its day.
+ *
+ * <ol>
+ *   <li>IDs are charged to the day of their share. A refund on another day is lost.
+ *   <li>Shares are reserved one at a time, each for all waiting requests, so that a burst of
+ *       requests can't move the whole day's quota to one node.
+ *   <li>Once the log refuses a request size, it is refused from memory until the day ends, so a
+ *       client that keeps retrying costs other clients nothing.
+ * </ol>
+ */
+public final class DailyQuota implements IdQuota {
+
+  static final long DAY_MILLIS = 86_400_000;
+
+  /** A share is the limit divided by this. That much can be left unused on a node at midnight. */
+  private static final long SHARES = 200;
+
+  private final long perDay;
+  private final long createdMillis;
+  private final LongSupplier replicatedMillis;
+  private final Shares shares;
+  private final ReentrantLock reserving = new ReentrantLock();
+  private final AtomicLong wanted = new AtomicLong();
+  private volatile LastFailure last = new LastFailure(null);
+  private long day = -1;
+  private long left;
+  private long usedUpDay = -1;
+  private long refusedFrom;
+  private String refusal = "";
+
+  /** Port: reserves shares through the log. */
+  @FunctionalInterface
+  public interface Shares {
+    /** Reserves between {@code min} and {@code wanted} IDs. Blocks. */
+    Result<Share> take(long min, long wanted);
+  }
+
+  /**
+   * A number of IDs that may be issued on one day.
+   *
+   * @param day the UTC epoch day
+   */
+  public record Share(long day, long count) {}
+
+  /** The last failure to reserve a share. Requests that were waiting at the time fail with it. */
+  private static final class LastFailure {
+    final @Nullable Problem problem;
+
+    LastFailure(@Nullable Problem problem) {
+      this.problem = problem;
+    }
+  }
+
+  /** Creates the daily quota of a tenant. */
+  DailyQuota(TenantRecord tenant, LongSupplier replicatedMillis, Shares shares) {
+    this.perDay = tenant.limits().idsPerDay();
+    this.createdMillis = tenant.createdMillis();
+    this.replicatedMillis = replicatedMillis;
+    this.shares = shares;
+  }
+
+  /** Returns whether the tenant still has this limit, and was not deleted and recreated. */
+  boolean isOf(TenantRecord tenant) {
+    return perDay == tenant.limits().idsPerDay() && createdMillis == tenant.createdMillis();
+  }
+
+  @Override
+  public synchronized @Nullable Result<Long> tryTake(int count) {
+    long now = replicatedMillis.getAsLong();
+    long today = now / DAY_MILLIS;
+    if (day == today && left >= count) {
+      left -= count;
+      return Result.of(day);
+    }
+    return usedUpDay == today && count >= refusedFrom
+        ? Result.failure(Problem.limited(refusal, secondsLeft(now)))
+        : null;
+  }
+
+  @Override
+  public synchronized void refund(int count, long of) {
+    if (of == day) {
+      left += count;
+    }
+  }
+
+  @Override
+  public Result<Long> take(int count) {
+    LastFailure before = last;
+    wanted.addAndGet(count);
+    reserving.lock();
+    try {
+      Result<Long> taken = tryTake(count);
+      if (taken != null) {
+        return taken;
+      }
+      LastFailure now = last;
+      return now != before && now.problem != null
+          ? Result.failure(now.problem)
+          : reserveShare(count);
+    } finally {
+      reserving.unlock();
+      wanted.addAndGet(-count);
+    }
+  }
+
+  private Result<Long> reserveShare(int count) {
+    long now = replicatedMillis.getAsLong();
+    return switch (shares.take(count, Math.max(wanted.get(), perDay / SHARES))) {
+      case Result.Failure<Share>(Problem problem)
+          when problem.code() == Problem.Code.LIMIT_REACHED -> {
+        refuse(now / DAY_MILLIS, count, problem.detail());
+        yield Result.failure(Problem.limited(problem.detail(), secondsLeft(now)));
+      }
+      case Result.Failure<Share>(Problem problem) -> {
+        last = new LastFailure(problem);
+        yield Result.failure(problem);
+      }
+      case Result.Success<Share>(Share share) -> {
+        add(share, count);
+        yield Result.of(share.day());
+      }
+    };
+  }
+
+  /** Adds a share to the balance, minus the IDs of the request that reserved it. */
+  private synchronized void add(Share share, int used) {
+    if (share.day() > day) {
+      day = share.day();
+      left = 0;
+    }
+    if (share.day() == day) {
+      left += share.count() - used;
+    }
+  }
+
+  private synchronized void refuse(long today, int count, String detail) {
+    refusedFrom = usedUpDay == today ? Math.min(refusedFrom, count) : count;
+    usedUpDay = today;
+    refusal = detail;
+  }
+
+  private static int secondsLeft(long millis) {
+    return (int) ((DAY_MILLIS - millis % DAY_MILLIS + 999) / 1_000);
+  }
+}

@@ -1,0 +1,80 @@
+package io.tidemark.node.access.quota;
+
+import io.tidemark.access.KeyId;
+import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.TenantLimits;
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.access.quota.DailyQuota.Shares;
+import io.tidemark.node.service.request.IdQuota;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * Holds the quotas of keys and tenants on this node. Callers under the same limit share one quota,
+ * which keeps its balance when other properties of the key or tenant change. Thread-safe.
+ */
+public final class Quotas {
+
+  private final Map<KeyId, RateQuota> ofKeys = new ConcurrentHashMap<>();
+  private final Map<TenantId, RateQuota> ofTenants = new ConcurrentHashMap<>();
+  private final Map<TenantId, DailyQuota> ofDays = new ConcurrentHashMap<>();
+  private final Function<TenantId, Shares> shares;
+  private final LongSupplier replicatedMillis;
+  private final LongSupplier nanos;
+
+  /**
+   * Creates an empty set of quotas.
+   *
+   * @param shares reserves shares of a tenant's daily quota
+   * @param replicatedMillis replicated time in Unix milliseconds
+   */
+  public Quotas(
+      Function<TenantId, Shares> shares, LongSupplier replicatedMillis, LongSupplier nanos) {
+    this.shares = shares;
+    this.replicatedMillis = replicatedMillis;
+    this.nanos = nanos;
+  }
+
+  /** Returns the key's quota combined with its tenant's. */
+  public IdQuota of(KeyRecord key, TenantRecord tenant) {
+    return CombinedQuota.of(ofKey(key), of(tenant));
+  }
+
+  /** Returns the quota that all callers of a tenant share. */
+  public IdQuota of(TenantRecord tenant) {
+    TenantLimits limits = tenant.limits();
+    IdQuota rate =
+        limits.idsPerSecond() == 0
+            ? IdQuota.UNLIMITED
+            : ofTenants.compute(
+                tenant.name(),
+                (name, old) ->
+                    old != null && old.perSecond() == limits.idsPerSecond()
+                        ? old
+                        : new RateQuota("tenant " + name, limits.idsPerSecond(), nanos));
+    IdQuota day =
+        limits.idsPerDay() == 0
+            ? IdQuota.UNLIMITED
+            : ofDays.compute(
+                tenant.name(),
+                (name, old) ->
+                    old != null && old.isOf(tenant)
+                        ? old
+                        : new DailyQuota(tenant, replicatedMillis, shares.apply(name)));
+    return CombinedQuota.of(rate, day);
+  }
+
+  private IdQuota ofKey(KeyRecord key) {
+    return key.idsPerSecond() == 0
+        ? IdQuota.UNLIMITED
+        : ofKeys.compute(
+            key.id(),
+            (id, old) ->
+                old != null && old.perSecond() == key.idsPerSecond()
+                    ? old
+                    : new RateQuota("key " + id, key.idsPerSecond(), nanos));
+  }
+}

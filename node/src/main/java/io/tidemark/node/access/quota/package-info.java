@@ -1,0 +1,5 @@
+/** Rate limits and daily quotas of API keys and tenants. */
+@NullMarked
+package io.tidemark.node.access.quota;
+
+import org.jspecify.annotations.NullMarked;

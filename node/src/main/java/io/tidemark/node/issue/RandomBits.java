@@ -1,9 +1,0 @@
-package io.tidemark.node.issue;
-
-/** Port: random numbers. Thread-safe. */
-@FunctionalInterface
-public interface RandomBits {
-
-  /** Returns 64 random bits. */
-  long next();
-}

@@ -1,0 +1,101 @@
+package io.tidemark.node.issue.period;
+
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TimeWindow;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.period.Period;
+import io.tidemark.period.Recurrence;
+import io.tidemark.period.Reset;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.zone.ZoneOffsetTransition;
+import java.time.zone.ZoneRules;
+import java.util.Optional;
+
+/**
+ * Maps the periods of a rule to time spans, using this machine's time zone data.
+ *
+ * <ol>
+ *   <li>Every instant lies in exactly one span, and spans are contiguous.
+ *   <li>A period is never re-entered, even if local time repeats: its span ends at the first start
+ *       of the next one.
+ * </ol>
+ */
+public final class PeriodCalendar {
+
+  private final Recurrence recurrence;
+  private final ZoneRules zone;
+
+  private PeriodCalendar(Recurrence recurrence, ZoneRules zone) {
+    this.recurrence = recurrence;
+    this.zone = zone;
+  }
+
+  /** Returns the calendar of a rule, or empty if this machine doesn't know its zone. */
+  public static Optional<PeriodCalendar> of(SequenceRule rule) {
+    try {
+      return Optional.of(new PeriodCalendar(rule.recurrence(), ZoneId.of(rule.zone()).getRules()));
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the problem for a namespace whose zone this machine doesn't know. */
+  public static Problem unknownZone(NamespaceName namespace, SequenceRule rule) {
+    return Problem.unavailable(
+        Problem.Code.RANGE_EXHAUSTED,
+        "this node's time zone tables don't know %s, the zone of namespace %s; update its JDK, or use another node"
+            .formatted(rule.zone(), namespace));
+  }
+
+  /** Returns the span that contains an instant. */
+  public PeriodSpan at(long millis) {
+    if (recurrence.reset() == Reset.NONE) {
+      return PeriodSpan.ENDLESS;
+    }
+    LocalDateTime local = LocalDateTime.ofInstant(Instant.ofEpochMilli(millis), offsetAt(millis));
+    PeriodSpan span = spanOf(recurrence.periodOf(local.toLocalDate(), local.getHour()));
+    while (millis >= span.window().endMillis()) {
+      span = after(span);
+    }
+    return span;
+  }
+
+  /** Returns the next span, skipping hours or days that don't exist in local time. */
+  public PeriodSpan after(PeriodSpan span) {
+    PeriodSpan next = span;
+    do {
+      Period period = next.period();
+      if (period == null) {
+        return span;
+      }
+      next = spanOf(period.next());
+    } while (next.window().startMillis() >= next.window().endMillis());
+    return next;
+  }
+
+  private ZoneOffset offsetAt(long millis) {
+    return zone.getOffset(Instant.ofEpochMilli(millis));
+  }
+
+  /** Returns the span of a period, which is empty if the period doesn't exist in local time. */
+  public PeriodSpan spanOf(Period period) {
+    return new PeriodSpan(period, new TimeWindow(begin(period), begin(period.next())));
+  }
+
+  /** Returns the first instant whose local time is not before the period. */
+  private long begin(Period period) {
+    LocalDateTime local = period.firstDay().atTime(period.hour(), 0);
+    ZoneOffsetTransition transition = zone.getTransition(local);
+    if (transition == null) {
+      return local.toInstant(zone.getOffset(local)).toEpochMilli();
+    }
+    return transition.isGap()
+        ? transition.getInstant().toEpochMilli()
+        : local.toInstant(transition.getOffsetBefore()).toEpochMilli();
+  }
+}

@@ -1,0 +1,158 @@
+package io.tidemark.node.issue.period;
+
+import io.tidemark.node.config.NodeLimits;
+import java.time.InstantSource;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * The clock that decides which period's IDs a process may print.
+ *
+ * <ol>
+ *   <li>It follows the node's wall clock as long as that agrees with replicated time, the time of
+ *       the majority. A wall clock that is behind or ahead is overruled, so a stepped clock prints
+ *       no wrong date.
+ *   <li>Replicated time advances only occasionally, and lags by up to the interval at which idle
+ *       nodes report their clocks. It is most accurate once per interval, when all nodes have
+ *       reported. The estimate therefore uses its maximum lead over the monotonic clock within the
+ *       last one or two intervals.
+ *   <li>It never goes back, so a period is never re-entered.
+ * </ol>
+ *
+ * <p>Uniqueness does not depend on this clock: two IDs of a line differ whatever any clock says.
+ * Thread-safe.
+ */
+public final class PeriodClock {
+
+  private static final long NANOS_PER_MILLI = 1_000_000;
+
+  /** The minimum interval between lookups of replicated time. */
+  private static final long POLL_NANOS = 200_000_000;
+
+  private final LongSupplier replicatedMillis;
+  private final LongSupplier nanos;
+  private final InstantSource wall;
+  private final long intervalMillis;
+  private final AtomicLong latest = new AtomicLong();
+  private volatile Observed observed;
+
+  /** How far the wall clock may be ahead of the estimated majority time and still be trusted. */
+  private static final long TRUST_MILLIS = 4_000;
+
+  /**
+   * The observations of replicated time.
+   *
+   * @param millis the latest value; 0 if there is none
+   * @param leadMillis its maximum lead over the monotonic clock since {@code begunNanos}
+   * @param earlierLeadMillis the same for the previous interval
+   * @param firstNanos when it was first observed
+   * @param polledNanos when it was last looked up
+   */
+  private record Observed(
+      long millis,
+      long leadMillis,
+      long earlierLeadMillis,
+      long begunNanos,
+      long firstNanos,
+      long polledNanos) {
+
+    /** Returns the state after another observation. */
+    Observed next(long seenMillis, long now, long intervalMillis) {
+      if (seenMillis <= millis) {
+        return new Observed(millis, leadMillis, earlierLeadMillis, begunNanos, firstNanos, now);
+      }
+      long lead = seenMillis - now / NANOS_PER_MILLI;
+      if (millis == 0) {
+        return new Observed(seenMillis, lead, lead, now, now, now);
+      }
+      return (now - begunNanos) / NANOS_PER_MILLI < intervalMillis
+          ? new Observed(
+              seenMillis,
+              Math.max(leadMillis, lead),
+              earlierLeadMillis,
+              begunNanos,
+              firstNanos,
+              now)
+          : new Observed(seenMillis, lead, leadMillis, now, firstNanos, now);
+    }
+
+    long majorityMillis(long now) {
+      return Math.max(leadMillis, earlierLeadMillis) + now / NANOS_PER_MILLI;
+    }
+  }
+
+  /**
+   * Creates the clock of a process.
+   *
+   * @param replicatedMillis replicated time as this node has applied it; 0 if unknown
+   */
+  public PeriodClock(
+      LongSupplier replicatedMillis, LongSupplier nanos, InstantSource wall, NodeLimits limits) {
+    this.replicatedMillis = replicatedMillis;
+    this.nanos = nanos;
+    this.wall = wall;
+    this.intervalMillis = limits.clockReportMillis();
+    long now = nanos.getAsLong();
+    this.observed = new Observed(0, 0, 0, now, now, now - POLL_NANOS);
+  }
+
+  /**
+   * Returns replicated time as known here. The log's time is never behind it, so decisions based on
+   * it follow log order. Falls back to {@link #millis} while replicated time is unknown.
+   */
+  public long replicatedMillis() {
+    long seen = seen(nanos.getAsLong()).millis();
+    return seen > 0 ? seen : millis();
+  }
+
+  /** Returns the time that a majority's clocks reached at most about a second ago; 0 if unknown. */
+  public long majorityMillis() {
+    long now = nanos.getAsLong();
+    Observed seen = seen(now);
+    return seen.millis() == 0 ? 0 : seen.majorityMillis(now);
+  }
+
+  /** Returns the current time in Unix milliseconds. */
+  public long millis() {
+    long now = nanos.getAsLong();
+    Observed seen = seen(now);
+    long millis = wall.millis();
+    if (seen.millis() > 0) {
+      long majority = seen.majorityMillis(now);
+      millis = Math.clamp(millis, majority, majority + trustMillis(seen, now));
+    }
+    long last = latest.get();
+    while (millis > last && !latest.compareAndSet(last, millis)) {
+      last = latest.get();
+    }
+    return Math.max(last, millis);
+  }
+
+  private Observed seen(long nowNanos) {
+    if (nowNanos - observed.polledNanos() >= POLL_NANOS) {
+      observe(replicatedMillis.getAsLong());
+    }
+    return observed;
+  }
+
+  /** Samples replicated time. Call it at short intervals, so that no advance is observed late. */
+  public void sample() {
+    observe(replicatedMillis.getAsLong());
+  }
+
+  /** Records the replicated time that a response reported. */
+  public void observe(long millis) {
+    long now = nanos.getAsLong();
+    synchronized (latest) {
+      observed = observed.next(millis, now, intervalMillis);
+    }
+  }
+
+  /** Returns the tolerance, which is larger until a whole interval has been observed. */
+  private long trustMillis(Observed seen, long now) {
+    long seenForMillis = (now - seen.firstNanos()) / NANOS_PER_MILLI;
+    return seenForMillis < intervalMillis + TRUST_MILLIS
+        ? intervalMillis + TRUST_MILLIS
+        : TRUST_MILLIS;
+  }
+}

@@ -1,0 +1,105 @@
+package io.tidemark.node.issue.support;
+
+import io.tidemark.node.service.request.Problem;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A read lease on this node's applied state. While it is live, the node may rely on its namespace
+ * rules, and so on the holdings reserved under them.
+ *
+ * <ol>
+ *   <li>A linearizable read confirms the state. By then, the node has dropped every holding that
+ *       was invalidated by a change committed before the read started.
+ *   <li>A confirmation lasts {@code holdMillisMax} from before the read started, on a clock that
+ *       keeps running while the machine is suspended. It expires only if there is no quorum.
+ *   <li>It is renewed long before it expires, even without requests. Holdings therefore stay
+ *       usable, and an idle sequence loses no values.
+ * </ol>
+ *
+ * <p>Thread-safe.
+ */
+public final class Confirmation {
+
+  private static final long NANOS_PER_MILLI = 1_000_000;
+
+  private final LongFunction<@Nullable Problem> reads;
+  private final LongSupplier nanos;
+  private final long holdNanos;
+  private final AtomicBoolean renewing = new AtomicBoolean();
+  private volatile long untilNanos;
+
+  /**
+   * Creates an unconfirmed instance.
+   *
+   * @param reads performs a blocking linearizable read with a deadline on the monotonic clock;
+   *     returns null, or why it failed
+   * @param nanos monotonic clock
+   */
+  public Confirmation(
+      LongFunction<@Nullable Problem> reads, LongSupplier nanos, long holdMillisMax) {
+    this.reads = reads;
+    this.nanos = nanos;
+    this.holdNanos = holdMillisMax * NANOS_PER_MILLI;
+    this.untilNanos = nanos.getAsLong();
+  }
+
+  /** Returns whether the applied state is confirmed. */
+  public boolean isLive(long nowNanos) {
+    return nowNanos - untilNanos < 0;
+  }
+
+  /** Returns how long the confirmation still lasts, or 0 if it has expired. */
+  public double remainingSeconds() {
+    return Math.max(0, untilNanos - nanos.getAsLong()) / 1e9;
+  }
+
+  /**
+   * Blocks until the state is confirmed, which it usually is already.
+   *
+   * @return null on success, or why it could not be confirmed
+   */
+  public @Nullable Problem await(long deadlineNanos) {
+    return isLive(nanos.getAsLong()) ? null : renew(deadlineNanos);
+  }
+
+  /**
+   * Renews the confirmation once a quarter of its duration has passed. Call it periodically; it
+   * never blocks.
+   *
+   * @param deadlineNanos when to give up; a later call may retry
+   */
+  public void keep(long deadlineNanos) {
+    boolean due = nanos.getAsLong() - untilNanos >= -holdNanos / 4 * 3;
+    if (due && renewing.compareAndSet(false, true)) {
+      var _ =
+          Thread.ofVirtual()
+              .name("tidemark-confirm")
+              .start(
+                  () -> {
+                    try {
+                      renew(deadlineNanos);
+                    } finally {
+                      renewing.set(false);
+                    }
+                  });
+    }
+  }
+
+  private @Nullable Problem renew(long deadlineNanos) {
+    long startedNanos = nanos.getAsLong();
+    Problem problem = reads.apply(deadlineNanos);
+    if (problem == null) {
+      confirmed(startedNanos + holdNanos);
+    }
+    return problem;
+  }
+
+  private synchronized void confirmed(long endNanos) {
+    if (endNanos - untilNanos > 0) {
+      untilNanos = endNanos;
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package io.tidemark.node.issue.support;
+
+import io.tidemark.core.fault.FaultHandler;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.layout.InstanceField;
+import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.issue.period.PeriodClock;
+import io.tidemark.node.log.LeaderTracker;
+import io.tidemark.node.log.Proposer;
+import io.tidemark.node.log.TenantShares;
+import java.time.InstantSource;
+import java.util.function.LongSupplier;
+
+/**
+ * The dependencies that all issuers of one registered process share.
+ *
+ * @param incarnation the incarnation of this process
+ * @param instanceField the cluster's permutation of incarnation numbers
+ * @param applied this node's applied state
+ * @param shares each tenant's share of the replicated state's rows
+ * @param confirmation how long this node may rely on its applied state
+ * @param nanos monotonic clock
+ * @param printing formats the values of sequences
+ * @param periodClock decides which period's IDs may be printed
+ * @param quick random bits that need not be unguessable
+ * @param secure random bits that uniqueness may depend on
+ * @param failed the reservations to retry
+ */
+public record IssuingContext(
+    IncarnationNumber incarnation,
+    InstanceField instanceField,
+    Proposer proposer,
+    LeaderTracker sight,
+    FaultHandler faults,
+    NodeLimits limits,
+    AppliedState applied,
+    TenantShares shares,
+    Confirmation confirmation,
+    LongSupplier nanos,
+    InstantSource wall,
+    SequencePrinting printing,
+    PeriodClock periodClock,
+    RandomBits quick,
+    RandomBits secure,
+    FailedReservations failed,
+    IssuingMetrics metrics) {
+
+  private static final long NANOS_PER_MILLI = 1_000_000;
+
+  /** Returns when a holding that is requested now expires. */
+  public long expiryNanos() {
+    return nanos.getAsLong() + limits.holdMillisMax() * NANOS_PER_MILLI;
+  }
+}

@@ -1,0 +1,26 @@
+package io.tidemark.node.issue.support;
+
+import io.tidemark.core.namespace.Kind;
+
+/**
+ * Port: the metrics of issuers. Implementations must be thread-safe and fast, because they are on
+ * the hot path.
+ */
+public interface IssuingMetrics {
+
+  /** Records issued IDs. */
+  void issued(Kind kind, int count);
+
+  /**
+   * Records a reservation of a range, window or worker number.
+   *
+   * @param granted whether it was committed
+   */
+  void replenished(Kind kind, long nanos, boolean granted);
+
+  /** Records that a range or window was rejected because of this node's clock. */
+  void clockRefused(Kind kind);
+
+  /** Records that a request had to wait for a reservation. */
+  void waited(Kind kind, long nanos);
+}

@@ -1,0 +1,87 @@
+package io.tidemark.node.issue.support;
+
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.opaque.SequenceKey;
+import io.tidemark.node.service.IdText;
+import io.tidemark.period.Period;
+import io.tidemark.template.Template;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The inputs, other than the values, that a node needs to format sequence IDs.
+ *
+ * @param node the node's name
+ * @param epoch the cluster's epoch
+ * @param random the source of random symbols
+ * @param secret the cluster's secret in this node's applied state
+ */
+public record SequencePrinting(
+    NodeName node,
+    LongSupplier epoch,
+    RandomBits random,
+    Supplier<Optional<ClusterSecret>> secret) {
+
+  /**
+   * Returns the printer for a namespace.
+   *
+   * @throws IllegalStateException if the rule is opaque and the cluster has no secret; such a rule
+   *     can't be stored
+   */
+  public SequencePrinter of(TenantId tenant, NamespaceName name, SequenceRule rule) {
+    Template template = rule.compiled();
+    return new SequencePrinter(
+        template, keyOf(template, tenant, name), node.value(), epoch.getAsLong(), random);
+  }
+
+  /**
+   * Formats values as they were first printed.
+   *
+   * @param epoch the cluster's epoch at that time
+   */
+  public List<String> ids(
+      NamespaceRecord namespace, SequenceRule rule, PeriodLabel label, IdRange range, long epoch) {
+    Period period =
+        label.equals(PeriodLabel.NONE)
+            ? null
+            : Period.parse(rule.recurrence(), label.value()).orElseThrow();
+    IdText text = new IdText();
+    new SequencePrinting(node, () -> epoch, random, secret)
+        .of(namespace.tenant(), namespace.name(), rule)
+        .print(period, List.of(new RangePool.Block(range, 0, (int) range.count())), text);
+    return text.ids();
+  }
+
+  /** Returns whether the rule can be printed: it is not opaque, or the cluster has a secret. */
+  public boolean knowsKeyOf(SequenceRule rule) {
+    Template template = rule.compiled();
+    return template == null || !template.isOpaque() || secret.get().isPresent();
+  }
+
+  private @Nullable SequenceKey keyOf(
+      @Nullable Template template, TenantId tenant, NamespaceName name) {
+    if (template == null || !template.isOpaque()) {
+      return null;
+    }
+    ClusterSecret known =
+        secret
+            .get()
+            .orElseThrow(() -> new IllegalStateException("the cluster has no secret for " + name));
+    return new SequenceKey(known.bytes(), tenant.value(), name.value());
+  }
+
+  @Override
+  public String toString() {
+    return "SequencePrinting[%s]".formatted(node);
+  }
+}

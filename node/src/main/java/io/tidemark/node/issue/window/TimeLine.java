@@ -1,0 +1,149 @@
+package io.tidemark.node.issue.window;
+
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.window.WindowOwner;
+import io.tidemark.layout.IdBits;
+import io.tidemark.layout.ObjectIdLayout;
+import io.tidemark.layout.StampCounter;
+import io.tidemark.node.issue.support.IssuingContext;
+import io.tidemark.node.issue.support.ReservationResult;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The time line of this incarnation, with two counters: milliseconds for {@code uuid7}, {@code
+ * ulid}, {@code typeid} and {@code ksuid}, and seconds for {@code objectid}. Each stamp is used
+ * once across all namespaces.
+ */
+public final class TimeLine extends WindowLine {
+
+  /** Returned instead of a stamp: the kind has no IDs for times after the window. */
+  static final long KIND_ENDED = -3;
+
+  private final Stamps millis;
+  private final Stamps seconds;
+  private long grantedEndMillis; // Accessed by one reservation at a time.
+  private volatile boolean started;
+
+  /**
+   * Creates the time line of a registered process.
+   *
+   * @param originMillis a time before every window of the process, such as the replicated time at
+   *     its registration
+   */
+  public TimeLine(IssuingContext context, long originMillis) {
+    super(Kind.UUID7, context);
+    this.millis = new Stamps(1, IdBits.COUNTER_BITS, originMillis);
+    this.seconds = new Stamps(1_000, ObjectIdLayout.COUNTER_BITS, originMillis);
+  }
+
+  /** Returns the stamps whose ticks are milliseconds. */
+  Stamps millis() {
+    return millis;
+  }
+
+  /** Returns the stamps whose ticks are seconds. */
+  Stamps seconds() {
+    return seconds;
+  }
+
+  /**
+   * Requests the first window, so that the first request need not wait. Call it repeatedly until
+   * {@link #hasStarted}, because attempts are rejected until a majority has reported its clocks.
+   * Never blocks.
+   */
+  public void warmUp() {
+    if (!started) {
+      replenishment().trigger();
+    }
+  }
+
+  /** Returns whether a window was ever granted, after which the node can accept requests. */
+  public boolean hasStarted() {
+    return started;
+  }
+
+  /** Returns whether IDs could be stamped now. */
+  public boolean isStampable() {
+    return isLive();
+  }
+
+  /** Returns how many milliseconds of the granted window lie ahead of the clock. */
+  public long headroomMillis() {
+    return aheadMillis();
+  }
+
+  /** Stops stamping permanently. */
+  @Override
+  public void drop() {
+    millis.counter.poison();
+    seconds.counter.poison();
+    super.drop();
+  }
+
+  /** Stamps with one tick length. The counter is never replaced, so no stamp is issued twice. */
+  final class Stamps {
+
+    private final int tickMillis;
+    private final StampCounter counter;
+
+    private Stamps(int tickMillis, int counterBits, long originMillis) {
+      this.tickMillis = tickMillis;
+      this.counter = new StampCounter(counterBits, originMillis / tickMillis);
+    }
+
+    StampCounter counter() {
+      return counter;
+    }
+
+    /**
+     * Takes a block of stamps. A tick that extends past the window may be used as long as it starts
+     * before the window's end, because only this incarnation uses the line.
+     *
+     * @param endMillis the first time that the kind can't represent
+     * @return the first stamp; a negative number if none is available now; or {@link #KIND_ENDED}
+     *     if none ever will be
+     */
+    long take(int count, long endMillis) {
+      long nowMillis = context().wall().millis();
+      WindowHolding held = held(nowMillis);
+      if (held == null) {
+        return StampCounter.WINDOW_EXHAUSTED;
+      }
+      long windowEnd = held.window().endMillis();
+      long first =
+          counter.next(
+              Math.floorDiv(nowMillis, tickMillis),
+              Math.floorDiv(held.window().startMillis(), tickMillis),
+              Math.ceilDiv(Math.min(windowEnd, endMillis), tickMillis),
+              count,
+              context().quick().next());
+      if (first == StampCounter.WINDOW_EXHAUSTED) {
+        if (windowEnd >= endMillis) {
+          return KIND_ENDED;
+        }
+        usedUp(held);
+      }
+      return first;
+    }
+  }
+
+  @Override
+  CompletableFuture<ReservationResult> next() {
+    return extend(new WindowOwner.TimeLine(context().incarnation()), -1, grantedEndMillis);
+  }
+
+  /** Halts the node. Only a process that superseded this one can take over its line. */
+  @Override
+  @Nullable CompletableFuture<ReservationResult> lost(String detail) {
+    context().faults().halt(new Fault(Fault.Cause.SUPERSEDED, detail, null));
+    return null;
+  }
+
+  @Override
+  void ended(long endMillis) {
+    grantedEndMillis = endMillis;
+    started = true;
+  }
+}

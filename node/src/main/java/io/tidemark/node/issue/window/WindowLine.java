@@ -1,0 +1,280 @@
+package io.tidemark.node.issue.window;
+
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.value.TimeWindow;
+import io.tidemark.core.window.WindowCommand;
+import io.tidemark.core.window.WindowOutcome;
+import io.tidemark.core.window.WindowOwner;
+import io.tidemark.node.issue.support.IssuingContext;
+import io.tidemark.node.issue.support.Replenishment;
+import io.tidemark.node.issue.support.ReservationResult;
+import io.tidemark.node.log.Proposal;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A time line that this process stamps on: its own, or that of a snowflake worker number. It holds
+ * one window while the line is in use.
+ *
+ * <ol>
+ *   <li>A window is published only after its commit was reported.
+ *   <li>An extension whose response was lost is retried with the same nonce and end until its
+ *       outcome is known, so that it can't lose the compare-and-set to itself. A rejection because
+ *       the requested time has passed is final, because replicated time never goes back. A
+ *       rejection because it is too far ahead is not: an earlier copy that is applied later may
+ *       still be granted.
+ *   <li>Losing the compare-and-set to another process halts the node, because it means that a clone
+ *       of this process is running.
+ * </ol>
+ */
+public abstract class WindowLine {
+
+  private static final long NANOS_PER_MILLI = 1_000_000;
+
+  /** A shorter extension is not worth a proposal. */
+  private static final long EXTENSION_MILLIS_MIN = 20;
+
+  private final IssuingContext context;
+  private final Replenishment replenishment;
+  private volatile @Nullable WindowHolding holding;
+  private volatile @Nullable WindowHolding usedUp;
+  private volatile boolean dropped;
+  private volatile boolean used;
+  private boolean kept; // Only keepReady accesses this field and the next.
+  private long keptUntilNanos;
+  private @Nullable Extension undecided;
+
+  WindowLine(Kind kind, IssuingContext context) {
+    this.context = context;
+    this.replenishment = new Replenishment(kind, context, this::reserve);
+  }
+
+  /** An extension that was proposed and whose outcome is not known yet. */
+  private record Extension(long nonce, WindowOwner owner, long expectedEnd, long newEnd) {}
+
+  final IssuingContext context() {
+    return context;
+  }
+
+  final Replenishment replenishment() {
+    return replenishment;
+  }
+
+  /** Returns the window to stamp in, or null. Requests the next window ahead of time. */
+  final @Nullable WindowHolding held(long nowMillis) {
+    if (!used) {
+      used = true; // Written once per call of keepReady, not per request.
+    }
+    WindowHolding held = holding;
+    long nowNanos = context.nanos().getAsLong();
+    if (held == null || held.isExpired(nowNanos)) {
+      replenishment.trigger();
+      return null;
+    }
+    if (isLow(held, nowMillis, nowNanos)) {
+      replenishment.trigger();
+    }
+    return held;
+  }
+
+  /**
+   * Renews a recently used window ahead of time, so that the next request finds one even if the
+   * leader is lost first. Call it periodically, from one thread at a time. Never blocks.
+   */
+  public final void keepReady() {
+    long nowNanos = context.nanos().getAsLong();
+    if (used) {
+      used = false;
+      kept = true;
+      keptUntilNanos = nowNanos + context.limits().holdMillisMax() * NANOS_PER_MILLI;
+    } else if (kept && nowNanos - keptUntilNanos >= 0) {
+      kept = false;
+    }
+    WindowHolding held = holding;
+    if (kept && held != null && isLow(held, context.wall().millis(), nowNanos)) {
+      replenishment.trigger();
+    }
+  }
+
+  /** Records that stamping has reached the end of a window, and requests the next one. */
+  final void usedUp(WindowHolding window) {
+    usedUp = window;
+    replenishment.trigger();
+  }
+
+  /** Returns whether an ID could be stamped now. */
+  final boolean isLive() {
+    WindowHolding held = holding;
+    return held != null
+        && !held.isExpired(context.nanos().getAsLong())
+        && held.window().endMillis() > context.wall().millis();
+  }
+
+  /** Returns how much of the window lies ahead of the clock. */
+  final long aheadMillis() {
+    WindowHolding held = holding;
+    return held == null ? 0 : Math.max(0, held.window().endMillis() - context.wall().millis());
+  }
+
+  /** Drops the window permanently; a reservation that returns later has no effect. */
+  void drop() {
+    dropped = true;
+    holding = null;
+    replenishment.end();
+  }
+
+  /** Reserves the next window, if it is needed; called for one reservation at a time. */
+  @SuppressWarnings("ReferenceEquality") // Compares identity on purpose.
+  private @Nullable CompletableFuture<ReservationResult> reserve() {
+    if (dropped) {
+      return CompletableFuture.completedFuture(
+          new ReservationResult.Denied(
+              Problem.unavailable(Problem.Code.DRAINING, "the node has stopped issuing")));
+    }
+    WindowHolding held = holding;
+    boolean enough =
+        held != null
+            && held != usedUp
+            && !isLow(held, context.wall().millis(), context.nanos().getAsLong());
+    return enough ? null : next();
+  }
+
+  /** Extends the current owner's window, or claims a new owner. */
+  abstract CompletableFuture<ReservationResult> next();
+
+  /** Returns the end to request: a fixed lead over the later of the clock and replicated time. */
+  final long wantedEndMillis() {
+    return Math.max(context.wall().millis(), context.applied().replicatedMillis())
+        + context.limits().windowAheadMillis();
+  }
+
+  /** Extends the window of an owner from the end that this process knows. */
+  final CompletableFuture<ReservationResult> extend(
+      WindowOwner owner, int worker, long knownEndMillis) {
+    Extension repeated = undecided;
+    if (repeated != null && repeated.owner().equals(owner)) {
+      return propose(repeated, worker, true);
+    }
+    long end = wantedEndMillis();
+    WindowHolding held = holding;
+    if (held == null || endsSoon(held, context.nanos().getAsLong())) {
+      // While replicated time stands still, renew the holding with the minimum extension.
+      end = Math.max(end, knownEndMillis + EXTENSION_MILLIS_MIN);
+    }
+    if (end - knownEndMillis < EXTENSION_MILLIS_MIN) {
+      return CompletableFuture.completedFuture(tooFast());
+    }
+    Extension first = new Extension(context.proposer().nextNonce(), owner, knownEndMillis, end);
+    undecided = first;
+    return propose(first, worker, false);
+  }
+
+  private CompletableFuture<ReservationResult> propose(
+      Extension extension, int worker, boolean repeated) {
+    long expiryNanos = context.expiryNanos();
+    Command command =
+        new WindowCommand.ExtendWindow(
+            extension.owner(), extension.expectedEnd(), extension.newEnd());
+    return context
+        .proposer()
+        .propose(command, extension.nonce(), RequestContext.ofNode())
+        .thenCompose(
+            proposal ->
+                proposal instanceof Proposal.Decided(_, Outcome outcome, _)
+                    ? decided(proposal, outcome, worker, extension, repeated, expiryNanos)
+                    : CompletableFuture.completedFuture(ReservationResult.without(proposal)));
+  }
+
+  private boolean isLow(WindowHolding held, long nowMillis, long nowNanos) {
+    long left = held.window().endMillis() - Math.max(nowMillis, held.window().startMillis());
+    return left <= context.limits().windowAheadMillis() / 2 || endsSoon(held, nowNanos);
+  }
+
+  private boolean endsSoon(WindowHolding held, long nowNanos) {
+    return held.isExpired(nowNanos + context.limits().holdMillisMax() / 4 * NANOS_PER_MILLI);
+  }
+
+  private static ReservationResult tooFast() {
+    return new ReservationResult.Failed(
+        Problem.unavailable(
+            Problem.Code.RANGE_EXHAUSTED,
+            "IDs of this kind are requested faster than one node can timestamp them; use another"
+                + " node too"));
+  }
+
+  private CompletableFuture<ReservationResult> decided(
+      Proposal proposal,
+      Outcome outcome,
+      int worker,
+      Extension extension,
+      boolean repeated,
+      long expiryNanos) {
+    if (repeated && isAhead(extension, outcome)) {
+      return CompletableFuture.completedFuture(ReservationResult.without(proposal));
+    }
+    undecided = null;
+    if (outcome instanceof WindowOutcome.WindowExtended(TimeWindow window)) {
+      publish(worker, window, expiryNanos);
+      return CompletableFuture.completedFuture(new ReservationResult.Held());
+    }
+    CompletableFuture<ReservationResult> refused =
+        CompletableFuture.completedFuture(ReservationResult.without(proposal));
+    if (!(outcome instanceof Outcome.Rejected(var reason, String detail, _))) {
+      return refused;
+    }
+    return switch (reason) {
+      case WINDOW_CONFLICT -> {
+        context.faults().halt(new Fault(Fault.Cause.SUPERSEDED, detail, null));
+        yield refused;
+      }
+      case NOT_OWNER -> {
+        holding = null;
+        CompletableFuture<ReservationResult> other = lost(detail);
+        yield other == null ? refused : other;
+      }
+      // The time of the old request has passed; a fresh request may be granted.
+      case CLOCK_OUT_OF_BOUNDS -> repeated ? next() : refused;
+      default -> refused;
+    };
+  }
+
+  /**
+   * Returns whether another copy of an extension that was rejected for its time may still be
+   * granted.
+   */
+  private boolean isAhead(Extension extension, Outcome outcome) {
+    return outcome instanceof Outcome.Rejected(var reason, String _, _)
+        && reason == RejectionReason.CLOCK_OUT_OF_BOUNDS
+        && extension.newEnd() > context.applied().replicatedMillis();
+  }
+
+  /** Handles the loss of the owner by reserving another one; returns null if that is impossible. */
+  abstract @Nullable CompletableFuture<ReservationResult> lost(String detail);
+
+  /** Makes a committed window usable, merging it with an adjacent window of the same owner. */
+  final void publish(int worker, TimeWindow window, long expiryNanos) {
+    WindowHolding before = holding;
+    boolean adjoins =
+        before != null
+            && before.worker() == worker
+            && before.window().endMillis() == window.startMillis();
+    TimeWindow usable = window;
+    if (before != null && adjoins) {
+      usable = new TimeWindow(before.window().startMillis(), window.endMillis());
+    }
+    holding = new WindowHolding(worker, usable, expiryNanos);
+    if (dropped) {
+      holding = null;
+    }
+    ended(window.endMillis());
+  }
+
+  /** Records the end of the owner's granted window. */
+  abstract void ended(long endMillis);
+}

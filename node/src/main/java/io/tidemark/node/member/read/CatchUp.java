@@ -1,0 +1,78 @@
+package io.tidemark.node.member.read;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+
+/**
+ * Waits until this node has applied a committed index. A follower normally learns of a commit only
+ * with the leader's next entry or heartbeat, so this class polls the leader while any caller is
+ * waiting. Thread-safe.
+ */
+public final class CatchUp {
+
+  /** The polling interval. A single request may get lost between two Ratis messages. */
+  private static final long POLL_MILLIS = 20;
+
+  private final AppliedWaits waits;
+  private final LongSupplier appliedIndex;
+  private final Runnable pollLeader;
+
+  /** Avoids the common pool, because Ratis appends entries on its few threads. */
+  private final Executor later =
+      CompletableFuture.delayedExecutor(
+          POLL_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+
+  private final AtomicBoolean polling = new AtomicBoolean();
+
+  /**
+   * @param appliedIndex this node's applied index, including entries without commands
+   * @param leader polled for its commit index; completion only means that something may have been
+   *     applied
+   */
+  @SuppressWarnings("FutureReturnValueIgnored")
+  public // // The effect of the request arrives through the log.
+  CatchUp(AppliedWaits waits, LongSupplier appliedIndex, Leader leader) {
+    this.waits = waits;
+    this.appliedIndex = appliedIndex;
+    this.pollLeader =
+        () -> leader.requestCommitIndex().whenComplete((response, thrown) -> publishAppliedIndex());
+  }
+
+  /** Makes the leader send its commit index. */
+  @FunctionalInterface
+  public interface Leader {
+    CompletableFuture<?> requestCommitIndex();
+  }
+
+  /**
+   * Returns a future that completes with true once the index is applied, or false at the timeout.
+   */
+  public CompletableFuture<Boolean> await(long index, long timeoutMillis) {
+    publishAppliedIndex();
+    CompletableFuture<Boolean> reached = waits.await(index, timeoutMillis);
+    if (!reached.isDone() && polling.compareAndSet(false, true)) {
+      pollWhileWaiting();
+    }
+    return reached;
+  }
+
+  private void publishAppliedIndex() {
+    waits.applied(appliedIndex.getAsLong());
+  }
+
+  private void pollWhileWaiting() {
+    if (waits.isAnyWaiting()) {
+      pollLeader.run();
+      later.execute(this::pollWhileWaiting);
+      return;
+    }
+    polling.set(false);
+    // // A waiter may have arrived between the check and the reset.
+    if (waits.isAnyWaiting() && polling.compareAndSet(false, true)) {
+      later.execute(this::pollWhileWaiting);
+    }
+  }
+}

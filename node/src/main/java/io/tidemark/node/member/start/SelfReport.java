@@ -1,0 +1,19 @@
+package io.tidemark.node.member.start;
+
+import io.tidemark.node.peer.Vitals;
+
+/** The status that a node reports to its peers. Implementations are thread-safe and don't block. */
+public interface SelfReport {
+
+  /** Returns the Tidemark version. */
+  String version();
+
+  /** Returns why this node can't issue IDs, or an empty string if it can. */
+  String trouble();
+
+  /** Returns the node's wall clock as Unix time. */
+  long clockMillis();
+
+  /** Returns the node's drain state and resource usage. */
+  Vitals vitals();
+}

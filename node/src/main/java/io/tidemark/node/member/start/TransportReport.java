@@ -1,0 +1,36 @@
+package io.tidemark.node.member.start;
+
+import io.tidemark.node.peer.TlsState;
+import io.tidemark.node.peer.Vitals;
+import io.tidemark.node.tls.PeerTransport;
+import java.time.Instant;
+
+/** Adds the peer TLS state to a node's status report. */
+public record TransportReport(SelfReport node, PeerTransport transport) implements SelfReport {
+
+  @Override
+  public String version() {
+    return node.version();
+  }
+
+  @Override
+  public String trouble() {
+    return node.trouble();
+  }
+
+  @Override
+  public long clockMillis() {
+    return node.clockMillis();
+  }
+
+  @Override
+  public Vitals vitals() {
+    return node.vitals().withTls(state());
+  }
+
+  private TlsState state() {
+    return new TlsState(
+        transport.mode().toString(),
+        transport.certificateExpiry().map(Instant::toEpochMilli).orElse(0L));
+  }
+}

@@ -1,0 +1,76 @@
+package io.tidemark.node.member.watch;
+
+import io.tidemark.core.incarnation.IncarnationRecord;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.exchange.Probe.ObservedProgress;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.member.start.PeerProgressStore;
+import java.io.IOException;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Records the progress of the other members each time it is polled. Not thread-safe. */
+public final class PeerProgressWatch {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PeerProgressWatch.class);
+
+  private final StateReader state;
+  private final Supplier<SortedMap<NodeName, Long>> heldIndexes;
+  private final PeerProgressStore book;
+
+  /** Reads this node's applied state. */
+  @FunctionalInterface
+  public interface StateReader {
+    <R> R read(Function<? super View, R> query);
+  }
+
+  public PeerProgressWatch(
+      StateReader state, Supplier<SortedMap<NodeName, Long>> heldIndexes, PeerProgressStore book) {
+    this.state = state;
+    this.heldIndexes = heldIndexes;
+    this.book = book;
+  }
+
+  /** Records the current progress. If the file can't be written, the next poll retries. */
+  public void poll() {
+    state.read(PeerProgressWatch::incarnations).forEach(book::record);
+    Membership members = state.read(view -> view.cluster().members());
+    heldIndexes
+        .get()
+        .forEach(
+            (node, held) -> {
+              // // Ratis also reports 0 for a member that it has never heard from, and it includes
+              // joining nodes whose
+              // addition may be aborted.
+              if (held > 0 && members.contains(node)) {
+                book.record(node, new ObservedProgress(0, "", held));
+              }
+            });
+    try {
+      book.save();
+    } catch (IOException e) {
+      LOG.warn("the observed progress of other nodes could not be saved", e);
+    }
+  }
+
+  private static SortedMap<NodeName, ObservedProgress> incarnations(View view) {
+    SortedMap<NodeName, ObservedProgress> progress = new TreeMap<>();
+    view.cluster()
+        .current()
+        .forEach(
+            (node, number) -> {
+              IncarnationRecord incarnation = view.table(IncarnationRecord.TABLE).get(number);
+              progress.put(
+                  node,
+                  new ObservedProgress(
+                      number.value(), incarnation == null ? "" : incarnation.processNonce(), -1));
+            });
+    return progress;
+  }
+}

@@ -1,0 +1,114 @@
+package io.tidemark.node.service.request;
+
+import io.tidemark.access.Grants;
+import io.tidemark.access.Permission;
+import io.tidemark.access.Principal;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sender of a request, as authenticated by this node.
+ *
+ * @param tenant the tenant that the caller acts in
+ * @param grants the caller's roles in that tenant
+ * @param open whether everything in the tenant is allowed regardless of grants, because access is
+ *     not enforced
+ * @param fault why the presented credential is invalid; empty if it is valid or absent
+ * @param from the client address; empty if it is not needed
+ * @param quota the caller's ID quota
+ * @param pending the credential, if authenticating it requires a quorum read; otherwise null
+ */
+public record Caller(
+    Principal principal,
+    TenantId tenant,
+    Grants grants,
+    boolean open,
+    String fault,
+    String from,
+    IdQuota quota,
+    @Nullable Credential pending) {
+
+  /** A caller without credentials while access control is off. */
+  public static final Caller ANYONE = named(TenantId.DEFAULT, "");
+
+  /** Creates a caller whose authentication is complete. */
+  public Caller(
+      Principal principal,
+      TenantId tenant,
+      Grants grants,
+      boolean open,
+      String fault,
+      String from,
+      IdQuota quota) {
+    this(principal, tenant, grants, open, fault, from, quota, null);
+  }
+
+  /** Returns an unrestricted caller that has only a name. */
+  static Caller named(TenantId tenant, String principal) {
+    return new Caller(
+        new Principal(principal), tenant, Grants.NONE, true, "", "", IdQuota.UNLIMITED);
+  }
+
+  /** Returns a caller without a valid credential. */
+  public static Caller unknown(boolean open, String fault, String from) {
+    return new Caller(
+        Principal.ANONYMOUS, TenantId.DEFAULT, Grants.NONE, open, fault, from, IdQuota.UNLIMITED);
+  }
+
+  /** Returns a caller whose credential this node doesn't know yet. */
+  public static Caller pending(Credential credential) {
+    return new Caller(
+        Principal.ANONYMOUS,
+        TenantId.DEFAULT,
+        Grants.NONE,
+        false,
+        "",
+        "",
+        IdQuota.UNLIMITED,
+        credential);
+  }
+
+  /** Returns a caller that proved read access to this node's data directory. */
+  public static Caller ofDisk(String node) {
+    return new Caller(
+        Principal.ofDisk(node), TenantId.DEFAULT, Grants.NONE, false, "", "", IdQuota.UNLIMITED);
+  }
+
+  /** Returns whether the caller is unauthenticated. */
+  public boolean isAnonymous() {
+    return principal.equals(Principal.ANONYMOUS);
+  }
+
+  /**
+   * Returns whether the caller has a permission, without recording a denial.
+   *
+   * @param namespace the affected namespace; null for none or any
+   */
+  public boolean may(Permission permission, @Nullable NamespaceName namespace) {
+    return open || grants.allow(permission, namespace == null ? null : namespace.value());
+  }
+
+  /** Returns a copy that acts in another tenant. */
+  public Caller in(TenantId other) {
+    return new Caller(
+        principal,
+        other,
+        grants,
+        false,
+        fault,
+        from,
+        quota,
+        pending == null ? null : pending.in(other));
+  }
+
+  /** Returns a copy with another quota. */
+  public Caller with(IdQuota other) {
+    return new Caller(principal, tenant, grants, open, fault, from, other, pending);
+  }
+
+  /** Returns a copy with the given client address. */
+  public Caller at(String address) {
+    return new Caller(principal, tenant, grants, open, fault, address, quota);
+  }
+}

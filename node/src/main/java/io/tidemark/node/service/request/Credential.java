@@ -1,0 +1,31 @@
+package io.tidemark.node.service.request;
+
+import io.tidemark.core.value.TenantId;
+import java.net.InetAddress;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a caller presents for authentication.
+ *
+ * @param text an API key or a token; null if none was presented
+ * @param from the client address
+ * @param tenant the tenant that the request names; null for the caller's own
+ */
+public record Credential(@Nullable String text, InetAddress from, @Nullable TenantId tenant) {
+
+  /** Creates a credential for a request that names no tenant. */
+  public Credential(@Nullable String text, InetAddress from) {
+    this(text, from, null);
+  }
+
+  /** Returns a copy that names a tenant. */
+  Credential in(TenantId other) {
+    return new Credential(text, from, other);
+  }
+
+  /** Omits the secret. */
+  @Override
+  public String toString() {
+    return "Credential[%s, from %s]".formatted(text == null ? "none" : "hidden", from);
+  }
+}

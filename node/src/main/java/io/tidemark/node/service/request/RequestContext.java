@@ -1,0 +1,45 @@
+package io.tidemark.node.service.request;
+
+import io.tidemark.core.value.TenantId;
+
+/**
+ * The caller and the id of a request. Every service call except health checks takes one, and every
+ * proposed command carries one.
+ *
+ * @param requestId supplied by the caller or generated, for logs and audit; empty for the node's
+ *     own work, and for requests that are served from memory
+ */
+public record RequestContext(Caller caller, String requestId) {
+
+  private static final RequestContext NODE = ofNode(TenantId.DEFAULT);
+
+  /** Creates a context for an unrestricted caller that has only a name. */
+  public RequestContext(TenantId tenant, String principal, String requestId) {
+    this(Caller.named(tenant, principal), requestId);
+  }
+
+  /** Returns the context for the node's own work. */
+  public static RequestContext ofNode() {
+    return NODE;
+  }
+
+  /** Returns the context for the node's own work on a tenant's namespaces. */
+  public static RequestContext ofNode(TenantId tenant) {
+    return new RequestContext(tenant, "", "");
+  }
+
+  /** Returns the tenant that the request acts in. */
+  public TenantId tenant() {
+    return caller.tenant();
+  }
+
+  /** Returns the caller's principal; empty for the node itself and for anonymous callers. */
+  public String principal() {
+    return caller.principal().text();
+  }
+
+  /** Returns a copy with a request id. */
+  public RequestContext named(String id) {
+    return new RequestContext(caller, id);
+  }
+}

@@ -1,0 +1,199 @@
+package io.tidemark.node.access.quota;
+
+import static io.tidemark.node.access.FakeAccessState.ACME;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.core.access.TenantLimits;
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.node.access.quota.DailyQuota.Share;
+import io.tidemark.node.log.TestingTicker;
+import io.tidemark.node.service.request.IdQuota;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Result;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Test;
+
+final class QuotasTest {
+
+  /** What the log gives away of a tenant's days. */
+  private static final class Days implements DailyQuota.Shares {
+    private final long perDay;
+    private final AtomicLong millis;
+    private final Map<Long, Long> taken = new HashMap<>();
+    int asked;
+    boolean reachable = true;
+
+    Days(long perDay, AtomicLong millis) {
+      this.perDay = perDay;
+      this.millis = millis;
+    }
+
+    @Override
+    public synchronized Result<Share> take(long min, long wanted) {
+      asked++;
+      if (!reachable) {
+        return Result.failure(Problem.unavailable(Problem.Code.NO_QUORUM, "nobody answers"));
+      }
+      long today = millis.get() / DailyQuota.DAY_MILLIS;
+      long left = perDay - taken.getOrDefault(today, 0L);
+      if (left < min) {
+        return Result.failure(Problem.refused(Problem.Code.LIMIT_REACHED, "used up"));
+      }
+      long count = Math.min(left, wanted);
+      taken.merge(today, count, Long::sum);
+      return Result.of(new Share(today, count));
+    }
+  }
+
+  private static DailyQuota allowance(long perDay, AtomicLong millis, Days days) {
+    return new DailyQuota(
+        new TenantRecord(ACME, new TenantLimits(0, perDay, 0), 0, 0, 0, 0), millis::get, days);
+  }
+
+  private static boolean isGranted(Result<Long> answer) {
+    return answer instanceof Result.Success<Long>;
+  }
+
+  private static Problem problem(Result<Long> answer) {
+    if (answer instanceof Result.Failure<Long>(Problem problem)) {
+      return problem;
+    }
+    throw new AssertionError("granted: " + answer);
+  }
+
+  /** Whatever is given back, on whatever day, and however many nodes there are. */
+  @Property(tries = 300)
+  void aDayIsNeverPassed(@ForAll long seed, @ForAll @IntRange(min = 1, max = 3_000) int perDay) {
+    Random random = new Random(seed);
+    AtomicLong millis = new AtomicLong();
+    Days days = new Days(perDay, millis);
+    List<DailyQuota> nodes = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      nodes.add(allowance(perDay, millis, days));
+    }
+    record Taken(DailyQuota node, int count, long day) {}
+    List<Taken> open = new ArrayList<>();
+    Map<Long, Long> issued = new HashMap<>();
+    for (int step = 0; step < 400; step++) {
+      if (random.nextInt(60) == 0) {
+        millis.addAndGet(DailyQuota.DAY_MILLIS / 2);
+      }
+      if (!open.isEmpty() && random.nextBoolean()) {
+        Taken taken = open.remove(random.nextInt(open.size()));
+        if (random.nextInt(3) == 0) {
+          taken.node().refund(taken.count(), taken.day());
+        } else {
+          issued.merge(taken.day(), (long) taken.count(), Long::sum);
+        }
+      }
+      DailyQuota node = nodes.get(random.nextInt(nodes.size()));
+      int count = 1 + random.nextInt(20);
+      if (node.take(count) instanceof Result.Success<Long>(Long day)) {
+        open.add(new Taken(node, count, day));
+      }
+    }
+    open.forEach(taken -> issued.merge(taken.day(), (long) taken.count(), Long::sum));
+    issued.forEach(
+        (day, count) -> assertTrue(count <= perDay, () -> "day %d: %d".formatted(day, count)));
+  }
+
+  @Test
+  void manyWhoWaitTakeFewShares() throws InterruptedException {
+    AtomicLong millis = new AtomicLong();
+    Days days = new Days(100_000, millis);
+    DailyQuota node = allowance(100_000, millis, days);
+    CountDownLatch ready = new CountDownLatch(1);
+    AtomicInteger granted = new AtomicInteger();
+    List<Thread> waiting = new ArrayList<>();
+    for (int i = 0; i < 200; i++) {
+      waiting.add(
+          Thread.startVirtualThread(
+              () -> {
+                try {
+                  ready.await();
+                } catch (InterruptedException e) {
+                  throw new IllegalStateException(e);
+                }
+                if (isGranted(node.take(1))) {
+                  granted.incrementAndGet();
+                }
+              }));
+    }
+    ready.countDown();
+    for (Thread thread : waiting) {
+      thread.join();
+    }
+    assertEquals(200, granted.get());
+    assertEquals(1, days.asked);
+  }
+
+  @Test
+  void aDayThatIsUsedUpIsRefusedFromMemoryUntilItEnds() {
+    AtomicLong millis = new AtomicLong(DailyQuota.DAY_MILLIS - 30_000);
+    Days days = new Days(10, millis);
+    DailyQuota node = allowance(10, millis, days);
+    for (int i = 0; i < 10; i++) {
+      assertTrue(isGranted(node.take(1)));
+    }
+    assertEquals(30, problem(node.take(1)).retryAfterSeconds());
+    int asked = days.asked;
+    for (int i = 0; i < 100; i++) {
+      assertEquals(Problem.Code.LIMIT_REACHED, problem(node.take(1)).code());
+    }
+    assertEquals(asked, days.asked);
+    millis.addAndGet(30_000);
+    assertNull(node.tryTake(1));
+    assertTrue(isGranted(node.take(1)));
+  }
+
+  @Test
+  void aDayIsNotCalledUsedUpWhileNobodyCanTell() {
+    AtomicLong millis = new AtomicLong();
+    Days days = new Days(10, millis);
+    DailyQuota node = allowance(10, millis, days);
+    days.reachable = false;
+    assertEquals(Problem.Code.NO_QUORUM, problem(node.take(1)).code());
+    days.reachable = true;
+    assertTrue(isGranted(node.take(1)));
+  }
+
+  @Test
+  void aRequestBeyondASecondsWorthIsServedAndPaidFor() {
+    TestingTicker ticker = new TestingTicker();
+    RateQuota rate = new RateQuota("key k", 100, ticker);
+    assertTrue(isGranted(rate.tryTake(350)));
+    assertEquals(3, problem(rate.tryTake(1)).retryAfterSeconds());
+    ticker.advanceMillis(2_500);
+    assertEquals(Problem.Code.LIMIT_REACHED, problem(rate.tryTake(1)).code());
+    ticker.advanceMillis(20);
+    assertTrue(isGranted(rate.tryTake(1)));
+    ticker.advanceMillis(3_600_000);
+    assertTrue(isGranted(rate.tryTake(100)));
+    assertEquals(Problem.Code.LIMIT_REACHED, problem(rate.tryTake(1)).code());
+  }
+
+  @Test
+  void whatOneLimitRefusesTheOtherKeeps() {
+    TestingTicker ticker = new TestingTicker();
+    AtomicLong millis = new AtomicLong();
+    Days days = new Days(10, millis);
+    IdQuota both =
+        CombinedQuota.of(new RateQuota("key k", 20, ticker), allowance(10, millis, days));
+    assertEquals(Problem.Code.LIMIT_REACHED, problem(both.take(11)).code());
+    assertTrue(isGranted(both.take(10)));
+    both.refund(10, 0);
+    assertTrue(isGranted(both.take(10)), "given back to the day that it was taken from");
+  }
+}
