@@ -38,6 +38,14 @@
     <git.commit.id.abbrev>unknown</git.commit.id.abbrev>
     <!-- "check" fails on a file that is not formatted; "apply" rewrites it. -->
     <format>check</format>
+    <format.skip>${skipTests}</format.skip>
+
+    <!--
+      The tiers of tests, by JUnit tag. Untagged tests are quick; "slow" ones run real Raft, real
+      processes or long simulations; "release" ones are the longest. The profiles
+      "full" and "slow" choose other tiers.
+    -->
+    <excludedGroups>slow,release</excludedGroups>
 
     <!--
       What Ratis (through its shaded Netty) and LMDB need of the JVM. The tests run with it, and the
@@ -382,7 +390,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.0</version>
           <configuration>
-            <argLine>${jvm.flags}</argLine>
+            <!-- Tests that run side by side choose their ports by the number of their JVM. -->
+            <argLine>${jvm.flags} -Dtidemark.test.fork=${surefire.forkNumber}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <properties>
               <configurationParameters>
@@ -535,7 +544,7 @@
               <goal>copy</goal>
             </goals>
             <configuration>
-              <skip>${skipTests}</skip>
+              <skip>${format.skip}</skip>
               <artifactItems>
                 <artifactItem>
                   <groupId>com.google.googlejavaformat</groupId>
@@ -563,7 +572,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${skipTests}</skip>
+              <skip>${format.skip}</skip>
               <executable>${java.command}</executable>
               <arguments>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
@@ -591,6 +600,46 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Every test. -->
+      <id>full</id>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- What CI runs after the quick tests. -->
+      <id>slow</id>
+      <properties>
+        <groups>slow</groups>
+        <excludedGroups>release</excludedGroups>
+        <format.skip>true</format.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A test that is named with -Dtest runs whatever its tier. -->
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The same for -Dit.test. -->
+      <id>named-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
     <profile>
       <!-- No other JDK is looked for if Maven runs on this one, whatever "java" on the path is. -->
       <id>own-jdk</id>

@@ -13,10 +13,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the launcher of the packaged distribution. */
+@Tag("slow")
 final class LauncherIT {
   private static final int COMMAND_SECONDS_MAX = 60;
   private static final Path DISTRIBUTION = Path.of(System.getProperty("tidemark.distribution"));

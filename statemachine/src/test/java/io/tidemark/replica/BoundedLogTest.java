@@ -18,12 +18,14 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The log stays bounded, and who was away for long catches up from a snapshot. */
 @Timeout(3_600)
+@Tag("slow")
 class BoundedLogTest {
 
   private static final SnapshotBounds BOUNDS = new SnapshotBounds(10_000, 20_000, 10_000, 5_000);

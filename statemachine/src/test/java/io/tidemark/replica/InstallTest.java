@@ -40,10 +40,12 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.MD5FileUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A follower that is behind the leader's log is sent a snapshot. */
+@Tag("slow")
 class InstallTest {
 
   /** {@code RaftServerImpl.INSTALL_SNAPSHOT}: where Ratis lets tests in, before each piece. */

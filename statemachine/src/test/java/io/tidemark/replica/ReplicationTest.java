@@ -16,10 +16,12 @@ import java.util.stream.Collectors;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members. */
+@Tag("slow")
 class ReplicationTest {
 
   @TempDir static Path home;

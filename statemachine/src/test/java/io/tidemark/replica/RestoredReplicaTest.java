@@ -30,10 +30,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A group that begins with the state of a backup. */
+@Tag("slow")
 class RestoredReplicaTest {
 
   private static final String OLD = "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab";

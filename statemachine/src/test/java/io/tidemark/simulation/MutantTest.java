@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A judge that can't fail is worth nothing: every broken variant is noticed, by the right
  * invariant.
  */
+@Tag("slow")
 class MutantTest {
 
   private static final int SEEDS_MAX = 2_000;

@@ -25,10 +25,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The demo around members that only hold their ports. */
+@Tag("slow")
 final class DemoProcessTest {
   private static final String SHOWN = "Ctrl-C stops all nodes.";
   private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Real nodes that answer only those who show a key. */
 @ExtendWith(ClusterLogs.class)
+@Tag("slow")
 final class AccessIT {
   @AutoClose private final RealCluster cluster = RealCluster.started();
   @AutoClose private final HttpClient client = HttpClient.newHttpClient();

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The power goes out, again and again. */
 @ExtendWith(ClusterLogs.class)
+@Tag("release")
 final class AllKilledIT {
   private static final int KILLS = Integer.getInteger("tidemark.it.kills", 4);
   private static final double SERVING_MILLIS_MAX = 10_000;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is asked wrongly is refused with the right problem, on a real node. */
 @ExtendWith(ClusterLogs.class)
+@Tag("slow")
 final class BadInputIT {
   @AutoClose private static final RealCluster CLUSTER = RealCluster.of(1);
 

@@ -10,11 +10,13 @@ import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Clocks that jump by an hour, by libfaketime (the package {@code faketime}). */
 @ExtendWith(ClusterLogs.class)
+@Tag("slow")
 final class ClockIT {
   private static final Duration HOUR = Duration.ofHours(1);
   private static final Duration TIME_OFF_MAX = Duration.ofMinutes(2);

@@ -18,11 +18,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The disk of one node fails: the node says so and ends, and the others go on. */
 @ExtendWith(ClusterLogs.class)
+@Tag("release")
 final class DiskFaultIT {
   private static final long SEED = Long.getLong("tidemark.test.seed", System.nanoTime());
   private static final int FAILED = 1;

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** SIGTERM under load. */
 @ExtendWith(ClusterLogs.class)
+@Tag("slow")
 final class DrainIT {
   private static final double DRAIN_MILLIS_MAX = 10_000;
 

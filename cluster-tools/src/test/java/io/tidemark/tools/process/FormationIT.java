@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A cluster forms once, of all its nodes, and never again. */
 @ExtendWith(ClusterLogs.class)
+@Tag("slow")
 final class FormationIT {
   private static final Duration UNCHANGED_FOR = Duration.ofSeconds(6);
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** What every node issues, to whomever asks in whatever way. */
 @ExtendWith(ClusterLogs.class)
+@Tag("slow")
 final class IssuingIT {
   private static final int IDS = Integer.getInteger("tidemark.it.ids", 1_000_000);
   private static final int SINGLES = Integer.getInteger("tidemark.it.singles", 30_000);

@@ -12,11 +12,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Members come and go under load, by the command of the operator's guide. */
 @ExtendWith(ClusterLogs.class)
+@Tag("slow")
 final class MembershipIT {
 
   private static final double RESERVATION_GAP_MILLIS_MAX = 5_000;
@@ -26,6 +28,7 @@ final class MembershipIT {
   private int commands;
 
   @Test
+  @Tag("release")
   void everyOriginalNodeIsReplacedByWayOfFiveAndNobodyNotices() {
     begin();
     List<RealNode> all = cluster.everyone();

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Set;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Two of three are gone. */
 @ExtendWith(ClusterLogs.class)
+@Tag("slow")
 final class MinorityIT {
   private static final int HELD_MIN = 50;
   private static final int REFUSALS = 200;

@@ -14,11 +14,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What was asked for after another ID was received is larger, whoever asked whom. */
 @ExtendWith(ClusterLogs.class)
+@Tag("release")
 final class MonotonicIT {
   private static final int VALUES = Integer.getInteger("tidemark.it.monotonic", 100_000);
   private static final int CLIENTS_PER_NODE = 12;

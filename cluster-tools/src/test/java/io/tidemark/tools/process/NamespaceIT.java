@@ -10,11 +10,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What is done through one node holds on every other. */
 @ExtendWith(ClusterLogs.class)
+@Tag("slow")
 final class NamespaceIT {
   private static final int ROUNDS = 20;
 

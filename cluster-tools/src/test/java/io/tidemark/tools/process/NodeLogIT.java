@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What nodes write into their logs at the default level. */
 @ExtendWith(ClusterLogs.class)
+@Tag("slow")
 final class NodeLogIT {
 
   @AutoClose private final RealCluster cluster = RealCluster.of(3);

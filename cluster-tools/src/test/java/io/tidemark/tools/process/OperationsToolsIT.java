@@ -21,11 +21,13 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What operators type, against real nodes. */
 @ExtendWith(ClusterLogs.class)
+@Tag("slow")
 final class OperationsToolsIT {
   /** The disk of the machine that tests run on may be as full as it likes. */
   private static final String[] ANY_DISK = {"--warning", "99.9", "--critical", "100"};

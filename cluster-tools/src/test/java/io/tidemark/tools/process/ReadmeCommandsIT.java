@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Runs the commands of the quickstart against a cluster with access control and TLS on all ports.
  */
 @ExtendWith(ClusterLogs.class)
+@Tag("slow")
 final class ReadmeCommandsIT {
 
   private static final Path QUICKSTART = Path.of("../docs/guides/quickstart.md");

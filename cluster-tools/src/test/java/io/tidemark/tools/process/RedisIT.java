@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -36,6 +37,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Programs that use {@code INCR} on Redis get numbers of the cluster, whatever they use for it. */
 @ExtendWith(ClusterLogs.class)
+@Tag("slow")
 final class RedisIT {
 
   private static final String KEY = "Order:Id";

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * -Dtidemark.it.rolling=20} does it twenty times over.
  */
 @ExtendWith(ClusterLogs.class)
+@Tag("release")
 final class RollingRestartIT {
 
   private static final int ROUNDS = Integer.getInteger("tidemark.it.rolling", 1);

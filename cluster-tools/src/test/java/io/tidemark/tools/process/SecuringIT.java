@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * distribution, which are upgraded first.
  */
 @ExtendWith(ClusterLogs.class)
+@Tag("slow")
 final class SecuringIT {
 
   private static final @Nullable String PREVIOUS = System.getProperty("tidemark.it.previous");

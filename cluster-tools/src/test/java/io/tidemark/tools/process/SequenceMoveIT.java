@@ -13,11 +13,13 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The steps of docs/guides/java-client.md that lead from a sequence of PostgreSQL to Tidemark. */
 @ExtendWith(ClusterLogs.class)
+@Tag("slow")
 final class SequenceMoveIT {
   private static final Path DOCUMENT = Path.of("..", "docs", "guides", "java-client.md");
   private static final String SECTION = "## Migrate from a PostgreSQL sequence";

@@ -13,12 +13,14 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Events reach a real PostgreSQL once each, whoever is killed on the way. */
 @ExtendWith(ClusterLogs.class)
+@Tag("slow")
 final class ShipIT {
 
   private static final Path DASHBOARD = Path.of("..", "docker", "events");
@@ -73,6 +75,7 @@ final class ShipIT {
   }
 
   @Test
+  @Tag("release")
   void aSlowDatabaseIsWaitedForAndAVanishedOneIsNamed()
       throws IOException, InterruptedException, SQLException {
     try (LocalPostgres database = LocalPostgres.started();

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A shipper that has read one tenant's events gets a key that reads those of all tenants. */
 @ExtendWith(ClusterLogs.class)
+@Tag("slow")
 final class ShipScopeIT {
 
   private static final String TOPIC = "events";

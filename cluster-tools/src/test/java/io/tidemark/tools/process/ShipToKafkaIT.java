@@ -15,11 +15,13 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.producer.Producer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Events reach a real Kafka once each, whoever is killed on the way. */
 @ExtendWith(ClusterLogs.class)
+@Tag("slow")
 final class ShipToKafkaIT {
 
   private static final String TOPIC = "events";
@@ -101,6 +103,7 @@ final class ShipToKafkaIT {
   }
 
   @Test
+  @Tag("release")
   void aBrokerThatGoesSilentIsNamedAndFoundAgain()
       throws IOException, InterruptedException, ExecutionException {
     cluster.startAll();

@@ -22,12 +22,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that must not start says why in one line, and leaves everything as it was. */
 @ExtendWith(ClusterLogs.class)
+@Tag("slow")
 final class StartRefusalIT {
   private static final int USAGE = 2;
   private static final int CONFLICT = 6;

@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The life of a server process around a member that only holds its ports. */
+@Tag("slow")
 final class ServerProcessTest {
   private static final String RUNS = "fake member n1 runs";
 

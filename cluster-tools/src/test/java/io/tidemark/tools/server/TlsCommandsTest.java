@@ -23,10 +23,12 @@ import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands against a real node that serves HTTPS. */
+@Tag("slow")
 final class TlsCommandsTest {
 
   @TempDir private static Path directory;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.tools.CommandRun;
 import io.tidemark.tools.FakeNode;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The commands about transactions and gaps, against nodes that answer as told. */
@@ -83,6 +84,7 @@ final class TransactionCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void aCommitThatMayHaveTakenEffectIsUnknownUntilARetrySucceeds() {
     try (FakeNode hangingUp = FakeNode.hangingUp();
         FakeNode proxy = FakeNode.answering(504, "<html>Gateway Timeout</html>");

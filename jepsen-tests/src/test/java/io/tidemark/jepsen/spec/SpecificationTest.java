@@ -15,11 +15,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** TLC visits every state of the formal model, and refutes it without any one of its rules. */
+@Tag("slow")
 class SpecificationTest {
 
   private static final Path SPECIFICATIONS = Path.of("spec").toAbsolutePath();

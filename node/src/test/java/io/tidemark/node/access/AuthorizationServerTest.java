@@ -20,9 +20,11 @@ import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Result;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tokens of a server that other people wrote, found as its discovery document says. */
+@Tag("slow")
 final class AuthorizationServerTest {
 
   private final TokenCluster cluster = new TokenCluster();

@@ -14,12 +14,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Forming against a network that loses and delays answers and nodes that are killed between any two
  * writes, from seeds. A failure prints the seed, which replays it.
  */
+@Tag("slow")
 class FormationModelTest {
 
   private static final int SEEDS = Integer.getInteger("tidemark.formation.seeds", 4_000);

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dtidemark.test.seed} replays a run.
  */
 @Timeout(300)
+@Tag("slow")
 class DiskDamageTest {
 
   private static final long SEED = Long.getLong("tidemark.test.seed", System.nanoTime());

@@ -36,12 +36,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node refuses to start on, and what it waits for, over real sockets and files. */
 @Timeout(120)
+@Tag("slow")
 class MemberStartTest {
 
   @TempDir Path root;

@@ -43,12 +43,14 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members that come and go, over real sockets and files. */
 @Timeout(180)
+@Tag("slow")
 class MembershipTest {
 
   private static final long ASK_MILLIS = 5_000;

@@ -36,12 +36,14 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members that get new addresses, over real sockets and files. */
 @Timeout(240)
+@Tag("slow")
 class MoveTest {
 
   private static final NodeName N1 = new NodeName("n1");

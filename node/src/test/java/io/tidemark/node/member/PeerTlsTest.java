@@ -38,6 +38,7 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Members that talk by TLS, or on the way there, over real sockets and files. */
 @Timeout(180)
+@Tag("slow")
 class PeerTlsTest {
 
   private static final long ASK_MILLIS = 5_000;

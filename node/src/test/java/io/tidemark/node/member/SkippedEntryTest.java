@@ -38,12 +38,14 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The way past an entry that halts every replica at every start. */
 @Timeout(180)
+@Tag("slow")
 class SkippedEntryTest {
 
   @TempDir Path root;

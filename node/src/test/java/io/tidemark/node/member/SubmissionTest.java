@@ -19,12 +19,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a submitter is told against what became of its entries, while leaders die. */
 @Timeout(120)
+@Tag("slow")
 class SubmissionTest {
 
   private static final int IN_FLIGHT_MAX = 8;

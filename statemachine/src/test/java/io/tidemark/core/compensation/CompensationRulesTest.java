@@ -48,6 +48,7 @@ import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class CompensationRulesTest {
@@ -356,6 +357,7 @@ final class CompensationRulesTest {
   }
 
   @Test
+  @Tag("slow")
   void aTransactionIsKnownUntilItsStepsAreUndone() {
     String saga = open("a", REFUND);
     annul("a");

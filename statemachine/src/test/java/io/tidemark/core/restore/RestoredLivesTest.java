@@ -28,10 +28,13 @@ import java.util.Random;
 import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Clusters live, are restored from backups, and go on; nothing is given away twice. */
+@Tag("slow")
+@net.jqwik.api.Tag("slow")
 public class RestoredLivesTest {
 
   public static final String NEW = "9a0c1f5e-8d7b-4e2a-9c3f-0123456789ab";

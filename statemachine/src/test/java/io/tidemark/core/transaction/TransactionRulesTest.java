@@ -41,6 +41,7 @@ import io.tidemark.core.value.TimeWindow;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class TransactionRulesTest {
@@ -262,6 +263,7 @@ final class TransactionRulesTest {
   }
 
   @Test
+  @Tag("slow")
   void aValueTellsItsTransactionUntilThatIsForgotten() {
     stands(n1, reserve("a", wanted(invoices, 3, true)));
     LineKey line = new LineKey(invoices.tenant(), invoices.number(), PeriodLabel.NONE);
