@@ -2,7 +2,7 @@
 #
 #   EVENTS_PASSWORD=... docker compose -f docker/compose.yaml -f docker/compose.events.yaml up -d
 #
-# Grafana is on 127.0.0.1, port 3001. See docs/guides/events.md.
+# Grafana is on 127.0.0.1, port 3001. See docs/guides/shipping-events.md.
 services:
   # Creates, once, a read-only key for the events of all tenants. Retries until the cluster is up.
   events-key:

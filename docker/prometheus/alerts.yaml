@@ -87,7 +87,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "a layout of IDs in use ends in {{ $value | humanizeDuration }}"
-          action: "Make a namespace with another layout: docs/reference/formats.md."
+          action: "Make a namespace with another layout: docs/reference/id-layouts.md."
 
       - alert: TidemarkClockRefused
         # A start is refused once or twice, before a majority has reported its clocks.

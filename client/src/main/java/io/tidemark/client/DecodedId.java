@@ -23,7 +23,7 @@ public record DecodedId(String id, List<Reading> readings) {
   /**
    * One interpretation of the ID.
    *
-   * @param fields all fields of the response, named as in {@code docs/reference/http-api.md}; JSON
+   * @param fields all fields of the response, named as in {@code docs/reference/decoding.md}; JSON
    *     objects are maps
    */
   public record Reading(Map<String, Object> fields) {

@@ -66,7 +66,7 @@ public final class TidemarkException extends RuntimeException {
 
   /**
    * Returns the machine-readable error code, such as {@code namespace_not_found}. The server's
-   * codes are listed in {@code docs/reference/http-api.md}.
+   * codes are listed in {@code docs/reference/errors.md}.
    */
   public String code() {
     return code;

@@ -225,9 +225,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     if (verb == null) {
       transactions.refuse(null, Verb.unknown(command.name()), out(context));
       if (command.isInline()) {
-        session
-            .closeAfterResponse(); // This may be HTTP, whose remaining lines must not run as
-                                   // commands.
+        session.closeAfterResponse(); // This may be HTTP, whose remaining lines must not run as
+        // commands.
       }
     } else if (!verb.takes(command.size())) {
       transactions.refuse(verb, verb.arityError(), out(context));

@@ -97,7 +97,7 @@ public final class Node implements NodeServices {
   private volatile @Nullable Serving serving;
   private volatile @Nullable DrainService duty;
 
-  private final Admission gate =
+  private final Admission authorizer =
       new StartupAuthorizer(
           () -> {
             Serving open = servingIfInitialized();
@@ -225,7 +225,7 @@ public final class Node implements NodeServices {
 
   @Override
   public Admission admission() {
-    return gate;
+    return authorizer;
   }
 
   @Override
@@ -367,22 +367,22 @@ public final class Node implements NodeServices {
   private final class LocalDrainControl implements DrainControl {
 
     @Override
-    public CompletableFuture<Result> drain(boolean force) {
+    public CompletableFuture<DrainResult> drain(boolean force) {
       return delegate(service -> service.drain(force));
     }
 
     @Override
-    public CompletableFuture<Result> resume() {
+    public CompletableFuture<DrainResult> resume() {
       return delegate(DrainControl::resume);
     }
 
-    private CompletableFuture<Result> delegate(
-        Function<DrainControl, CompletableFuture<Result>> change) {
+    private CompletableFuture<DrainResult> delegate(
+        Function<DrainControl, CompletableFuture<DrainResult>> change) {
       DrainService service = duty;
       String state = draining ? "stopping" : "starting";
       return draining || service == null
           ? CompletableFuture.completedFuture(
-              Result.refused(
+              DrainResult.refused(
                   DrainControl.Verdict.NOT_SERVING, "%s is %s".formatted(config.name(), state)))
           : change.apply(service);
     }

@@ -4,7 +4,7 @@
  *
  * <p>Everything here is a pure function of its arguments, except {@link
  * io.tidemark.layout.StampCounter}, whose state is one number. Nothing reads a clock, a random
- * source or the environment. {@code docs/reference/formats.md} describes the formats, with bit
+ * source or the environment. {@code docs/reference/id-layouts.md} describes the formats, with bit
  * tables.
  */
 @NullMarked

@@ -68,14 +68,14 @@ final class SnapshotWriter {
    *
    * @return whether it was started
    */
-  boolean begin(DurabilityMarkerFile witness) {
+  boolean begin(DurabilityMarkerFile marker) {
     if (!writing.compareAndSet(false, true)) {
       return false;
     }
     submit(
         () -> {
           try {
-            take(witness);
+            take(marker);
           } finally {
             writing.set(false);
           }
@@ -89,13 +89,13 @@ final class SnapshotWriter {
    * @return a future of the newest snapshot's position, which is an older snapshot if nothing was
    *     applied since; completes on the writer's thread
    */
-  CompletableFuture<LogPosition> takeNow(DurabilityMarkerFile witness) {
+  CompletableFuture<LogPosition> takeNow(DurabilityMarkerFile marker) {
     CompletableFuture<LogPosition> done = new CompletableFuture<>();
     submit(
         () -> {
           boolean finished = false;
           try {
-            take(witness);
+            take(marker);
             finished = true;
           } finally {
             if (finished) {
@@ -110,8 +110,8 @@ final class SnapshotWriter {
   }
 
   /** Updates the durability marker asynchronously. */
-  void record(DurabilityMarkerFile witness, UnaryOperator<DurabilityMarker> change) {
-    submit(() -> witness.update(change));
+  void record(DurabilityMarkerFile marker, UnaryOperator<DurabilityMarker> change) {
+    submit(() -> marker.update(change));
   }
 
   /** Stops accepting work, and waits a bounded time for work in progress. */
@@ -124,12 +124,12 @@ final class SnapshotWriter {
     }
   }
 
-  private void take(DurabilityMarkerFile witness) throws IOException {
+  private void take(DurabilityMarkerFile marker) throws IOException {
     Path file = work.resolve("snapshot");
     SnapshotSummary snapshot = live.read(view -> write(view, file));
     SnapshotFile.verify(file);
     if (storage.publish(file, snapshot.applied())) {
-      witness.update(last -> last.withSnapshot(snapshot.applied()));
+      marker.update(last -> last.withSnapshot(snapshot.applied()));
       report.taken(snapshot);
     }
   }

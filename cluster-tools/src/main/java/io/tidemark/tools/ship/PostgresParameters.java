@@ -105,7 +105,7 @@ final class PostgresParameters {
     Translation translation = passes ? Translation.to(name) : LIBPQ.get(name);
     if (translation == null) {
       throw new IllegalArgumentException(
-          "PostgreSQL's JDBC driver would ignore the %s; remove it, or use one that docs/guides/events.md lists"
+          "PostgreSQL's JDBC driver would ignore the %s; remove it, or use one that docs/guides/shipping-events.md lists"
               .formatted(origin));
     }
     String translated = translation.values().isEmpty() ? value : translation.values().get(value);

@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients that repeat a request as {@code docs/reference/http-api.md} allows: after 503 or a lost
+ * Clients that repeat a request as {@code docs/reference/errors.md} allows: after 503 or a lost
  * connection, the next node is asked at once, and each node once. A request has failed if none
  * served it, or if one answered anything else, such as that a key is wrong. Every ID must be new,
  * and larger than the client's last one if its kind promises that over all nodes.

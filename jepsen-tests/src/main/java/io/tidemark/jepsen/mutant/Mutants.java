@@ -21,7 +21,7 @@ final class Mutants {
             true,
             List.of(
                 new Edit(
-                    ISSUE + "RangeIssuer.java",
+                    ISSUE + "sequence/RangeIssuer.java",
                     """
                         return context
                             .proposer()
@@ -36,10 +36,10 @@ final class Mutants {
                         return context
                             .proposer()
                             .propose(command, RequestContext.ofNode(namespace.tenant()))
-                            .thenApply(proposal -> new Supply.Held());
+                            .thenApply(proposal -> new ReservationResult.Held());
                     """),
                 new Edit(
-                    ISSUE + "RangeIssuer.java",
+                    ISSUE + "sequence/RangeIssuer.java",
                     "import io.tidemark.core.line.LineCommand;",
                     "import io.tidemark.core.line.LineCommand;\n"
                         + "import io.tidemark.core.value.IdRange;"))),
@@ -64,7 +64,7 @@ final class Mutants {
             List.of(
                 new Edit(
                     NODE + "AppliedWatch.java",
-                    "changed && changed.isOfAccess()",
+                    "changed && changed.affectsAuthorization()",
                     "changed && changed instanceof AccessOutcome.AccessSet"))),
         new Mutant(
             "request-not-remembered",
@@ -85,7 +85,7 @@ final class Mutants {
             true,
             List.of(
                 new Edit(
-                    "http-api/src/main/java/io/tidemark/http/resource/TransactionBody.java",
+                    "http-api/src/main/java/io/tidemark/http/resource/transaction/TransactionBody.java",
                     "return Long.parseLong(text.get());",
                     "return TransactionAttempts.NONE;"))),
         new Mutant(
@@ -98,9 +98,9 @@ final class Mutants {
                 new Edit(
                     CORE + "transaction/TransactionRules.java",
                     "if (known.state() == TransactionState.COMMITTED) {\n"
-                        + "      return new TransactionOutcome.Stands(known, true);",
+                        + "      return new TransactionOutcome.TransactionStored(known, true);",
                     "if (!known.items().isEmpty()) {\n"
-                        + "      return new TransactionOutcome.Stands(known, true);"))),
+                        + "      return new TransactionOutcome.TransactionStored(known, true);"))),
         new Mutant(
             "lease-passed-on-with-its-token",
             "leases",
@@ -135,7 +135,7 @@ final class Mutants {
             true,
             List.of(
                 new Edit(
-                    ISSUE + "RangeIssuer.java",
+                    ISSUE + "sequence/RangeIssuer.java",
                     "reserved.range(), reserved.namespaceNumber()",
                     "new io.tidemark.core.value.IdRange(reserved.range().first(),"
                         + " reserved.range().end() + reserved.range().step(),"
@@ -189,7 +189,7 @@ final class Mutants {
             List.of(
                 new Edit(
                     NODE + "namespace/NamespaceService.java",
-                    "case LINEARIZABLE -> quorumRead.confirm(sight.deadlineNanos());",
+                    "case LINEARIZABLE -> quorumRead.confirm(leaderTracker.deadlineNanos());",
                     "case LINEARIZABLE -> null;"))),
         new Mutant(
             "incarnation-number-used-again",
@@ -211,15 +211,15 @@ final class Mutants {
             false,
             List.of(
                 new Edit(
-                    ISSUE + "WindowLine.java",
-                    "CompletableFuture<Supply> refused = CompletableFuture",
+                    ISSUE + "window/WindowLine.java",
+                    "CompletableFuture<ReservationResult> refused =",
                     """
                     if (outcome instanceof Outcome.Rejected) {
                           long now = context.wall().millis();
                           publish(worker, new TimeWindow(now, now + 5_000), expiryNanos);
-                          return CompletableFuture.completedFuture(new Supply.Held());
+                          return CompletableFuture.completedFuture(new ReservationResult.Held());
                         }
-                        CompletableFuture<Supply> refused = CompletableFuture\
+                        CompletableFuture<ReservationResult> refused =\
                     """))),
         new Mutant(
             "worker-passed-on-within-its-window",
@@ -249,7 +249,7 @@ final class Mutants {
             false,
             List.of(
                 new Edit(
-                    NODE + "member/ConnectionWatch.java",
+                    NODE + "member/watch/ConnectionWatch.java",
                     "raft.reconnect(peer);",
                     "LOG.info(\"kept\");"))),
         new Mutant(
@@ -287,7 +287,7 @@ final class Mutants {
             false,
             List.of(
                 new Edit(
-                    ISSUE + "RangeIssuer.java",
+                    ISSUE + "sequence/RangeIssuer.java",
                     "      line.granted(reserved.period());\n",
                     """
                           line.granted(reserved.period());
@@ -299,7 +299,7 @@ final class Mutants {
                           }
                     """),
                 new Edit(
-                    ISSUE + "RangeIssuer.java",
+                    ISSUE + "sequence/RangeIssuer.java",
                     "  @Override\n  public Kind kind() {",
                     """
                       private java.nio.file.Path kept() {
@@ -334,7 +334,7 @@ final class Mutants {
                       public Kind kind() {\
                     """),
                 new Edit(
-                    ISSUE + "RangeIssuer.java",
+                    ISSUE + "sequence/RangeIssuer.java",
                     "span -> new OpenLine(span, rule.start(), this::seal));",
                     "span -> new OpenLine(span, rule.start(), this::seal));"
                         + " takeUpWhatWasKept();"))));

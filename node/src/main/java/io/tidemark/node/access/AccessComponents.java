@@ -70,13 +70,13 @@ public final class AccessComponents {
       Peers peers,
       StateReader state,
       boolean beginsClosed,
-      LeaderTracker sight,
+      LeaderTracker leaderTracker,
       Confirmation confirmation,
       SecureRandom random,
       LongSupplier nanos,
       InstantSource wall) {
-    QuorumRead quorum = new QuorumRead(log, sight);
-    Supplier<@Nullable Problem> read = () -> quorum.confirm(sight.deadlineNanos());
+    QuorumRead quorum = new QuorumRead(log, leaderTracker);
+    Supplier<@Nullable Problem> read = () -> quorum.confirm(leaderTracker.deadlineNanos());
     this.http = config.http();
     this.known = new StoredAccess(state, beginsClosed);
     TokenState tokenState = new StoredTokens(state);
@@ -85,7 +85,7 @@ public final class AccessComponents {
             known,
             tokenState,
             read,
-            freshness(confirmation, sight, nanos),
+            freshness(confirmation, leaderTracker, nanos),
             tenant ->
                 (min, wanted) ->
                     commands.proposeWithoutRetry(
@@ -179,7 +179,7 @@ public final class AccessComponents {
   }
 
   private static Freshness freshness(
-      Confirmation confirmation, LeaderTracker sight, LongSupplier nanos) {
+      Confirmation confirmation, LeaderTracker leaderTracker, LongSupplier nanos) {
     return new Freshness() {
       @Override
       public boolean isLive() {
@@ -188,7 +188,7 @@ public final class AccessComponents {
 
       @Override
       public @Nullable Problem await() {
-        return confirmation.await(sight.deadlineNanos());
+        return confirmation.await(leaderTracker.deadlineNanos());
       }
     };
   }

@@ -51,7 +51,7 @@ public final class AccessControlService implements AccessControl {
   private final Peers peers;
   private final StateReader state;
   private final Supplier<@Nullable Problem> read;
-  private final Authorizer gate;
+  private final Authorizer authorizer;
   private final DiskProof proof;
   private final SecureRandom random;
   private final long holdMillisMax;
@@ -69,7 +69,7 @@ public final class AccessControlService implements AccessControl {
       Peers peers,
       StateReader state,
       Supplier<@Nullable Problem> read,
-      Authorizer gate,
+      Authorizer authorizer,
       DiskProof proof,
       SecureRandom random,
       long holdMillisMax,
@@ -79,7 +79,7 @@ public final class AccessControlService implements AccessControl {
     this.peers = peers;
     this.state = state;
     this.read = read;
-    this.gate = gate;
+    this.authorizer = authorizer;
     this.proof = proof;
     this.random = random;
     this.holdMillisMax = holdMillisMax;
@@ -96,7 +96,8 @@ public final class AccessControlService implements AccessControl {
     return readLinearizable(
         view -> {
           AccessRecord access = AccessRecord.of(view);
-          return Result.of(new AccessStatus(access.mode(), access.roots().size(), gate.denials()));
+          return Result.of(
+              new AccessStatus(access.mode(), access.roots().size(), authorizer.denials()));
         });
   }
 

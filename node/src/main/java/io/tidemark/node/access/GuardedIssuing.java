@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class GuardedIssuing implements IdIssuing {
 
   private final IdIssuing issuing;
-  private final Admission gate;
+  private final Admission authorizer;
 
   /** Issues without blocking a thread; returns null if that is not possible. */
   @FunctionalInterface
@@ -36,15 +36,15 @@ public final class GuardedIssuing implements IdIssuing {
   }
 
   /** Wraps an issuer that does not check permissions itself. */
-  public GuardedIssuing(IdIssuing issuing, Admission gate) {
+  public GuardedIssuing(IdIssuing issuing, Admission authorizer) {
     this.issuing = issuing;
-    this.gate = gate;
+    this.authorizer = authorizer;
   }
 
   @Override
   public @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text) {
     Caller caller = request.context().caller();
-    if (caller.pending() != null || !gate.isInForce(Permission.ISSUE)) {
+    if (caller.pending() != null || !authorizer.isInForce(Permission.ISSUE)) {
       return null;
     }
     Problem refusal = refusal(caller, request);
@@ -73,7 +73,7 @@ public final class GuardedIssuing implements IdIssuing {
   private <T> Result<T> guarded(IssueRequest request, Function<IssueRequest, Result<T>> issue) {
     Credential pending = request.context().caller().pending();
     if (pending != null) {
-      return switch (gate.authenticate(pending)) {
+      return switch (authorizer.authenticate(pending)) {
         case Result.Failure<Caller>(Problem problem) -> Result.failure(problem);
         case Result.Success<Caller>(Caller caller) ->
             guardedFor(caller, pending.tenant(), request, issue);
@@ -106,7 +106,7 @@ public final class GuardedIssuing implements IdIssuing {
       IssueRequest request,
       Function<IssueRequest, Result<T>> issue) {
     Result<Caller> inTenant =
-        named == null ? Result.of(identified) : gate.switchTenant(identified, named);
+        named == null ? Result.of(identified) : authorizer.switchTenant(identified, named);
     return switch (inTenant) {
       case Result.Failure<Caller>(Problem problem) -> Result.failure(problem);
       case Result.Success<Caller>(Caller caller) -> guarded(request.by(caller), issue);
@@ -118,12 +118,12 @@ public final class GuardedIssuing implements IdIssuing {
    * first thing that a partitioned node learns may be that the key was revoked.
    */
   private @Nullable Problem confirmed() {
-    if (gate.isInForce(Permission.ISSUE)) {
+    if (authorizer.isInForce(Permission.ISSUE)) {
       return null;
     }
-    long generationBefore = gate.generation();
-    Problem stale = gate.confirm(Permission.ISSUE);
-    return stale == null && gate.generation() != generationBefore
+    long generationBefore = authorizer.generation();
+    Problem stale = authorizer.confirm(Permission.ISSUE);
+    return stale == null && authorizer.generation() != generationBefore
         ? Problem.unavailable(
             Problem.Code.NO_QUORUM,
             "access was changed while this node was cut off; retry the request")
@@ -149,7 +149,7 @@ public final class GuardedIssuing implements IdIssuing {
   private <T> @Nullable CompletableFuture<Result<T>> guardedLater(
       IssueRequest request, Later<T> issue) {
     Caller caller = request.context().caller();
-    if (caller.pending() != null || !gate.isInForce(Permission.ISSUE)) {
+    if (caller.pending() != null || !authorizer.isInForce(Permission.ISSUE)) {
       return null;
     }
     Problem refusal = refusal(caller, request);
@@ -186,6 +186,6 @@ public final class GuardedIssuing implements IdIssuing {
         request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName name)
             ? name
             : null;
-    return gate.refusal(caller, Permission.ISSUE, namespace);
+    return authorizer.refusal(caller, Permission.ISSUE, namespace);
   }
 }

@@ -16,13 +16,13 @@ public final class KeyUsageReporter {
 
   private static final long HOUR_MILLIS = 3_600_000;
 
-  private final Authorizer gate;
+  private final Authorizer authorizer;
   private final AccessState state;
   private final Proposer proposer;
 
   /** Creates a reporter for the keys that the authorizer sees. */
-  public KeyUsageReporter(Authorizer gate, AccessState state, Proposer proposer) {
-    this.gate = gate;
+  public KeyUsageReporter(Authorizer authorizer, AccessState state, Proposer proposer) {
+    this.authorizer = authorizer;
     this.state = state;
     this.proposer = proposer;
   }
@@ -31,7 +31,7 @@ public final class KeyUsageReporter {
   public void report() {
     long hour = state.replicatedMillis() / HOUR_MILLIS * HOUR_MILLIS;
     List<KeyId> unreported = new ArrayList<>();
-    for (KeyId id : gate.takeUsed()) {
+    for (KeyId id : authorizer.takeUsed()) {
       KeyRecord key = state.key(id);
       if (key != null
           && key.usedMillis() < hour

@@ -19,35 +19,35 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StartupAuthorizer implements Admission {
 
-  private final Supplier<@Nullable Authorizer> gate;
+  private final Supplier<@Nullable Authorizer> authorizer;
 
   /** Creates a wrapper; the supplier returns null until the authorizer exists. */
-  public StartupAuthorizer(Supplier<@Nullable Authorizer> gate) {
-    this.gate = gate;
+  public StartupAuthorizer(Supplier<@Nullable Authorizer> authorizer) {
+    this.authorizer = authorizer;
   }
 
   @Override
   public @Nullable Caller authenticateCached(Credential credential) {
-    Authorizer open = gate.get();
+    Authorizer open = authorizer.get();
     return open == null ? waiting(credential.from()) : open.authenticateCached(credential);
   }
 
   @Override
   public Result<Caller> authenticate(Credential credential) {
-    Authorizer open = gate.get();
+    Authorizer open = authorizer.get();
     return open == null ? Result.of(waiting(credential.from())) : open.authenticate(credential);
   }
 
   @Override
   public Result<Caller> switchTenant(Caller caller, TenantId tenant) {
-    Authorizer open = gate.get();
+    Authorizer open = authorizer.get();
     return open == null ? Result.failure(starting()) : open.switchTenant(caller, tenant);
   }
 
   @Override
   public @Nullable Problem refusal(
       Caller caller, Permission permission, @Nullable NamespaceName namespace) {
-    Authorizer open = gate.get();
+    Authorizer open = authorizer.get();
     if (open != null) {
       return open.refusal(caller, permission, namespace);
     }
@@ -57,19 +57,19 @@ public final class StartupAuthorizer implements Admission {
   /** Nothing that a starting node serves requires confirmed state. */
   @Override
   public boolean isInForce(Permission permission) {
-    Authorizer open = gate.get();
+    Authorizer open = authorizer.get();
     return open == null || open.isInForce(permission);
   }
 
   @Override
   public @Nullable Problem confirm(Permission permission) {
-    Authorizer open = gate.get();
+    Authorizer open = authorizer.get();
     return open == null ? null : open.confirm(permission);
   }
 
   @Override
   public long generation() {
-    Authorizer open = gate.get();
+    Authorizer open = authorizer.get();
     return open == null ? -1 : open.generation();
   }
 

@@ -34,7 +34,7 @@ final class TokenService implements Tokens {
   private final ClientCommands commands;
   private final AccessState access;
   private final TokenState tokens;
-  private final Authorizer gate;
+  private final Authorizer authorizer;
   private final SecureRandom random;
   private final InstantSource wall;
   private final ReentrantLock signerLock = new ReentrantLock();
@@ -47,13 +47,13 @@ final class TokenService implements Tokens {
       ClientCommands commands,
       AccessState access,
       TokenState tokens,
-      Authorizer gate,
+      Authorizer authorizer,
       SecureRandom random,
       InstantSource wall) {
     this.commands = commands;
     this.access = access;
     this.tokens = tokens;
-    this.gate = gate;
+    this.authorizer = authorizer;
     this.random = random;
     this.wall = wall;
   }
@@ -61,7 +61,7 @@ final class TokenService implements Tokens {
   @Override
   public Result<Token> create(Credential credential, Duration life) {
     KeyText key = KeyText.parse(credential.text() == null ? "" : credential.text()).orElse(null);
-    return switch (gate.authenticate(credential)) {
+    return switch (authorizer.authenticate(credential)) {
       case Result.Failure<Caller>(Problem problem) -> Result.failure(problem);
       case Result.Success<Caller>(Caller caller) when !caller.fault().isEmpty() ->
           Result.failure(Problem.refused(Problem.Code.CREDENTIALS_INVALID, caller.fault()));

@@ -40,17 +40,17 @@ public final class CompensationComponents {
       ReplicatedLog log,
       ClientCommands commands,
       StateReader state,
-      LeaderTracker sight,
+      LeaderTracker leaderTracker,
       ScheduledExecutorService scheduler,
       OutboundTrust trust,
       SecureRandom random,
       InstantSource wall,
       LongSupplier clusterMillis,
       LongSupplier nanos) {
-    QuorumRead quorumRead = new QuorumRead(log, sight);
+    QuorumRead quorumRead = new QuorumRead(log, leaderTracker);
     this.state = state;
-    this.compensations = new CompensationService(commands, state, quorumRead, sight);
-    this.destinations = new DestinationService(commands, state, quorumRead, sight, random);
+    this.compensations = new CompensationService(commands, state, quorumRead, leaderTracker);
+    this.destinations = new DestinationService(commands, state, quorumRead, leaderTracker, random);
     HttpPost post =
         new HttpPost(
             new AddressGuard(InetAddress::getAllByName),

@@ -38,16 +38,19 @@ public final class CompensationService implements Compensations {
   private final ClientCommands commands;
   private final StateReader state;
   private final QuorumRead quorumRead;
-  private final LeaderTracker sight;
+  private final LeaderTracker leaderTracker;
   private final AttemptCheck attempts;
 
   public CompensationService(
-      ClientCommands commands, StateReader state, QuorumRead quorumRead, LeaderTracker sight) {
+      ClientCommands commands,
+      StateReader state,
+      QuorumRead quorumRead,
+      LeaderTracker leaderTracker) {
     this.commands = commands;
     this.state = state;
     this.quorumRead = quorumRead;
-    this.sight = sight;
-    this.attempts = new AttemptCheck(state, quorumRead, sight);
+    this.leaderTracker = leaderTracker;
+    this.attempts = new AttemptCheck(state, quorumRead, leaderTracker);
   }
 
   @Override
@@ -82,7 +85,7 @@ public final class CompensationService implements Compensations {
         context,
         id,
         key -> {
-          Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+          Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
           return readFailure == null
               ? state
                   .read(
@@ -110,7 +113,7 @@ public final class CompensationService implements Compensations {
 
   @Override
   public Result<List<NamespaceName>> namespaces(RequestContext context, String id) {
-    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
     return readFailure == null
         ? Result.of(
             state.read(
@@ -148,7 +151,7 @@ public final class CompensationService implements Compensations {
               "'%s' is not a page token of this API; take next_page_token of the page before"
                   .formatted(pageToken.get())));
     }
-    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
     return readFailure == null
         ? state.read(
             view -> Result.of(page(view, context.caller(), phase, transaction, limit, after)))

@@ -32,19 +32,19 @@ public final class DestinationService implements Destinations {
   private final ClientCommands commands;
   private final StateReader state;
   private final QuorumRead quorumRead;
-  private final LeaderTracker sight;
+  private final LeaderTracker leaderTracker;
   private final SecureRandom random;
 
   public DestinationService(
       ClientCommands commands,
       StateReader state,
       QuorumRead quorumRead,
-      LeaderTracker sight,
+      LeaderTracker leaderTracker,
       SecureRandom random) {
     this.commands = commands;
     this.state = state;
     this.quorumRead = quorumRead;
-    this.sight = sight;
+    this.leaderTracker = leaderTracker;
     this.random = random;
   }
 
@@ -113,7 +113,7 @@ public final class DestinationService implements Destinations {
 
   @Override
   public Result<List<Destination>> all(RequestContext context) {
-    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
     return readFailure == null
         ? Result.of(state.read(view -> all(view, context)))
         : Result.failure(readFailure);

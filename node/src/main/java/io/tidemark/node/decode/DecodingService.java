@@ -57,15 +57,18 @@ public final class DecodingService implements Decoding {
           Kind.SEQUENCE);
 
   private final StateReader state;
-  private final LeaderTracker sight;
+  private final LeaderTracker leaderTracker;
   private final QuorumRead quorumRead;
   private final TemplateDecoding templates;
 
   public DecodingService(
-      StateReader state, LeaderTracker sight, ReplicatedLog log, SequencePrinting printing) {
+      StateReader state,
+      LeaderTracker leaderTracker,
+      ReplicatedLog log,
+      SequencePrinting printing) {
     this.state = state;
-    this.sight = sight;
-    this.quorumRead = new QuorumRead(log, sight);
+    this.leaderTracker = leaderTracker;
+    this.quorumRead = new QuorumRead(log, leaderTracker);
     this.templates = new TemplateDecoding(printing);
   }
 
@@ -84,7 +87,7 @@ public final class DecodingService implements Decoding {
     if (!lookup.mayBeBehind()) {
       return lookup.result();
     }
-    Problem unconfirmed = quorumRead.confirm(sight.deadlineNanos());
+    Problem unconfirmed = quorumRead.confirm(leaderTracker.deadlineNanos());
     if (unconfirmed == null) {
       return lookup(context.caller(), id, namespace).result();
     }

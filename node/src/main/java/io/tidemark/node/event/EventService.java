@@ -35,7 +35,7 @@ public final class EventService implements Events {
   private final ClientCommands commands;
   private final StateReader state;
   private final QuorumRead quorumRead;
-  private final LeaderTracker sight;
+  private final LeaderTracker leaderTracker;
   private final CheckpointSigning signing;
   private final LongSupplier nanos;
 
@@ -48,13 +48,13 @@ public final class EventService implements Events {
       ClientCommands commands,
       StateReader state,
       QuorumRead quorumRead,
-      LeaderTracker sight,
+      LeaderTracker leaderTracker,
       CheckpointSigning signing,
       LongSupplier nanos) {
     this.commands = commands;
     this.state = state;
     this.quorumRead = quorumRead;
-    this.sight = sight;
+    this.leaderTracker = leaderTracker;
     this.signing = signing;
     this.nanos = nanos;
   }
@@ -83,7 +83,7 @@ public final class EventService implements Events {
     Position position = state.read(view -> position(view, after));
     if (position.missing().isPresent()) {
       // This node may just be behind the one that served the event.
-      Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+      Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
       if (readFailure != null) {
         return Result.failure(readFailure);
       }
@@ -109,7 +109,7 @@ public final class EventService implements Events {
 
   @Override
   public Result<Checkpoint> checkpoint(RequestContext context, Optional<String> event) {
-    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
     if (readFailure != null) {
       return Result.failure(readFailure);
     }
@@ -144,7 +144,7 @@ public final class EventService implements Events {
 
   @Override
   public Result<String> person(RequestContext context, String name) {
-    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
     if (readFailure != null) {
       return Result.failure(readFailure);
     }

@@ -17,7 +17,7 @@ public final class Drain {
   /** The result of the request. */
   public record Response(DrainControl.Verdict verdict, String detail) {
 
-    public static Response of(DrainControl.Result change) {
+    public static Response of(DrainControl.DrainResult change) {
       return new Response(change.verdict(), change.detail());
     }
   }

@@ -61,7 +61,7 @@ public final class IdempotentIssuer {
   private static final long RETRY_NANOS = 20_000_000;
 
   /** Formatting more IDs takes too long for the threads that deliver the log's results. */
-  private static final int LATER_COUNT_MAX = 10;
+  private static final int ASYNC_COUNT_MAX = 10;
 
   /** The suggested wait at the record limit, after which some records have probably expired. */
   private static final int RETRY_AFTER_SECONDS = 3_600;
@@ -188,7 +188,7 @@ public final class IdempotentIssuer {
    */
   @Nullable CompletableFuture<@Nullable Result<IdempotentIds>> issueAsync(IssueRequest request) {
     if (request.date() != null
-        || request.count() > LATER_COUNT_MAX
+        || request.count() > ASYNC_COUNT_MAX
         || !(request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName name))) {
       return null;
     }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class IssuingService implements IdIssuing {
 
   private final NodeLimits limits;
-  private final LeaderTracker sight;
+  private final LeaderTracker leaderTracker;
   private final QuorumRead quorumRead;
   private final Semaphore waiters;
 
@@ -46,10 +46,10 @@ public final class IssuingService implements IdIssuing {
   private record Joined(CompletableFuture<@Nullable Consumer<IdText>> ids, long deadlineNanos) {}
 
   /** Creates the service in the closed state, because the process is not registered yet. */
-  public IssuingService(NodeLimits limits, LeaderTracker sight, ReplicatedLog log) {
+  public IssuingService(NodeLimits limits, LeaderTracker leaderTracker, ReplicatedLog log) {
     this.limits = limits;
-    this.sight = sight;
-    this.quorumRead = new QuorumRead(log, sight);
+    this.leaderTracker = leaderTracker;
+    this.quorumRead = new QuorumRead(log, leaderTracker);
     this.waiters = new Semaphore(limits.waitersMax());
   }
 
@@ -103,7 +103,7 @@ public final class IssuingService implements IdIssuing {
     try {
       return request.date() != null && request.source() instanceof Source.OfNamespace(var name)
           ? issueDated(open, request, new NamespaceKey(request.tenant(), name), request.date())
-          : issue(open, request, sight.deadlineNanos());
+          : issue(open, request, leaderTracker.deadlineNanos());
     } finally {
       waiters.release();
     }
@@ -123,7 +123,7 @@ public final class IssuingService implements IdIssuing {
     if (issuer == null || !waiters.tryAcquire()) {
       return null;
     }
-    long deadline = sight.deadlineNanos();
+    long deadline = leaderTracker.deadlineNanos();
     CompletableFuture<@Nullable Consumer<IdText>> ids = null;
     try {
       ids = issuer.join(request.count());
@@ -152,7 +152,8 @@ public final class IssuingService implements IdIssuing {
    */
   public void expireWaits() {
     for (Joined first = joined.peek();
-        first != null && (first.ids().isDone() || sight.millisUntil(first.deadlineNanos()) <= 0);
+        first != null
+            && (first.ids().isDone() || leaderTracker.millisUntil(first.deadlineNanos()) <= 0);
         first = joined.peek()) {
       first.ids().complete(null); // It falls back to the blocking path, which reports why.
       joined.remove();
@@ -179,7 +180,7 @@ public final class IssuingService implements IdIssuing {
         boolean retry =
             result instanceof Result.Failure
                 && (issuer.isStale() || issuer.isDropped())
-                && sight.millisUntil(deadline) > 0;
+                && leaderTracker.millisUntil(deadline) > 0;
         if (!retry) {
           return result;
         }
@@ -201,11 +202,13 @@ public final class IssuingService implements IdIssuing {
   /** Issues for a document date. A failure is retried once this node has the latest rule. */
   private Result<List<String>> issueDated(
       Issuers open, IssueRequest request, NamespaceKey key, DocumentDate date) {
-    long deadline = sight.deadlineNanos();
+    long deadline = leaderTracker.deadlineNanos();
     DatedNumbers dated = open.dated();
     Result<List<String>> result =
-        dated.issue(key, date, request.count(), () -> issue(open, request, sight.deadlineNanos()));
-    if (result instanceof Result.Success || (result != null && sight.millisUntil(deadline) <= 0)) {
+        dated.issue(
+            key, date, request.count(), () -> issue(open, request, leaderTracker.deadlineNanos()));
+    if (result instanceof Result.Success
+        || (result != null && leaderTracker.millisUntil(deadline) <= 0)) {
       return result;
     }
     Problem unconfirmed = quorumRead.confirm(deadline);
@@ -213,7 +216,8 @@ public final class IssuingService implements IdIssuing {
       return Result.failure(unconfirmed);
     }
     result =
-        dated.issue(key, date, request.count(), () -> issue(open, request, sight.deadlineNanos()));
+        dated.issue(
+            key, date, request.count(), () -> issue(open, request, leaderTracker.deadlineNanos()));
     if (result != null) {
       return result;
     }
@@ -238,7 +242,7 @@ public final class IssuingService implements IdIssuing {
       return Result.failure(why != null ? why : overloaded());
     }
     try {
-      return issueOnce(open, request, sight.changeDeadlineNanos(), false);
+      return issueOnce(open, request, leaderTracker.changeDeadlineNanos(), false);
     } finally {
       waiters.release();
     }
@@ -251,7 +255,7 @@ public final class IssuingService implements IdIssuing {
     if (closed != null || open == null || !waiters.tryAcquire()) {
       return null;
     }
-    long deadline = sight.changeDeadlineNanos();
+    long deadline = leaderTracker.changeDeadlineNanos();
     CompletableFuture<@Nullable Result<IdempotentIds>> ids = null;
     try {
       ids = open.idempotent().issueAsync(request);
@@ -315,7 +319,7 @@ public final class IssuingService implements IdIssuing {
 
   /** Issues for a caller that already holds a permit of {@code waiters}. */
   private Result<List<String>> issueWithPermit(Issuers open, IssueRequest request) {
-    return issue(open, request, sight.deadlineNanos());
+    return issue(open, request, leaderTracker.deadlineNanos());
   }
 
   private static @Nullable Issuer issuerOf(Issuers open, IssueRequest request) {

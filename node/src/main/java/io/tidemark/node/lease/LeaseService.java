@@ -50,7 +50,7 @@ public final class LeaseService implements Leases {
   private final ClientCommands commands;
   private final StateReader state;
   private final QuorumRead quorumRead;
-  private final LeaderTracker sight;
+  private final LeaderTracker leaderTracker;
   private final VoterClocks clocks;
   private final LongSupplier nanos;
   private final TenantShares shares;
@@ -64,14 +64,14 @@ public final class LeaseService implements Leases {
       ClientCommands commands,
       StateReader state,
       QuorumRead quorumRead,
-      LeaderTracker sight,
+      LeaderTracker leaderTracker,
       TenantShares shares,
       VoterClocks clocks,
       LongSupplier nanos) {
     this.commands = commands;
     this.state = state;
     this.quorumRead = quorumRead;
-    this.sight = sight;
+    this.leaderTracker = leaderTracker;
     this.clocks = clocks;
     this.nanos = nanos;
     this.shares = shares;
@@ -112,7 +112,7 @@ public final class LeaseService implements Leases {
   @Override
   public Result<Optional<Held>> holder(RequestContext context, NamespaceName lease) {
     NamespaceKey key = new NamespaceKey(context.tenant(), lease);
-    Problem failure = quorumRead.confirm(sight.deadlineNanos());
+    Problem failure = quorumRead.confirm(leaderTracker.deadlineNanos());
     if (failure == null && state.read(view -> held(view, key) != null)) {
       clocks.refresh().join();
       failure = state.read(view -> isOverdue(view, key)) ? advanceTime() : null;
@@ -156,7 +156,7 @@ public final class LeaseService implements Leases {
             RequestContext.ofNode(), new IncarnationCommand.ReportClock(), (_, _) -> true);
     return reported instanceof Result.Failure<Boolean>(Problem problem)
         ? Problem.unavailable(problem.code(), problem.detail())
-        : quorumRead.confirm(sight.deadlineNanos());
+        : quorumRead.confirm(leaderTracker.deadlineNanos());
   }
 
   /** Returns the lease, or null if it is absent or has expired in replicated time. */

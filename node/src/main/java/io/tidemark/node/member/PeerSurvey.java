@@ -121,7 +121,7 @@ final class PeerSurvey implements Peers {
   }
 
   @Override
-  public CompletableFuture<DrainControl.Result> drain(
+  public CompletableFuture<DrainControl.DrainResult> drain(
       NodeName member, boolean drained, boolean force, long timeoutMillis) {
     return send(
             member,
@@ -129,7 +129,7 @@ final class PeerSurvey implements Peers {
             new Drain.Request(division.clusterId(), drained, force),
             local::drain,
             timeoutMillis)
-        .thenApply(response -> new DrainControl.Result(response.verdict(), response.detail()));
+        .thenApply(response -> new DrainControl.DrainResult(response.verdict(), response.detail()));
   }
 
   @Override

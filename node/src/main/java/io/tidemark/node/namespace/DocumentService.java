@@ -30,7 +30,7 @@ public final class DocumentService implements Documents {
   private final ClientCommands commands;
   private final StateReader state;
   private final QuorumRead quorumRead;
-  private final LeaderTracker sight;
+  private final LeaderTracker leaderTracker;
   private final SequencePrinting printing;
 
   /** Creates the service. Its reads are linearizable. */
@@ -38,18 +38,18 @@ public final class DocumentService implements Documents {
       ClientCommands commands,
       StateReader state,
       QuorumRead quorumRead,
-      LeaderTracker sight,
+      LeaderTracker leaderTracker,
       SequencePrinting printing) {
     this.commands = commands;
     this.state = state;
     this.quorumRead = quorumRead;
-    this.sight = sight;
+    this.leaderTracker = leaderTracker;
     this.printing = printing;
   }
 
   @Override
   public Result<Document> find(RequestContext context, NamespaceName name, String ref) {
-    Problem unconfirmed = quorumRead.confirm(sight.deadlineNanos());
+    Problem unconfirmed = quorumRead.confirm(leaderTracker.deadlineNanos());
     return unconfirmed == null
         ? state.read(view -> find(view, context, name, ref))
         : Result.failure(unconfirmed);

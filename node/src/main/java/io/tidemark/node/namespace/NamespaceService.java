@@ -52,7 +52,7 @@ public final class NamespaceService implements Namespaces {
   private final StateReader state;
   private final NodeLimits limits;
   private final InstantSource wall;
-  private final LeaderTracker sight;
+  private final LeaderTracker leaderTracker;
   private final QuorumRead quorumRead;
   private final SequenceForecast outlook;
   private final ConditionalChanges changes;
@@ -63,7 +63,7 @@ public final class NamespaceService implements Namespaces {
       Peers peers,
       StateReader state,
       NodeLimits limits,
-      LeaderTracker sight,
+      LeaderTracker leaderTracker,
       InstantSource wall,
       SequencePrinting printing) {
     this.commands = commands;
@@ -71,8 +71,8 @@ public final class NamespaceService implements Namespaces {
     this.state = state;
     this.limits = limits;
     this.wall = wall;
-    this.sight = sight;
-    this.quorumRead = new QuorumRead(log, sight);
+    this.leaderTracker = leaderTracker;
+    this.quorumRead = new QuorumRead(log, leaderTracker);
     this.outlook = new SequenceForecast(printing, wall);
     this.changes = new ConditionalChanges(state, this::readBeforeChange);
   }
@@ -306,7 +306,7 @@ public final class NamespaceService implements Namespaces {
   private @Nullable Problem freshen(Consistency consistency) {
     return switch (consistency) {
       case LOCAL -> null;
-      case LINEARIZABLE -> quorumRead.confirm(sight.deadlineNanos());
+      case LINEARIZABLE -> quorumRead.confirm(leaderTracker.deadlineNanos());
     };
   }
 

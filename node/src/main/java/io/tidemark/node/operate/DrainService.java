@@ -95,21 +95,21 @@ public final class DrainService implements DrainControl {
   }
 
   @Override
-  public CompletableFuture<Result> drain(boolean force) {
+  public CompletableFuture<DrainResult> drain(boolean force) {
     return CompletableFuture.supplyAsync(() -> doDrain(force), thread);
   }
 
   @Override
-  public CompletableFuture<Result> resume() {
+  public CompletableFuture<DrainResult> resume() {
     return CompletableFuture.supplyAsync(this::doResume, thread);
   }
 
-  private Result doDrain(boolean force) {
+  private DrainResult doDrain(boolean force) {
     if (drained) {
-      return Result.done("");
+      return DrainResult.done("");
     }
     if (!work.isOpen()) {
-      return Result.refused(Verdict.NOT_SERVING, "%s is not serving yet".formatted(self));
+      return DrainResult.refused(Verdict.NOT_SERVING, "%s is not serving yet".formatted(self));
     }
     if (!force && successors().isEmpty()) {
       return lastServing();
@@ -122,7 +122,7 @@ public final class DrainService implements DrainControl {
     return pause();
   }
 
-  private Result pause() {
+  private DrainResult pause() {
     boolean quiet;
     try {
       quiet =
@@ -132,25 +132,25 @@ public final class DrainService implements DrainControl {
               requestMillisMax);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Result.refused(Verdict.NOT_SERVING, "%s is stopping".formatted(self));
+      return DrainResult.refused(Verdict.NOT_SERVING, "%s is stopping".formatted(self));
     }
     LOG.info("node {} is drained until it is resumed", self);
     String leading = transferLeadership();
-    return Result.done(
+    return DrainResult.done(
         quiet ? leading : "requests were still pending after %d ms".formatted(requestMillisMax));
   }
 
-  private Result doResume() {
+  private DrainResult doResume() {
     if (drained) {
       work.resume();
       drained = false;
       LOG.info("node {} serves again", self);
     }
-    return Result.done("");
+    return DrainResult.done("");
   }
 
-  private Result lastServing() {
-    return Result.refused(
+  private DrainResult lastServing() {
+    return DrainResult.refused(
         Verdict.LAST_SERVING,
         "no other voter serves, so draining %s would stop all issuing; force it if that is intended"
             .formatted(self));

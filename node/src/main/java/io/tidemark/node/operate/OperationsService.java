@@ -98,7 +98,7 @@ public final class OperationsService implements ClusterOperations {
     if (problem.isPresent()) {
       return Result.failure(problem.get());
     }
-    DrainControl.Result change;
+    DrainControl.DrainResult change;
     try {
       change = peers.drain(member, drained, force, drainMillisMax).join();
     } catch (CompletionException e) {

@@ -14,24 +14,24 @@ public interface DrainControl {
    * @param force drain even if no other member is serving
    * @return completes normally, within the node's {@code drainMillisMax}
    */
-  CompletableFuture<Result> drain(boolean force);
+  CompletableFuture<DrainResult> drain(boolean force);
 
   /** Resumes issuing IDs. */
-  CompletableFuture<Result> resume();
+  CompletableFuture<DrainResult> resume();
 
   /**
    * The result of a drain or resume. Serialized between nodes.
    *
    * @param detail the reason for a refusal, or a warning after success; otherwise empty
    */
-  record Result(Verdict verdict, String detail) {
+  record DrainResult(Verdict verdict, String detail) {
 
-    public static Result done(String detail) {
-      return new Result(Verdict.DONE, detail);
+    public static DrainResult done(String detail) {
+      return new DrainResult(Verdict.DONE, detail);
     }
 
-    public static Result refused(Verdict verdict, String detail) {
-      return new Result(verdict, detail);
+    public static DrainResult refused(Verdict verdict, String detail) {
+      return new DrainResult(verdict, detail);
     }
   }
 

@@ -51,7 +51,7 @@ public interface Peers {
    * @param force drain even if no other member is serving
    * @return completes within the timeout; fails if the member did not respond
    */
-  CompletableFuture<DrainControl.Result> drain(
+  CompletableFuture<DrainControl.DrainResult> drain(
       NodeName member, boolean drained, boolean force, long timeoutMillis);
 
   /**

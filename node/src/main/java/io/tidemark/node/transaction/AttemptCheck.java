@@ -23,12 +23,12 @@ public final class AttemptCheck {
 
   private final StateReader state;
   private final QuorumRead quorumRead;
-  private final LeaderTracker sight;
+  private final LeaderTracker leaderTracker;
 
-  public AttemptCheck(StateReader state, QuorumRead quorumRead, LeaderTracker sight) {
+  public AttemptCheck(StateReader state, QuorumRead quorumRead, LeaderTracker leaderTracker) {
     this.state = state;
     this.quorumRead = quorumRead;
-    this.sight = sight;
+    this.leaderTracker = leaderTracker;
   }
 
   /**
@@ -46,7 +46,7 @@ public final class AttemptCheck {
     if (isReplicated() && stored(key).filter(row -> row.attempt() == attempt).isPresent()) {
       return proposal.apply(attempt);
     }
-    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
     if (readFailure != null) {
       return Result.failure(readFailure);
     }

@@ -41,14 +41,17 @@ public final class GapService implements Gaps {
 
   private final StateReader state;
   private final QuorumRead quorumRead;
-  private final LeaderTracker sight;
+  private final LeaderTracker leaderTracker;
   private final SequencePrinting printing;
 
   public GapService(
-      StateReader state, QuorumRead quorumRead, LeaderTracker sight, SequencePrinting printing) {
+      StateReader state,
+      QuorumRead quorumRead,
+      LeaderTracker leaderTracker,
+      SequencePrinting printing) {
     this.state = state;
     this.quorumRead = quorumRead;
-    this.sight = sight;
+    this.leaderTracker = leaderTracker;
     this.printing = printing;
   }
 
@@ -78,7 +81,7 @@ public final class GapService implements Gaps {
               "'%s' is not a page token of this API; take next_page_token of the page before"
                   .formatted(pageToken.get())));
     }
-    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
     if (readFailure != null) {
       return Result.failure(readFailure);
     }

@@ -54,7 +54,7 @@ public final class TransactionService implements Transactions {
   private final ClientCommands commands;
   private final StateReader state;
   private final QuorumRead quorumRead;
-  private final LeaderTracker sight;
+  private final LeaderTracker leaderTracker;
   private final TenantShares shares;
   private final TransactionIds ids;
   private final AttemptCheck attempts;
@@ -64,16 +64,16 @@ public final class TransactionService implements Transactions {
       ClientCommands commands,
       StateReader state,
       QuorumRead quorumRead,
-      LeaderTracker sight,
+      LeaderTracker leaderTracker,
       TenantShares shares,
       SequencePrinting printing,
       RandomBits random) {
     this.commands = commands;
     this.state = state;
     this.quorumRead = quorumRead;
-    this.sight = sight;
+    this.leaderTracker = leaderTracker;
     this.shares = shares;
-    this.attempts = new AttemptCheck(state, quorumRead, sight);
+    this.attempts = new AttemptCheck(state, quorumRead, leaderTracker);
     this.ids = new TransactionIds(random);
     this.printing = new TransactionPrinting(printing);
   }
@@ -88,7 +88,7 @@ public final class TransactionService implements Transactions {
     }
     if (shares.isUsedUp(TenantShares.TRANSACTIONS, context.tenant())) {
       // It may have been opened through another node.
-      Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+      Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
       if (readFailure != null) {
         return Result.failure(readFailure);
       }
@@ -128,7 +128,7 @@ public final class TransactionService implements Transactions {
       if (place instanceof Result.Failure<Place>(Problem problem)
           && problem.code() == Problem.Code.NAMESPACE_NOT_FOUND) {
         // It may have just been created through another node.
-        Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+        Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
         place =
             readFailure == null
                 ? state.read(view -> place(view, context, item.namespace()))
@@ -235,7 +235,7 @@ public final class TransactionService implements Transactions {
 
   @Override
   public Result<TransactionStatus> get(RequestContext context, String id) {
-    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
     if (readFailure != null) {
       return Result.failure(readFailure);
     }
@@ -270,7 +270,7 @@ public final class TransactionService implements Transactions {
               "'%s' is not a page token of this API; take next_page_token of the page before"
                   .formatted(pageToken.get())));
     }
-    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
     return readFailure == null
         ? state.read(
             view -> Result.of(page(view, context.caller(), wanted, namespace, limit, pageToken)))
@@ -329,7 +329,7 @@ public final class TransactionService implements Transactions {
       if (known
           .filter(row -> row.wasOpened() && row.state() != TransactionState.EXPIRED)
           .isEmpty()) {
-        Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+        Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
         if (readFailure != null) {
           return Result.failure(readFailure);
         }
@@ -414,7 +414,7 @@ public final class TransactionService implements Transactions {
     if (standing.isPresent()) {
       return Result.of(standing.get());
     }
-    Problem readFailure = quorumRead.confirm(sight.deadlineNanos());
+    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
     return readFailure == null
         ? Result.of(state.read(view -> printing.status(view, context.tenant(), now, again)))
         : Result.failure(Problem.unknown(readFailure.code(), readFailure.detail(), true));

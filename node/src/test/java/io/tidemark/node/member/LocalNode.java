@@ -198,15 +198,15 @@ public final class LocalNode implements AutoCloseable, SelfReport, DrainControl,
   }
 
   @Override
-  public CompletableFuture<Result> drain(boolean force) {
+  public CompletableFuture<DrainResult> drain(boolean force) {
     offDuty = true;
-    return CompletableFuture.completedFuture(Result.done(force ? "forced" : ""));
+    return CompletableFuture.completedFuture(DrainResult.done(force ? "forced" : ""));
   }
 
   @Override
-  public CompletableFuture<Result> resume() {
+  public CompletableFuture<DrainResult> resume() {
     offDuty = false;
-    return CompletableFuture.completedFuture(Result.done(""));
+    return CompletableFuture.completedFuture(DrainResult.done(""));
   }
 
   @Override

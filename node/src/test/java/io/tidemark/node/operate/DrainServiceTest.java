@@ -103,26 +103,28 @@ final class DrainServiceTest {
     desk.start();
   }
 
-  private DrainControl.Result done(Supplier<CompletableFuture<DrainControl.Result>> change) {
-    CompletableFuture<DrainControl.Result> future = change.get();
+  private DrainControl.DrainResult done(
+      Supplier<CompletableFuture<DrainControl.DrainResult>> change) {
+    CompletableFuture<DrainControl.DrainResult> future = change.get();
     thread.passMillis(0);
     return future.join();
   }
 
   @Test
   void itStopsIssuingPassesLeadershipToTheVoterThatKnowsMostAndComesBack() {
-    assertEquals(DrainControl.Result.done(""), done(() -> desk.drain(false)));
+    assertEquals(DrainControl.DrainResult.done(""), done(() -> desk.drain(false)));
     assertTrue(desk.isDrained());
     assertEquals(List.of("pause"), work.done);
     assertEquals(Problem.Code.DRAINING, work.why == null ? null : work.why.code());
     assertEquals(List.of(Optional.of(FakePeers.N3)), peers.asked);
 
-    assertEquals(DrainControl.Result.done(""), done(() -> desk.drain(false)), "drained already");
+    assertEquals(
+        DrainControl.DrainResult.done(""), done(() -> desk.drain(false)), "drained already");
     assertEquals(List.of("pause"), work.done);
 
-    assertEquals(DrainControl.Result.done(""), done(desk::resume));
+    assertEquals(DrainControl.DrainResult.done(""), done(desk::resume));
     assertFalse(desk.isDrained());
-    assertEquals(DrainControl.Result.done(""), done(desk::resume), "on duty already");
+    assertEquals(DrainControl.DrainResult.done(""), done(desk::resume), "on duty already");
     assertEquals(List.of("pause", "resume"), work.done);
   }
 
@@ -133,7 +135,7 @@ final class DrainServiceTest {
     assertFalse(desk.isDrained());
     assertEquals(List.of(), work.done);
 
-    DrainControl.Result forced = done(() -> desk.drain(true));
+    DrainControl.DrainResult forced = done(() -> desk.drain(true));
     assertEquals(DrainControl.Verdict.DONE, forced.verdict());
     assertTrue(forced.detail().contains("still the leader"), forced.detail());
     assertEquals(List.of(), peers.asked, "to nobody that is drained");
@@ -151,7 +153,7 @@ final class DrainServiceTest {
   @Test
   void electedOffDutyItPassesLeadershipOnAgain() {
     peers.handover = new LeadershipTransfer.Failed("n3 is behind");
-    DrainControl.Result drained = done(() -> desk.drain(false));
+    DrainControl.DrainResult drained = done(() -> desk.drain(false));
     assertTrue(drained.detail().contains("n3 is behind"), drained.detail());
     thread.passMillis(1_000);
     assertEquals(2, peers.asked.size());

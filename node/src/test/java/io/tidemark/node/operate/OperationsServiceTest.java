@@ -130,8 +130,9 @@ final class OperationsServiceTest {
     return desk.drain(CONTEXT, member, true, false);
   }
 
-  private static CompletableFuture<DrainControl.Result> answered(DrainControl.Verdict verdict) {
-    return CompletableFuture.completedFuture(DrainControl.Result.refused(verdict, "because"));
+  private static CompletableFuture<DrainControl.DrainResult> answered(
+      DrainControl.Verdict verdict) {
+    return CompletableFuture.completedFuture(DrainControl.DrainResult.refused(verdict, "because"));
   }
 
   @Test

@@ -23,8 +23,8 @@ public final class FakePeers implements Peers {
   public volatile LeadershipTransfer handover = new LeadershipTransfer.Failed("nobody leads");
 
   /** What comes of going off duty and back. */
-  public volatile CompletableFuture<DrainControl.Result> duty =
-      CompletableFuture.completedFuture(DrainControl.Result.done(""));
+  public volatile CompletableFuture<DrainControl.DrainResult> duty =
+      CompletableFuture.completedFuture(DrainControl.DrainResult.done(""));
 
   /** What comes of taking a snapshot. */
   public volatile CompletableFuture<SnapshotResult> snapshot = new CompletableFuture<>();
@@ -72,7 +72,7 @@ public final class FakePeers implements Peers {
   }
 
   @Override
-  public CompletableFuture<DrainControl.Result> drain(
+  public CompletableFuture<DrainControl.DrainResult> drain(
       NodeName member, boolean drained, boolean force, long timeoutMillis) {
     drains.add("%s %s %s".formatted(member, drained ? "off" : "on", force ? "by force" : "if fit"));
     return duty;

@@ -42,8 +42,8 @@ public final class DurabilityMarkerFile {
     return current;
   }
 
-  public synchronized void begin(DurabilityMarker witness) throws IOException {
-    write(witness);
+  public synchronized void begin(DurabilityMarker marker) throws IOException {
+    write(marker);
   }
 
   /** Updates the marker durably. It must already exist. */
@@ -58,8 +58,8 @@ public final class DurabilityMarkerFile {
     }
   }
 
-  private void write(DurabilityMarker witness) throws IOException {
-    DurableFiles.replace(file, witness.encode());
-    current = witness;
+  private void write(DurabilityMarker marker) throws IOException {
+    DurableFiles.replace(file, marker.encode());
+    current = marker;
   }
 }

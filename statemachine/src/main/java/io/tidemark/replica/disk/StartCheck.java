@@ -26,24 +26,24 @@ public final class StartCheck {
   /**
    * Throws unless it is safe to start.
    *
-   * @param witness the durability marker; null if the replica has never run
+   * @param marker the durability marker; null if the replica has never run
    * @throws IOException with a message that says what is missing and how to recover
    */
-  public void require(@Nullable DurabilityMarker witness, String clusterId) throws IOException {
+  public void require(@Nullable DurabilityMarker marker, String clusterId) throws IOException {
     requireLogReachesSnapshot();
-    if (witness == null) {
+    if (marker == null) {
       requireNothingOnDisk();
       return;
     }
-    if (!witness.clusterId().equals(clusterId)) {
+    if (!marker.clusterId().equals(clusterId)) {
       throw new IOException(
           "the directory belongs to cluster %s, this node was started for cluster %s; give it the"
-                  .formatted(witness.clusterId(), clusterId)
+                  .formatted(marker.clusterId(), clusterId)
               + " directory of that cluster, or an empty one");
     }
-    requireSnapshot(witness);
-    requireApplied(witness);
-    requireConfiguration(witness);
+    requireSnapshot(marker);
+    requireApplied(marker);
+    requireConfiguration(marker);
   }
 
   private void requireLogReachesSnapshot() throws IOException {
@@ -65,16 +65,16 @@ public final class StartCheck {
     }
   }
 
-  private void requireSnapshot(DurabilityMarker witness) throws IOException {
-    if (snapshot.index() < witness.snapshot().index()) {
+  private void requireSnapshot(DurabilityMarker marker) throws IOException {
+    if (snapshot.index() < marker.snapshot().index()) {
       throw lost(
           "a snapshot up to index %d was taken or installed, but the newest one found ends at %d"
-              .formatted(witness.snapshot().index(), snapshot.index()));
+              .formatted(marker.snapshot().index(), snapshot.index()));
     }
   }
 
-  private void requireApplied(DurabilityMarker witness) throws IOException {
-    LogPosition applied = witness.applied();
+  private void requireApplied(DurabilityMarker marker) throws IOException {
+    LogPosition applied = marker.applied();
     if (raft.term() < applied.term()) {
       throw lost(
           "raft-meta is at term %d, but an entry of term %d was applied"
@@ -87,8 +87,8 @@ public final class StartCheck {
     }
   }
 
-  private void requireConfiguration(DurabilityMarker witness) throws IOException {
-    StoredConfiguration applied = witness.configuration();
+  private void requireConfiguration(DurabilityMarker marker) throws IOException {
+    StoredConfiguration applied = marker.configuration();
     if (applied.index() < 0) {
       return;
     }

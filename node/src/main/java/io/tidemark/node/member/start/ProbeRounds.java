@@ -71,9 +71,9 @@ public final class ProbeRounds {
    */
   SortedMap<NodeName, PeerObservation> observations(
       SortedMap<NodeName, ProbeResult> responses, @Nullable RootKey rootKey) {
-    SortedMap<NodeName, PeerObservation> sights = new TreeMap<>();
-    responses.forEach((name, response) -> sights.put(name, observe(response, rootKey)));
-    return sights;
+    SortedMap<NodeName, PeerObservation> observations = new TreeMap<>();
+    responses.forEach((name, response) -> observations.put(name, observe(response, rootKey)));
+    return observations;
   }
 
   private CompletableFuture<ProbeResult> probeOne(NodeName name, HostPort address) {
