@@ -3,6 +3,7 @@ package io.tidemark.client;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +42,9 @@ final class RetryingCall<T> {
   /** Whether any attempt so far may have taken effect. A later rejection doesn't change that. */
   private boolean outcomeUnknown;
 
+  /** Why the latest attempt failed that did not simply time out. */
+  private @Nullable Throwable lastFailure;
+
   private RetryingCall(
       Transport transport, Nodes nodes, ClientRequest call, long millisMax, Reader<T> reader) {
     this.transport = transport;
@@ -52,9 +56,9 @@ final class RetryingCall<T> {
 
   static <T> CompletableFuture<T> send(
       Transport transport, Nodes nodes, ClientRequest call, long millisMax, Reader<T> reader) {
-    RetryingCall<T> repeated = new RetryingCall<>(transport, nodes, call, millisMax, reader);
-    repeated.attempt();
-    return repeated.result;
+    RetryingCall<T> retrying = new RetryingCall<>(transport, nodes, call, millisMax, reader);
+    retrying.attempt();
+    return retrying.result;
   }
 
   private long millisLeft() {
@@ -112,7 +116,7 @@ final class RetryingCall<T> {
       Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
       outcomeUnknown |=
           !(cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException);
-      leave(node, noResponse(node, cause instanceof TimeoutException ? "timed out" : cause));
+      leave(node, noResponse(node, describe(cause)));
       return;
     }
     int status = response.statusCode();
@@ -138,6 +142,18 @@ final class RetryingCall<T> {
       }
       case GIVE_UP -> fail(refusal.problem());
     }
+  }
+
+  /** The last attempt has little time left, and its timeout must not hide the real cause. */
+  private String describe(@Nullable Throwable failure) {
+    if (failure instanceof TimeoutException || failure instanceof HttpTimeoutException) {
+      String timeout = failure instanceof TimeoutException ? "timed out" : failure.toString();
+      return lastFailure == null
+          ? timeout
+          : timeout + "; an earlier attempt failed with " + lastFailure;
+    }
+    lastFailure = failure;
+    return String.valueOf(failure);
   }
 
   private TidemarkException noResponse(Node node, @Nullable Object why) {
