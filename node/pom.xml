@@ -12,6 +12,11 @@
   <name>Tidemark node</name>
   <description>One running member: formation, proposals, holdings, issuers</description>
 
+  <properties>
+    <!-- Many tests wait for elections and timeouts, so two run at a time. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.tidemark</groupId>
@@ -90,13 +95,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <!-- These tests mostly wait for elections and timeouts, so two run at a time. -->
-      <id>slow</id>
-      <properties>
-        <forkCount>2</forkCount>
-      </properties>
-    </profile>
     <!--
       A real authorization server for the tests. Its jars are those of a plugin, and so never meet this
       module's class path and versions. Builds without tests don't fetch them.

@@ -12,6 +12,11 @@
   <name>Tidemark statemachine</name>
   <description>The replicated truth: a pure core, its stores, its encoding, and the Raft state machine around it</description>
 
+  <properties>
+    <!-- Many tests wait for elections and timeouts, so two run at a time. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.ratis</groupId>
@@ -76,14 +81,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <!-- These tests mostly wait for elections and timeouts, so two run at a time. -->
-      <id>slow</id>
-      <properties>
-        <forkCount>2</forkCount>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -14,6 +14,7 @@ import java.security.KeyStore;
 import java.util.Base64;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
@@ -25,6 +26,7 @@ import org.springframework.boot.ssl.SslStoreBundle;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** A node whose certificate the JDK doesn't trust. */
+@Tag("slow")
 final class TidemarkSslPropertiesTest {
   private static final String PASSWORD = "password";
 

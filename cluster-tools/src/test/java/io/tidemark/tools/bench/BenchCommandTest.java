@@ -18,9 +18,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Measures servers whose faults are known. */
+@Tag("slow")
 final class BenchCommandTest {
 
   /** Answers the nth call, from 0, with what it is told; closing it ends it. */

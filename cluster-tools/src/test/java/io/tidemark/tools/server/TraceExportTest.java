@@ -19,10 +19,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a collector of OpenTelemetry gets. */
+@Tag("slow")
 final class TraceExportTest {
 
   private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";

@@ -32,6 +32,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.Timeout;
  * else follows from the seed, which {@code -Dtidemark.stress.seed} sets.
  */
 @Timeout(120)
+@Tag("slow")
 final class IssuingStressTest {
 
   private static final int IDS_PER_CLIENT = 140_000;
