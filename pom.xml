@@ -390,8 +390,11 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.0</version>
           <configuration>
-            <!-- Tests that run side by side choose their ports by the number of their JVM. -->
-            <argLine>${jvm.flags} -Dtidemark.test.fork=${surefire.forkNumber}</argLine>
+            <!--
+              Keep forkCount at 1. With more, Maven's own JVM looks for the tests, and one older than
+              25 silently finds none.
+            -->
+            <argLine>${jvm.flags}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <properties>
               <configurationParameters>

@@ -12,11 +12,6 @@
   <name>Tidemark node</name>
   <description>One running member: formation, proposals, holdings, issuers</description>
 
-  <properties>
-    <!-- Many tests wait for elections and timeouts, so two run at a time. -->
-    <forkCount>2</forkCount>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.tidemark</groupId>

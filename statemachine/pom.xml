@@ -12,11 +12,6 @@
   <name>Tidemark statemachine</name>
   <description>The replicated truth: a pure core, its stores, its encoding, and the Raft state machine around it</description>
 
-  <properties>
-    <!-- Many tests wait for elections and timeouts, so two run at a time. -->
-    <forkCount>2</forkCount>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.apache.ratis</groupId>

@@ -28,8 +28,7 @@ final class TestCluster implements AutoCloseable {
 
   static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  private static final AtomicInteger PORTS =
-      new AtomicInteger(19_000 + 1_000 * Integer.getInteger("tidemark.test.fork", 1));
+  private static final AtomicInteger PORTS = new AtomicInteger(21_000);
 
   /** Members of different tests never meet: their ports differ. */
   static final RaftGroupId GROUP_ID =

@@ -9,9 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class TestPorts {
 
   private static final AtomicInteger NEXT =
-      new AtomicInteger(
-          Integer.getInteger(
-              "tidemark.test.port", 21_000 + 1_000 * Integer.getInteger("tidemark.test.fork", 1)));
+      new AtomicInteger(Integer.getInteger("tidemark.test.port", 22_000));
 
   private TestPorts() {}
 
