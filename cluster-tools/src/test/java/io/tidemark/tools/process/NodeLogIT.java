@@ -52,10 +52,10 @@ final class NodeLogIT {
     awaitLine(asked, "node n3 was drained, as requested", "request=r-3");
     awaitLine(cluster.node(2), "node n3 is drained");
 
-    assertEquals(200, call(asked, "POST", "/generate", "r-4", "{}").status());
-    assertEquals(200, call(talkative, "POST", "/generate", "r-5", "{}").status());
-    awaitLine(talkative, "POST /generate 200", "r-5");
-    assertFalse(asked.logText().contains("r-4"), "nothing is logged of what is issued");
+    assertEquals(200, call(asked, "POST", "/generate", "unlogged-4", "{}").status());
+    assertEquals(200, call(talkative, "POST", "/generate", "logged-5", "{}").status());
+    awaitLine(talkative, "POST /generate 200", "logged-5");
+    assertFalse(asked.logText().contains("unlogged-4"), "nothing is logged of what is issued");
   }
 
   @Test
