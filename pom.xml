@@ -68,6 +68,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <postgresql.version>42.7.8</postgresql.version>
     <kafka.version>4.4.0</kafka.version>
+    <jakarta-validation.version>3.1.1</jakarta-validation.version>
     <jspecify.version>1.0.0</jspecify.version>
     <!-- For the starter. The platform has most of its parts, in this version. -->
     <spring-boot.version>3.5.10</spring-boot.version>
@@ -202,6 +203,11 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>jakarta.validation</groupId>
+        <artifactId>jakarta.validation-api</artifactId>
+        <version>${jakarta-validation.version}</version>
       </dependency>
 
       <dependency>
