@@ -3,6 +3,7 @@ package io.tidemark.redis;
 import io.netty.util.concurrent.FastThreadLocal;
 import io.tidemark.http.edge.AccessLog;
 import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.util.concurrent.CompletionStage;
@@ -72,12 +73,12 @@ final class IncrementCommands {
     return TEXTS.get().begin(IdText.Shape.LINES);
   }
 
-  private static Result<IdText> written(Result<Consumer<IdText>> result) {
+  private static Result<IdText> written(Result<IssuedIds> result) {
     return switch (result) {
-      case Result.Failure<Consumer<IdText>>(Problem problem) -> Result.failure(problem);
-      case Result.Success<Consumer<IdText>>(Consumer<IdText> ids) -> {
+      case Result.Failure<IssuedIds>(Problem problem) -> Result.failure(problem);
+      case Result.Success<IssuedIds>(IssuedIds ids) -> {
         IdText text = begun();
-        ids.accept(text);
+        ids.writer().accept(text);
         yield text.success();
       }
     };

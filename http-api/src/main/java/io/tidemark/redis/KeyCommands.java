@@ -157,7 +157,7 @@ final class KeyCommands {
           sequences.issue(context, credential, name, count),
           ids -> {
             IdText text = new IdText().begin(IdText.Shape.LINES);
-            ids.accept(text);
+            ids.writer().accept(text);
             Numbers numbers = new Numbers(text);
             if (!numbers.arePlain()) {
               problem = IncrementBatch.notPlain(name);

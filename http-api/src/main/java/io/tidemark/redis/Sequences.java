@@ -7,9 +7,10 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.node.service.Admission;
-import io.tidemark.node.service.IdIssuing;
+import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.Namespaces.Change;
 import io.tidemark.node.service.Namespaces.Consistency;
 import io.tidemark.node.service.Namespaces.Listed;
@@ -20,13 +21,11 @@ import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -78,33 +77,34 @@ final class Sequences {
    *
    * @param context the credential's caller and the request id
    */
-  CompletionStage<Result<Consumer<IdText>>> issue(
+  CompletionStage<Result<IssuedIds>> issue(
       RequestContext context, Credential credential, NamespaceName name, int count) {
-    if (known.contains(new NamespaceKey(context.tenant(), name))) {
-      CompletableFuture<Result<Consumer<IdText>>> later =
-          node.issueAsync(request(context, name, count));
-      if (later != null) {
-        return later.thenCompose(
+    if (!known.contains(new NamespaceKey(context.tenant(), name))
+        || context.caller().pending() != null
+        || !node.admission().isInForce(Permission.ISSUE)) {
+      return issueOnThread(context, credential, name, count);
+    }
+    BlockingRunner blocking =
+        task -> executor.<Result<IssuedIds>>run(task, Result::failure).toCompletableFuture();
+    return node.issue(request(context, name, count), blocking)
+        .thenCompose(
             result ->
                 isMissing(result)
                     ? issueOnThread(context, credential, name, count)
                     : CompletableFuture.completedStage(result));
-      }
-    }
-    return issueOnThread(context, credential, name, count);
   }
 
-  private CompletionStage<Result<Consumer<IdText>>> issueOnThread(
+  /** Authenticates the credential again, and checks or creates the namespace before issuing. */
+  private CompletionStage<Result<IssuedIds>> issueOnThread(
       RequestContext context, Credential credential, NamespaceName name, int count) {
     return executor.run(
         () ->
-            IdIssuing.written(
-                authorized(
-                    credential,
-                    context.requestId(),
-                    Set.of(Permission.ISSUE),
-                    name,
-                    authorized -> issueBlocking(authorized, name, count))),
+            authorized(
+                credential,
+                context.requestId(),
+                Set.of(Permission.ISSUE),
+                name,
+                authorized -> issueBlocking(authorized, name, count)),
         Result::failure);
   }
 
@@ -223,15 +223,15 @@ final class Sequences {
                 .formatted(created.namespace().name(), mark)));
   }
 
-  private Result<List<String>> issueBlocking(
-      RequestContext context, NamespaceName name, int count) {
+  private Result<IssuedIds> issueBlocking(RequestContext context, NamespaceName name, int count) {
+    Supplier<Result<IssuedIds>> issue =
+        () -> node.issue(request(context, name, count), BlockingRunner.CALLING_THREAD).join();
     Problem unfit = prepare(context, name);
-    Result<List<String>> result =
-        unfit == null ? node.issue(request(context, name, count)) : Result.failure(unfit);
+    Result<IssuedIds> result = unfit == null ? issue.get() : Result.failure(unfit);
     if (unfit == null && isMissing(result)) {
       known.remove(new NamespaceKey(context.tenant(), name));
       unfit = prepare(context, name);
-      return unfit == null ? node.issue(request(context, name, count)) : Result.failure(unfit);
+      return unfit == null ? issue.get() : Result.failure(unfit);
     }
     return result;
   }

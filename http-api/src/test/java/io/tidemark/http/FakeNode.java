@@ -29,9 +29,9 @@ import io.tidemark.node.service.Gaps;
 import io.tidemark.node.service.IdRun;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Idempotency;
-import io.tidemark.node.service.IdempotentIds;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
+import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.Leases;
 import io.tidemark.node.service.Namespaces;
 import io.tidemark.node.service.NodeServices;
@@ -55,6 +55,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -166,7 +167,15 @@ final class FakeNode
   private final Map<String, String> once = new ConcurrentHashMap<>();
 
   @Override
-  public Result<IdempotentIds> issueIdempotent(IssueRequest request) {
+  public CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking) {
+    return blocking.run(
+        () ->
+            request.idempotency() == null
+                ? IssuedIds.from(issueBlocking(request))
+                : issueIdempotent(request));
+  }
+
+  private Result<IssuedIds> issueIdempotent(IssueRequest request) {
     Problem barred = barred(request);
     if (barred != null) {
       return Result.failure(barred);
@@ -175,7 +184,7 @@ final class FakeNode
     boolean again = once.containsKey(name);
     String id = once.computeIfAbsent(name, absent -> Long.toString(counter.incrementAndGet()));
     return Result.of(
-        new IdempotentIds(
+        IssuedIds.of(
             Collections.nCopies(request.count(), id),
             again,
             request.idempotency() instanceof Idempotency.ByRef
@@ -424,8 +433,7 @@ final class FakeNode
     };
   }
 
-  @Override
-  public Result<List<String>> issue(IssueRequest request) {
+  private Result<List<String>> issueBlocking(IssueRequest request) {
     Problem barred = barred(request);
     if (barred != null) {
       return Result.failure(barred);

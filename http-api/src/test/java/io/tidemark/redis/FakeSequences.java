@@ -12,12 +12,11 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.edge.FakeAdmission;
 import io.tidemark.node.service.Admission;
-import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdRun;
 import io.tidemark.node.service.IdText;
-import io.tidemark.node.service.IdempotentIds;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
+import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.Namespaces;
 import io.tidemark.node.service.NodeServices;
 import io.tidemark.node.service.ServingNode;
@@ -32,7 +31,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,7 +103,7 @@ final class FakeSequences implements NodeServices, Namespaces {
     if (closed == null && (rule == null || rule.mode() != SequenceMode.RANGE)) {
       return null;
     }
-    return switch (issue(request)) {
+    return switch (take(request)) {
       case Result.Failure<List<String>>(Problem problem) -> Result.failure(problem);
       case Result.Success<List<String>>(List<String> ids) -> {
         text.addAll(ids);
@@ -114,8 +112,7 @@ final class FakeSequences implements NodeServices, Namespaces {
     };
   }
 
-  @Override
-  public synchronized Result<List<String>> issue(IssueRequest request) {
+  private synchronized Result<List<String>> take(IssueRequest request) {
     Problem why = closed;
     NamespaceName name = name(request);
     Problem refusal =
@@ -142,8 +139,8 @@ final class FakeSequences implements NodeServices, Namespaces {
   }
 
   @Override
-  public CompletableFuture<Result<Consumer<IdText>>> issueAsync(IssueRequest request) {
-    return CompletableFuture.supplyAsync(() -> IdIssuing.written(issue(request)));
+  public CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking) {
+    return blocking.run(() -> IssuedIds.from(take(request)));
   }
 
   private static NamespaceName name(IssueRequest request) {
@@ -173,7 +170,7 @@ final class FakeSequences implements NodeServices, Namespaces {
     NamespaceRecord made = record(context.tenant(), name, rule);
     rules.put(name, made);
     if (takenOnCreation > 0) {
-      issue(new IssueRequest(context, new Source.OfNamespace(name), takenOnCreation));
+      var _ = take(new IssueRequest(context, new Source.OfNamespace(name), takenOnCreation));
     }
     return Result.of(new Change(made, true, List.of(self()), List.of(), 0));
   }
@@ -191,11 +188,6 @@ final class FakeSequences implements NodeServices, Namespaces {
             rule == null
                 ? OptionalLong.empty()
                 : OptionalLong.of(marks.getOrDefault(name, rule.start()))));
-  }
-
-  @Override
-  public Result<IdempotentIds> issueIdempotent(IssueRequest request) {
-    throw new UnsupportedOperationException();
   }
 
   @Override

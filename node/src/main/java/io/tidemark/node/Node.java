@@ -27,9 +27,10 @@ import io.tidemark.node.process.ElapsedTime;
 import io.tidemark.node.process.LiveStores;
 import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.service.Admission;
+import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdText;
-import io.tidemark.node.service.IdempotentIds;
 import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.NodeServices;
 import io.tidemark.node.service.ServingNode;
 import io.tidemark.node.service.request.Problem;
@@ -39,12 +40,10 @@ import io.tidemark.store.LmdbStore;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -240,26 +239,12 @@ public final class Node implements NodeServices {
   }
 
   @Override
-  public Result<List<String>> issue(IssueRequest request) {
-    return served(open -> open.issuing().issue(request));
-  }
-
-  @Override
-  public Result<IdempotentIds> issueIdempotent(IssueRequest request) {
-    return served(open -> open.issuing().issueIdempotent(request));
-  }
-
-  @Override
-  public @Nullable CompletableFuture<Result<IdempotentIds>> issueIdempotentAsync(
-      IssueRequest request) {
-    Serving open = servingIfInitialized();
-    return open == null || draining ? null : open.issuing().issueIdempotentAsync(request);
-  }
-
-  @Override
-  public @Nullable CompletableFuture<Result<Consumer<IdText>>> issueAsync(IssueRequest request) {
-    Serving open = servingIfInitialized();
-    return open == null || draining ? null : open.issuing().issueAsync(request);
+  public CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking) {
+    return switch (served(open -> Result.of(open.issuing()))) {
+      case Result.Success<IdIssuing>(IdIssuing issuing) -> issuing.issue(request, blocking);
+      case Result.Failure<IdIssuing>(Problem problem) ->
+          CompletableFuture.completedFuture(Result.failure(problem));
+    };
   }
 
   @Override

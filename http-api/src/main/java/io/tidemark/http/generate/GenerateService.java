@@ -19,8 +19,8 @@ import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Idempotency;
-import io.tidemark.node.service.IdempotentIds;
 import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Result;
 import java.nio.charset.StandardCharsets;
 import java.time.format.DateTimeFormatter;
@@ -31,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -155,37 +155,14 @@ final class GenerateService {
       RequestEnvelope call,
       GenerateRequest parsed,
       Consumer<HttpReply> callback) {
-    if (parsed.request().idempotency() == null) {
-      replyWhenDone(
-          context,
-          call,
-          issueAsync(call, parsed),
-          ids -> reply(call, parsed, ids, context.alloc()),
-          callback);
-    } else {
-      CompletionStage<Result<IdempotentIds>> idempotent =
-          issueIdempotent(call, parsed.request().named(call.id()));
-      replyWhenDone(
-          context,
-          call,
-          idempotent,
-          ids -> idempotentReply(call, parsed, ids, context.alloc()),
-          callback);
-    }
-  }
-
-  private <T> void replyWhenDone(
-      ChannelHandlerContext context,
-      RequestEnvelope call,
-      CompletionStage<T> pending,
-      Function<T, HttpReply> writing,
-      Consumer<HttpReply> callback) {
     var _ =
-        pending
+        start(call, parsed.request().named(call.id()))
             .handleAsync(
                 (result, failure) -> {
                   callback.accept(
-                      failure == null ? writing.apply(result) : fault(call, causeOf(failure)));
+                      failure == null
+                          ? reply(call, parsed, result, context.alloc())
+                          : fault(call, causeOf(failure)));
                   return true;
                 },
                 context.executor())
@@ -205,63 +182,21 @@ final class GenerateService {
     return false;
   }
 
-  private CompletionStage<Result<IdempotentIds>> issueIdempotent(
-      RequestEnvelope call, IssueRequest request) {
-    try {
-      CompletionStage<Result<IdempotentIds>> later = issuing.issueIdempotentAsync(request);
-      if (later != null) {
-        return later;
-      }
-    } catch (RuntimeException e) {
-      return CompletableFuture.failedStage(e);
-    }
-    return executor.run(
-        () -> {
-          try (var _ = call.logScope()) {
-            return issuing.issueIdempotent(request);
-          }
-        },
-        Result::failure);
-  }
-
-  private HttpReply idempotentReply(
-      RequestEnvelope call,
-      GenerateRequest parsed,
-      Result<IdempotentIds> result,
-      ByteBufAllocator allocator) {
-    return switch (result) {
-      case Result.Failure<IdempotentIds>(var problem) ->
-          HttpReply.problem(call, ApiError.of(problem));
-      case Result.Success<IdempotentIds>(IdempotentIds idempotent) -> {
-        Map<AsciiString, CharSequence> headers = new HashMap<>();
-        if (idempotent.replayed()) {
-          headers.put(IdempotencyKey.REPLAYED, "true");
-        }
-        idempotent
-            .until()
-            .ifPresent(end -> headers.put(IdempotencyKey.EXPIRES, expiries.of(end.toEpochMilli())));
-        yield reply(call, parsed, Result.of(text -> text.addAll(idempotent.ids())), allocator)
-            .with(headers);
-      }
-    };
-  }
-
   /** Issues asynchronously, and uses a virtual thread only if the node has to block. */
-  private CompletionStage<Result<Consumer<IdText>>> issueAsync(
-      RequestEnvelope call, GenerateRequest parsed) {
-    IssueRequest request = parsed.request().named(call.id());
+  private CompletionStage<Result<IssuedIds>> start(RequestEnvelope call, IssueRequest request) {
     try {
-      CompletionStage<Result<Consumer<IdText>>> later = issuing.issueAsync(request);
-      if (later != null) {
-        return later;
-      }
+      return issuing.issue(request, task -> runBlocking(call, task).toCompletableFuture());
     } catch (RuntimeException e) {
       return CompletableFuture.failedStage(e);
     }
+  }
+
+  private CompletionStage<Result<IssuedIds>> runBlocking(
+      RequestEnvelope call, Supplier<Result<IssuedIds>> task) {
     return executor.run(
         () -> {
           try (var _ = call.logScope()) {
-            return IdIssuing.written(issuing.issue(request));
+            return task.get();
           }
         },
         Result::failure);
@@ -276,21 +211,31 @@ final class GenerateService {
   private HttpReply reply(
       RequestEnvelope call,
       GenerateRequest parsed,
-      Result<Consumer<IdText>> result,
+      Result<IssuedIds> result,
       ByteBufAllocator allocator) {
     return switch (result) {
-      case Result.Success<Consumer<IdText>>(var ids) -> {
+      case Result.Success<IssuedIds>(var ids) -> {
         IdText text = beginBody(parsed);
         try {
-          ids.accept(text);
+          ids.writer().accept(text);
         } catch (RuntimeException e) {
           yield fault(call, e);
         }
-        yield finishReply(parsed, text, allocator);
+        HttpReply reply = finishReply(parsed, text, allocator);
+        yield parsed.request().idempotency() == null ? reply : reply.with(idempotencyHeaders(ids));
       }
-      case Result.Failure<Consumer<IdText>>(var problem) ->
-          HttpReply.problem(call, ApiError.of(problem));
+      case Result.Failure<IssuedIds>(var problem) -> HttpReply.problem(call, ApiError.of(problem));
     };
+  }
+
+  private Map<AsciiString, CharSequence> idempotencyHeaders(IssuedIds ids) {
+    Map<AsciiString, CharSequence> headers = new HashMap<>();
+    if (ids.replayed()) {
+      headers.put(IdempotencyKey.REPLAYED, "true");
+    }
+    ids.until()
+        .ifPresent(end -> headers.put(IdempotencyKey.EXPIRES, expiries.of(end.toEpochMilli())));
+    return headers;
   }
 
   /** Logs an internal error and returns its response. */

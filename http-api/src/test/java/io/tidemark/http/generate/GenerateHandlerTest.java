@@ -39,8 +39,8 @@ import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdText;
-import io.tidemark.node.service.IdempotentIds;
 import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Result;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -49,7 +49,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -137,13 +136,8 @@ final class GenerateHandlerTest {
 
     int issued;
 
-    @Override
-    public Result<IdempotentIds> issueIdempotent(IssueRequest request) {
-      throw new AssertionError("no request has a name");
-    }
-
     /** What is not issued from memory, if anything. */
-    final Queue<CompletableFuture<Result<Consumer<IdText>>>> later = new ArrayDeque<>();
+    final Queue<CompletableFuture<Result<IssuedIds>>> later = new ArrayDeque<>();
 
     @Override
     public @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text) {
@@ -157,12 +151,8 @@ final class GenerateHandlerTest {
     }
 
     @Override
-    public Result<List<String>> issue(IssueRequest request) {
-      throw new AssertionError("nothing has to wait");
-    }
-
-    @Override
-    public @Nullable CompletableFuture<Result<Consumer<IdText>>> issueAsync(IssueRequest request) {
+    public CompletableFuture<Result<IssuedIds>> issue(
+        IssueRequest request, BlockingRunner blocking) {
       return later.remove();
     }
   }
@@ -214,15 +204,16 @@ final class GenerateHandlerTest {
 
   @Test
   void theConnectionEndsIfALateAnswerCannotBeWritten() {
-    CompletableFuture<Result<Consumer<IdText>>> late = new CompletableFuture<>();
+    CompletableFuture<Result<IssuedIds>> late = new CompletableFuture<>();
     issuing.later.add(late);
     channel.writeInbound(post(), last(""), post(), last(""));
 
     late.complete(
         Result.of(
-            _ -> {
-              throw new OutOfMemoryError("no direct memory");
-            }));
+            IssuedIds.of(
+                _ -> {
+                  throw new OutOfMemoryError("no direct memory");
+                })));
     channel.runPendingTasks();
 
     assertFalse(channel.isOpen());
@@ -272,14 +263,14 @@ final class GenerateHandlerTest {
 
   @Test
   void whatIsIssuedLaterIsToldInTheOrderOfTheRequests() {
-    CompletableFuture<Result<Consumer<IdText>>> first = new CompletableFuture<>();
-    CompletableFuture<Result<Consumer<IdText>>> second = new CompletableFuture<>();
+    CompletableFuture<Result<IssuedIds>> first = new CompletableFuture<>();
+    CompletableFuture<Result<IssuedIds>> second = new CompletableFuture<>();
     issuing.later.addAll(List.of(first, second));
     channel.writeInbound(post(), last(""), post(), last(""), post(), last(""));
-    second.complete(Result.of(text -> text.add("second")));
+    second.complete(Result.of(IssuedIds.of(text -> text.add("second"))));
     channel.runPendingTasks();
     assertNull(channel.readOutbound());
-    first.complete(Result.of(text -> text.add("first")));
+    first.complete(Result.of(IssuedIds.of(text -> text.add("first"))));
     assertNull(channel.readOutbound(), "only the connection's own thread writes");
     channel.runPendingTasks();
     assertEquals("{\"id\":\"first\"}", answer());
@@ -294,9 +285,10 @@ final class GenerateHandlerTest {
     issuing.later.add(
         CompletableFuture.completedFuture(
             Result.of(
-                text -> {
-                  throw new IllegalStateException("while it was written");
-                })));
+                IssuedIds.of(
+                    text -> {
+                      throw new IllegalStateException("while it was written");
+                    }))));
     channel.writeInbound(post(), last(""), post(), last(""), post(), last(""));
     channel.runPendingTasks();
     assertTrue(answer().contains("internal"));

@@ -25,8 +25,8 @@ import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdText;
-import io.tidemark.node.service.IdempotentIds;
 import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +35,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -63,11 +64,6 @@ final class RepeatedRequestsTest {
 
     int issued;
 
-    @Override
-    public Result<IdempotentIds> issueIdempotent(IssueRequest request) {
-      throw new AssertionError("no request has a name");
-    }
-
     boolean isOut;
 
     @Override
@@ -82,7 +78,8 @@ final class RepeatedRequestsTest {
     }
 
     @Override
-    public Result<List<String>> issue(IssueRequest request) {
+    public CompletableFuture<Result<IssuedIds>> issue(
+        IssueRequest request, BlockingRunner blocking) {
       throw new AssertionError("nothing has to wait");
     }
   }

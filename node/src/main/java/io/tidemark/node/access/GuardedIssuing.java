@@ -6,17 +6,13 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdText;
-import io.tidemark.node.service.IdempotentIds;
 import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
-import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,13 +24,6 @@ public final class GuardedIssuing implements IdIssuing {
   private final IdIssuing issuing;
   private final Admission authorizer;
 
-  /** Issues without blocking a thread; returns null if that is not possible. */
-  @FunctionalInterface
-  private interface Later<T> {
-
-    @Nullable CompletableFuture<Result<T>> apply(IssueRequest request);
-  }
-
   /** Wraps an issuer that does not check permissions itself. */
   public GuardedIssuing(IdIssuing issuing, Admission authorizer) {
     this.issuing = issuing;
@@ -43,74 +32,83 @@ public final class GuardedIssuing implements IdIssuing {
 
   @Override
   public @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text) {
-    Caller caller = request.context().caller();
-    if (caller.pending() != null || !authorizer.isInForce(Permission.ISSUE)) {
-      return null;
-    }
-    Problem refusal = refusal(caller, request);
-    if (refusal != null) {
-      return Result.failure(refusal);
-    }
-    IdQuota allowance = caller.quota();
-    return switch (allowance.tryTake(request.count())) {
+    return switch (tryAdmit(request)) {
       case null -> null;
       case Result.Failure<Long>(Problem problem) -> Result.failure(problem);
       case Result.Success<Long>(Long day) -> {
         Result<IdText> result = issuing.tryIssue(request, text);
-        if (!(result instanceof Result.Success<IdText>)) {
-          allowance.refund(request.count(), day);
-        }
+        refundUnlessIssued(request, day, result);
         yield result;
       }
     };
   }
 
   @Override
-  public Result<List<String>> issue(IssueRequest request) {
-    return guarded(request, issuing::issue);
-  }
-
-  private <T> Result<T> guarded(IssueRequest request, Function<IssueRequest, Result<T>> issue) {
-    Credential pending = request.context().caller().pending();
-    if (pending != null) {
-      return switch (authorizer.authenticate(pending)) {
-        case Result.Failure<Caller>(Problem problem) -> Result.failure(problem);
-        case Result.Success<Caller>(Caller caller) ->
-            guardedFor(caller, pending.tenant(), request, issue);
-      };
-    }
-    Problem stale = confirmed();
-    Caller caller = request.context().caller();
-    Problem refusal = stale == null ? refusal(caller, request) : stale;
-    if (refusal != null) {
-      return Result.failure(refusal);
-    }
-    return switch (caller.quota().take(request.count())) {
-      case Result.Failure<Long>(Problem problem) -> Result.failure(problem);
-      case Result.Success<Long>(Long day) -> {
-        Result<T> result = issue.apply(request);
-        if (!(result instanceof Result.Success<T>)) {
-          caller.quota().refund(request.count(), day);
-        }
-        yield result;
-      }
-    };
+  public CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking) {
+    Result<Long> admission = tryAdmit(request);
+    return admission == null
+        ? blocking.run(() -> admitAndIssue(request))
+        : issueIfAdmitted(request, admission, blocking);
   }
 
   /**
-   * Continues with a freshly authenticated caller, in the tenant that the request named, if any.
+   * Checks the permission and charges the quota, without blocking.
+   *
+   * @return the day that was charged, or a failure; null if deciding would block, in which case
+   *     nothing was charged
    */
-  private <T> Result<T> guardedFor(
-      Caller identified,
-      @Nullable TenantId named,
-      IssueRequest request,
-      Function<IssueRequest, Result<T>> issue) {
-    Result<Caller> inTenant =
-        named == null ? Result.of(identified) : authorizer.switchTenant(identified, named);
-    return switch (inTenant) {
-      case Result.Failure<Caller>(Problem problem) -> Result.failure(problem);
-      case Result.Success<Caller>(Caller caller) -> guarded(request.by(caller), issue);
+  private @Nullable Result<Long> tryAdmit(IssueRequest request) {
+    Caller caller = request.context().caller();
+    if (caller.pending() != null || !authorizer.isInForce(Permission.ISSUE)) {
+      return null;
+    }
+    Problem refusal = refusal(caller, request);
+    return refusal != null ? Result.failure(refusal) : caller.quota().tryTake(request.count());
+  }
+
+  /** Authenticates the caller if necessary, admits the request and waits for its result. Blocks. */
+  private Result<IssuedIds> admitAndIssue(IssueRequest request) {
+    Caller caller = request.context().caller();
+    Credential pending = caller.pending();
+    if (pending != null) {
+      return switch (authenticate(pending)) {
+        case Result.Failure<Caller>(Problem problem) -> Result.failure(problem);
+        case Result.Success<Caller>(Caller identified) -> admitAndIssue(request.by(identified));
+      };
+    }
+    Problem stale = confirmed();
+    Problem refusal = stale == null ? refusal(caller, request) : stale;
+    Result<Long> admission =
+        refusal != null ? Result.failure(refusal) : caller.quota().take(request.count());
+    return issueIfAdmitted(request, admission, BlockingRunner.CALLING_THREAD).join();
+  }
+
+  /** Returns the credential's caller, in the tenant that the request named, if any. */
+  private Result<Caller> authenticate(Credential credential) {
+    Result<Caller> result = authorizer.authenticate(credential);
+    TenantId named = credential.tenant();
+    return named != null && result instanceof Result.Success<Caller>(Caller caller)
+        ? authorizer.switchTenant(caller, named)
+        : result;
+  }
+
+  private CompletableFuture<Result<IssuedIds>> issueIfAdmitted(
+      IssueRequest request, Result<Long> admission, BlockingRunner blocking) {
+    return switch (admission) {
+      case Result.Failure<Long>(Problem problem) ->
+          CompletableFuture.completedFuture(Result.failure(problem));
+      case Result.Success<Long>(Long day) ->
+          issuing
+              .issue(request, blocking)
+              .whenComplete((result, _) -> refundUnlessIssued(request, day, result));
     };
+  }
+
+  private static void refundUnlessIssued(
+      IssueRequest request, long day, @Nullable Result<?> result) {
+    if (!(result instanceof Result.Success<?>)) {
+      request.context().caller().quota().refund(request.count(), day);
+    }
   }
 
   /**
@@ -128,57 +126,6 @@ public final class GuardedIssuing implements IdIssuing {
             Problem.Code.NO_QUORUM,
             "access was changed while this node was cut off; retry the request")
         : stale;
-  }
-
-  @Override
-  public Result<IdempotentIds> issueIdempotent(IssueRequest request) {
-    return guarded(request, issuing::issueIdempotent);
-  }
-
-  @Override
-  public @Nullable CompletableFuture<Result<Consumer<IdText>>> issueAsync(IssueRequest request) {
-    return guardedLater(request, issuing::issueAsync);
-  }
-
-  @Override
-  public @Nullable CompletableFuture<Result<IdempotentIds>> issueIdempotentAsync(
-      IssueRequest request) {
-    return guardedLater(request, issuing::issueIdempotentAsync);
-  }
-
-  private <T> @Nullable CompletableFuture<Result<T>> guardedLater(
-      IssueRequest request, Later<T> issue) {
-    Caller caller = request.context().caller();
-    if (caller.pending() != null || !authorizer.isInForce(Permission.ISSUE)) {
-      return null;
-    }
-    Problem refusal = refusal(caller, request);
-    if (refusal != null) {
-      return CompletableFuture.completedFuture(Result.failure(refusal));
-    }
-    return switch (caller.quota().tryTake(request.count())) {
-      case null -> null;
-      case Result.Failure<Long>(Problem problem) ->
-          CompletableFuture.completedFuture(Result.failure(problem));
-      case Result.Success<Long>(Long day) -> allowedLater(request, issue, caller.quota(), day);
-    };
-  }
-
-  private static <T> @Nullable CompletableFuture<Result<T>> allowedLater(
-      IssueRequest request, Later<T> issue, IdQuota allowance, long day) {
-    CompletableFuture<Result<T>> later = issue.apply(request);
-    if (later == null) {
-      allowance.refund(request.count(), day);
-      return null;
-    }
-    return allowance.equals(IdQuota.UNLIMITED)
-        ? later
-        : later.whenComplete(
-            (result, _) -> {
-              if (!(result instanceof Result.Success<T>)) {
-                allowance.refund(request.count(), day);
-              }
-            });
   }
 
   private @Nullable Problem refusal(Caller caller, IssueRequest request) {

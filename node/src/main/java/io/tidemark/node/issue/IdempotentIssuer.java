@@ -21,14 +21,13 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.support.IssuingContext;
-import io.tidemark.node.issue.support.ReservationResult;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.Idempotency;
-import io.tidemark.node.service.IdempotentIds;
 import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.period.Reset;
@@ -36,14 +35,12 @@ import io.tidemark.template.Template;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues the IDs of idempotent requests.
+ * Builds the commands of idempotent requests, and turns their outcomes into IDs.
  *
  * <ol>
  *   <li>IDs are returned only if the replicated state has recorded them. Sequence values are
@@ -58,8 +55,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IdempotentIssuer {
 
-  private static final long RETRY_NANOS = 20_000_000;
-
   /** Formatting more IDs takes too long for the threads that deliver the log's results. */
   private static final int ASYNC_COUNT_MAX = 10;
 
@@ -67,7 +62,7 @@ public final class IdempotentIssuer {
   private static final int RETRY_AFTER_SECONDS = 3_600;
 
   /** The result when a request has its number, but this node must catch up to format it. */
-  static final Result<IdempotentIds> UNPRINTABLE =
+  static final Result<IssuedIds> UNPRINTABLE =
       Result.failure(
           Problem.unknown(
               Problem.Code.NO_QUORUM,
@@ -85,33 +80,89 @@ public final class IdempotentIssuer {
     this.rules = rules;
   }
 
-  /**
-   * The progress of a request.
-   *
-   * @param proposed whether it was already proposed, so that it may have taken effect or still may
-   * @param caughtUp whether this node has applied everything committed before the request arrived
-   */
-  record Attempt(long deadlineNanos, boolean proposed, boolean caughtUp) {}
+  IssuingContext context() {
+    return context;
+  }
 
   /**
-   * Issues IDs, or replays those issued before. Blocks.
+   * A request's command, ready to be proposed.
    *
-   * @param usual issues as if the request were not idempotent
-   * @return the result or {@link #UNPRINTABLE}; null if this node must catch up first, because it
-   *     lacks the namespace, its latest rule, or possibly an earlier record of the request
+   * @param span the period of the numbers
+   * @param format returns the IDs of an outcome, or {@link #UNPRINTABLE}
    */
-  @Nullable Result<IdempotentIds> issue(
-      IssueRequest request, Attempt attempt, Supplier<Result<List<String>>> usual) {
-    NamespaceRecord namespace = null;
-    if (request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName name)) {
-      namespace = rules.apply(new NamespaceKey(request.tenant(), name));
-      if (namespace == null) {
-        return null;
-      }
+  record Submission(
+      IssueRequest request,
+      Command command,
+      PeriodSpan span,
+      Function<IdempotentOutcome, Result<IssuedIds>> format) {
+
+    /** Returns whether neither a newer rule nor a later period could change the outcome. */
+    boolean isSettledBy(Proposal.Decided decided) {
+      return !(decided.outcome() instanceof Outcome.Rejected rejected)
+          || rejected.reason() == RejectionReason.KEY_REUSED
+          || isFull(rejected);
+    }
+
+    /** Returns the request's result, or null if this node's rule is stale. */
+    @Nullable Result<IssuedIds> resultOf(Proposal.Decided decided) {
+      return switch (decided.outcome()) {
+        case IdempotentOutcome outcome -> format.apply(outcome);
+        case Outcome.Rejected rejected
+            when rejected.reason() == RejectionReason.STALE_GENERATION
+                || rejected.reason() == RejectionReason.NAMESPACE_NOT_FOUND ->
+            null;
+        case Outcome.Rejected rejected when isFull(rejected) ->
+            Result.failure(Problem.limited(rejected.detail(), RETRY_AFTER_SECONDS));
+        case Outcome.Rejected rejected ->
+            Result.failure(
+                request.date() == null
+                    ? Problem.of(rejected)
+                    : DatedNumbers.refusal(decided, span));
+        default ->
+            throw new IllegalStateException(
+                "%s had the unexpected outcome %s".formatted(command, decided.outcome()));
+      };
+    }
+
+    /** Returns whether the rejection is due to the limit on idempotency records, which expire. */
+    private boolean isFull(Outcome.Rejected rejected) {
+      return command instanceof IdempotentCommand.Execute
+          && rejected.reason() == RejectionReason.LIMIT_REACHED;
+    }
+  }
+
+  /**
+   * Prepares a request that needs no thread of its own: a few numbers of the current period, which
+   * the threads that deliver the log's results can format. Returns null for any other request.
+   */
+  @Nullable Submission prepareWithoutBlocking(IssueRequest request) {
+    NamespaceRecord namespace =
+        request.date() == null && request.count() <= ASYNC_COUNT_MAX ? namespaceOf(request) : null;
+    SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
+    return namespace != null
+            && rule != null
+            && !isSlowlyPrinted(rule)
+            && ofSequence(request, namespace, rule)
+                instanceof Result.Success<Submission>(Submission submission)
+            && hasRoom(submission)
+        ? submission
+        : null;
+  }
+
+  /**
+   * Prepares any request. May block.
+   *
+   * @param plain issues as if the request were not idempotent
+   * @return null if this node lacks the namespace
+   */
+  @Nullable Result<Submission> prepare(IssueRequest request, Supplier<Result<List<String>>> plain) {
+    NamespaceRecord namespace = namespaceOf(request);
+    if (namespace == null && request.source() instanceof IssueRequest.Source.OfNamespace) {
+      return null;
     }
     SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
     if (namespace != null && rule != null) {
-      return ofSequence(request, namespace, rule, attempt);
+      return ofSequence(request, namespace, rule);
     }
     if (request.idempotency() instanceof Idempotency.ByRef || request.date() != null) {
       return Result.failure(
@@ -120,11 +171,17 @@ public final class IdempotentIssuer {
               "only the numbers of a sequence belong to a document; use an Idempotency-Key"));
     }
     boolean stored = namespace != null && !IssuingRules.isImplicit(namespace);
-    return ofGenerated(request, stored ? namespace : null, attempt, usual);
+    return ofGenerated(request, stored ? namespace : null, plain);
   }
 
-  private @Nullable Result<IdempotentIds> ofSequence(
-      IssueRequest request, NamespaceRecord namespace, SequenceRule rule, Attempt attempt) {
+  private @Nullable NamespaceRecord namespaceOf(IssueRequest request) {
+    return request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName name)
+        ? rules.apply(new NamespaceKey(request.tenant(), name))
+        : null;
+  }
+
+  private Result<Submission> ofSequence(
+      IssueRequest request, NamespaceRecord namespace, SequenceRule rule) {
     Optional<PeriodCalendar> calendar = PeriodCalendar.of(rule);
     if (calendar.isEmpty()) {
       return Result.failure(PeriodCalendar.unknownZone(namespace.name(), rule));
@@ -138,15 +195,15 @@ public final class IdempotentIssuer {
     } else {
       span = calendar.get().spanOf(rule.recurrence().periodOf(date.day(), date.hour().orElse(0)));
     }
-    Command command = command(request, namespace, rule, span);
-    return switch (decide(command, request, span, attempt)) {
-      case null -> null;
-      case Result.Failure<IdempotentOutcome>(Problem problem) -> Result.failure(problem);
-      case Result.Success<IdempotentOutcome>(IdempotentOutcome outcome) ->
-          isPrintable(outcome, namespace)
-              ? Result.of(idsOf(outcome, namespace, rule))
-              : UNPRINTABLE;
-    };
+    return Result.of(
+        new Submission(
+            request,
+            command(request, namespace, rule, span),
+            span,
+            outcome ->
+                isPrintable(outcome, namespace)
+                    ? Result.of(idsOf(outcome, namespace, rule))
+                    : UNPRINTABLE));
   }
 
   /**
@@ -156,8 +213,8 @@ public final class IdempotentIssuer {
   private static boolean isPrintable(IdempotentOutcome outcome, NamespaceRecord namespace) {
     boolean isReplay =
         switch (outcome) {
-          case IdempotentOutcome.Executed(IdempotencyRecord answer, boolean replayed, _) ->
-              replayed && !(answer.outcome() instanceof IdempotentOutcome.IdsKept);
+          case IdempotentOutcome.Executed(IdempotencyRecord stored, boolean replayed, _) ->
+              replayed && !(stored.outcome() instanceof IdempotentOutcome.IdsKept);
           case IdempotentOutcome.RefBound bound -> bound.replayed();
           case IdempotentOutcome.IdsKept _ -> false;
         };
@@ -177,54 +234,13 @@ public final class IdempotentIssuer {
             request.date() != null && rule.lateMillis() > 0);
     return request.idempotency() instanceof Idempotency.ByRef(String ref)
         ? new IdempotentCommand.BindRef(ref, reservation)
-        : once(request, reservation);
+        : keyed(request, reservation);
   }
 
-  /**
-   * Issues numbers of the current period like {@link #issue}, but without blocking.
-   *
-   * @return a future that completes with null if the caller must fall back to {@link #issue},
-   *     marking the request as proposed; null if the caller must use it right away
-   */
-  @Nullable CompletableFuture<@Nullable Result<IdempotentIds>> issueAsync(IssueRequest request) {
-    if (request.date() != null
-        || request.count() > ASYNC_COUNT_MAX
-        || !(request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName name))) {
-      return null;
-    }
-    NamespaceRecord namespace = rules.apply(new NamespaceKey(request.tenant(), name));
-    SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
-    PeriodCalendar calendar = rule == null ? null : PeriodCalendar.of(rule).orElse(null);
-    if (namespace == null || rule == null || calendar == null || isSlowlyPrinted(rule)) {
-      return null;
-    }
-    PeriodSpan span = calendar.at(context.periodClock().replicatedMillis());
-    Command command = command(request, namespace, rule, span);
-    if (!hasRoom(command, request.tenant())) {
-      return null;
-    }
-    return context
-        .proposer()
-        .proposeAsync(command, request.context())
-        .thenApply(
-            proposal ->
-                switch (proposal) {
-                  case Proposal.Decided(_, IdempotentOutcome outcome, _)
-                      when isPrintable(outcome, namespace) ->
-                      Result.of(idsOf(outcome, namespace, rule));
-                  case Proposal.Decided(_, Outcome.Rejected rejected, _)
-                      when rejected.reason() == RejectionReason.KEY_REUSED
-                          || isFull(command, rejected) ->
-                      Result.failure(refusal(command, rejected));
-                  default -> null;
-                });
-  }
-
-  private @Nullable Result<IdempotentIds> ofGenerated(
+  private Result<Submission> ofGenerated(
       IssueRequest request,
       @Nullable NamespaceRecord namespace,
-      Attempt attempt,
-      Supplier<Result<List<String>>> usual) {
+      Supplier<Result<List<String>>> plain) {
     if (request.count() > IdempotentCommand.KeepIds.IDS_MAX) {
       return Result.failure(
           Problem.refused(
@@ -232,7 +248,7 @@ public final class IdempotentIssuer {
               "with an Idempotency-Key, up to %d IDs of this kind can be requested at once; sequences have no such limit"
                   .formatted(IdempotentCommand.KeepIds.IDS_MAX)));
     }
-    return switch (usual.get()) {
+    return switch (plain.get()) {
       case Result.Failure<List<String>>(Problem problem) -> Result.failure(problem);
       case Result.Success<List<String>>(List<String> ids) -> {
         Command keeping =
@@ -240,21 +256,23 @@ public final class IdempotentIssuer {
                 namespace == null ? null : namespace.name(),
                 namespace == null ? 0 : namespace.generation(),
                 ids);
-        yield switch (decide(once(request, keeping), request, PeriodSpan.ENDLESS, attempt)) {
-          case null -> null;
-          case Result.Failure<IdempotentOutcome>(Problem problem) -> Result.failure(problem);
-          case Result.Success<IdempotentOutcome>(
-                  IdempotentOutcome.Executed(IdempotencyRecord answer, boolean isReplay, long kept))
-              when answer.outcome() instanceof IdempotentOutcome.IdsKept(List<String> first) ->
-              Result.of(new IdempotentIds(first, isReplay, until(kept)));
-          case Result.Success<IdempotentOutcome>(IdempotentOutcome outcome) ->
-              throw new IllegalStateException("IDs were kept as " + outcome);
-        };
+        yield Result.of(
+            new Submission(request, keyed(request, keeping), PeriodSpan.ENDLESS, this::keptIds));
       }
     };
   }
 
-  private Command once(IssueRequest request, Command command) {
+  private Result<IssuedIds> keptIds(IdempotentOutcome outcome) {
+    if (outcome
+            instanceof
+            IdempotentOutcome.Executed(IdempotencyRecord stored, boolean replayed, long kept)
+        && stored.outcome() instanceof IdempotentOutcome.IdsKept(List<String> ids)) {
+      return Result.of(IssuedIds.of(ids, replayed, until(kept)));
+    }
+    throw new IllegalStateException("IDs were kept as " + outcome);
+  }
+
+  private Command keyed(IssueRequest request, Command command) {
     if (!(request.idempotency() instanceof Idempotency.ByKey(String key))) {
       throw new IllegalStateException("the request has no key");
     }
@@ -264,77 +282,12 @@ public final class IdempotentIssuer {
         command);
   }
 
-  /**
-   * Proposes the command until it has an outcome. Returns null if this node must catch up first, as
-   * in {@link #issue}.
-   *
-   * @param span the period of the numbers
-   */
-  private @Nullable Result<IdempotentOutcome> decide(
-      Command command, IssueRequest request, PeriodSpan span, Attempt attempt) {
-    boolean unknown = attempt.proposed();
-    if (!unknown && !hasRoom(command, request.tenant())) {
-      return attempt.caughtUp() ? Result.failure(noRoom(request.tenant())) : null;
-    }
-    while (true) {
-      Proposal proposal = context.proposer().propose(command, request.context()).join();
-      if (request.date() == null
-          && ReservationResult.isUntimely(proposal, context.periodClock())
-          && !attempt.caughtUp()) {
-        return null; // The entry itself showed that the period has ended; try the next one.
-      }
-      if (proposal instanceof Proposal.Decided(_, Outcome outcome, _)) {
-        return switch (outcome) {
-          case IdempotentOutcome once -> Result.of(once);
-          case Outcome.Rejected rejected ->
-              rejected.reason() == RejectionReason.STALE_GENERATION
-                      || rejected.reason() == RejectionReason.NAMESPACE_NOT_FOUND
-                  ? null
-                  : Result.failure(
-                      request.date() == null || isFull(command, rejected)
-                          ? refusal(command, rejected)
-                          : DatedNumbers.refusal(proposal, span));
-          default ->
-              throw new IllegalStateException(
-                  "%s had the unexpected outcome %s".formatted(command, outcome));
-        };
-      }
-      unknown |= proposal instanceof Proposal.Unknown;
-      if (context.sight().isLost() || context.sight().millisUntil(attempt.deadlineNanos()) <= 0) {
-        String detail =
-            switch (proposal) {
-              case Proposal.Refused(String why) -> why;
-              case Proposal.Unknown(String why) -> why;
-              case Proposal.Decided decided -> throw new IllegalStateException(decided.toString());
-            };
-        return Result.failure(
-            unknown
-                ? Problem.unknown(Problem.Code.NO_QUORUM, detail, true)
-                : Problem.unavailable(Problem.Code.NO_QUORUM, detail));
-      }
-      // The command is idempotent, so it is safe to retry.
-      LockSupport.parkNanos(RETRY_NANOS);
-    }
-  }
-
-  /** Returns whether the rejection is due to the limit on idempotency records, which expire. */
-  private static boolean isFull(Command command, Outcome.Rejected rejected) {
-    return command instanceof IdempotentCommand.Execute
-        && rejected.reason() == RejectionReason.LIMIT_REACHED;
-  }
-
-  private static Problem refusal(Command command, Outcome.Rejected rejected) {
-    return isFull(command, rejected)
-        ? Problem.limited(rejected.detail(), RETRY_AFTER_SECONDS)
-        : Problem.of(rejected);
-  }
-
-  private boolean hasRoom(Command command, TenantId tenant) {
-    if (!(command
-        instanceof IdempotentCommand.BindRef(String ref, LineCommand.ReserveRange reservation))) {
+  /** Returns false if the command binds a new ref that exceeds the tenant's share. */
+  boolean hasRoom(Submission submission) {
+    if (!(submission.command() instanceof IdempotentCommand.BindRef(String ref, _))) {
       return true;
     }
-    NamespaceRecord namespace = rules.apply(new NamespaceKey(tenant, reservation.namespace()));
+    NamespaceRecord namespace = namespaceOf(submission.request());
     return namespace == null
         || context.shares().hasRoom(TenantShares.REFS, RefKey.of(namespace, ref));
   }
@@ -345,29 +298,27 @@ public final class IdempotentIssuer {
     return template != null && template.isOpaque();
   }
 
-  private static Problem noRoom(TenantId tenant) {
+  static Problem noRoom(TenantId tenant) {
     return Problem.refused(
         Problem.Code.LIMIT_REACHED,
         "tenant %s has used up its share of the cluster's capacity for document refs; use an Idempotency-Key"
             .formatted(tenant));
   }
 
-  private IdempotentIds idsOf(
-      IdempotentOutcome outcome, NamespaceRecord namespace, SequenceRule rule) {
+  private IssuedIds idsOf(IdempotentOutcome outcome, NamespaceRecord namespace, SequenceRule rule) {
     return switch (outcome) {
-      case IdempotentOutcome.Executed(IdempotencyRecord answer, boolean isReplay, long kept)
-          when answer.outcome() instanceof LineOutcome.RangeReserved reserved ->
-          new IdempotentIds(
-              printed(namespace, rule, reserved.label(), reserved.range(), answer.epoch()),
+      case IdempotentOutcome.Executed(IdempotencyRecord stored, boolean isReplay, long kept)
+          when stored.outcome() instanceof LineOutcome.RangeReserved reserved ->
+          IssuedIds.of(
+              printed(namespace, rule, reserved.label(), reserved.range(), stored.epoch()),
               isReplay,
               until(kept));
       // Issued by a tenant's implicit default, which this sequence has replaced since.
-      case IdempotentOutcome.Executed(IdempotencyRecord answer, boolean isReplay, long kept)
-          when answer.outcome() instanceof IdempotentOutcome.IdsKept(List<String> ids) ->
-          new IdempotentIds(ids, isReplay, until(kept));
+      case IdempotentOutcome.Executed(IdempotencyRecord stored, boolean isReplay, long kept)
+          when stored.outcome() instanceof IdempotentOutcome.IdsKept(List<String> ids) ->
+          IssuedIds.of(ids, isReplay, until(kept));
       case IdempotentOutcome.RefBound(long number, RefRecord ref, boolean isReplay) ->
-          new IdempotentIds(
-              ofRef(context.printing(), namespace, rule, ref), isReplay, Optional.empty());
+          IssuedIds.of(ofRef(context.printing(), namespace, rule, ref), isReplay, Optional.empty());
       default -> throw new IllegalStateException("unexpected outcome for a sequence: " + outcome);
     };
   }

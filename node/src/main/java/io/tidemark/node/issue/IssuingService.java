@@ -11,9 +11,9 @@ import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdText;
-import io.tidemark.node.service.IdempotentIds;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
+import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.util.List;
@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,11 +71,11 @@ public final class IssuingService implements IdIssuing {
    * @return false on timeout
    */
   public boolean awaitIdle(long millis) throws InterruptedException {
-    boolean quiet = waiters.tryAcquire(limits.waitersMax(), millis, TimeUnit.MILLISECONDS);
-    if (quiet) {
+    boolean idle = waiters.tryAcquire(limits.waitersMax(), millis, TimeUnit.MILLISECONDS);
+    if (idle) {
       waiters.release(limits.waitersMax());
     }
-    return quiet;
+    return idle;
   }
 
   /** Returns how many requests are waiting. */
@@ -94,56 +95,57 @@ public final class IssuingService implements IdIssuing {
   }
 
   @Override
-  public Result<List<String>> issue(IssueRequest request) {
+  public CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking) {
     Issuers open = issuers;
     if (closed != null || open == null || !waiters.tryAcquire()) {
       Problem why = closed;
-      return Result.failure(why != null ? why : overloaded());
+      return CompletableFuture.completedFuture(Result.failure(why != null ? why : overloaded()));
     }
+    CompletableFuture<Result<IssuedIds>> issued = null;
     try {
-      return request.date() != null && request.source() instanceof Source.OfNamespace(var name)
-          ? issueDated(open, request, new NamespaceKey(request.tenant(), name), request.date())
-          : issue(open, request, leaderTracker.deadlineNanos());
+      issued = start(open, request, blocking);
+      return issued.whenComplete((_, _) -> waiters.release());
     } finally {
-      waiters.release();
-    }
-  }
-
-  /**
-   * Adds the request to its issuer's next reservation. If that fails, for example without a leader
-   * or after a rule change, the request falls back to {@link #issue} on its own thread.
-   */
-  @Override
-  public @Nullable CompletableFuture<Result<Consumer<IdText>>> issueAsync(IssueRequest request) {
-    Issuers open = issuers;
-    if (closed != null || open == null || !isPlain(request)) {
-      return null;
-    }
-    Issuer issuer = issuerOf(open, request);
-    if (issuer == null || !waiters.tryAcquire()) {
-      return null;
-    }
-    long deadline = leaderTracker.deadlineNanos();
-    CompletableFuture<@Nullable Consumer<IdText>> ids = null;
-    try {
-      ids = issuer.join(request.count());
-    } finally {
-      if (ids == null) {
+      if (issued == null) {
         waiters.release();
       }
     }
-    if (ids == null) {
-      return null;
+  }
+
+  private CompletableFuture<Result<IssuedIds>> start(
+      Issuers open, IssueRequest request, BlockingRunner blocking) {
+    if (request.idempotency() != null) {
+      return new IdempotentRequest(
+              request,
+              open.idempotent(),
+              quorumRead,
+              () ->
+                  issueBlocking(open, request.withIdempotency(null), leaderTracker.deadlineNanos()),
+              () -> unresolved(open, request))
+          .start(blocking);
     }
+    DocumentDate date = request.date();
+    if (date != null && request.source() instanceof Source.OfNamespace(NamespaceName name)) {
+      NamespaceKey key = new NamespaceKey(request.tenant(), name);
+      return blocking.run(() -> IssuedIds.from(issueDated(open, request, key, date)));
+    }
+    long deadline = leaderTracker.deadlineNanos();
+    Supplier<Result<IssuedIds>> onThread =
+        () -> IssuedIds.from(issueBlocking(open, request, deadline));
+    Issuer issuer = issuerOf(open, request);
+    CompletableFuture<@Nullable Consumer<IdText>> ids =
+        issuer == null ? null : issuer.join(request.count());
+    if (ids == null) {
+      return blocking.run(onThread);
+    }
+    // If the reservation fails, for example without a leader or after a rule change, the request
+    // continues on a thread of its own.
     joined.add(new Joined(ids, deadline));
     return ids.thenCompose(
-            writing ->
-                writing != null
-                    ? CompletableFuture.completedFuture(Result.of(writing))
-                    : CompletableFuture.supplyAsync(
-                        () -> IdIssuing.written(issue(open, request, deadline)),
-                        Thread::startVirtualThread))
-        .whenComplete((result, thrown) -> waiters.release());
+        writer ->
+            writer != null
+                ? CompletableFuture.completedFuture(Result.of(IssuedIds.of(writer)))
+                : CompletableFuture.supplyAsync(onThread, Thread::startVirtualThread));
   }
 
   /**
@@ -164,7 +166,7 @@ public final class IssuingService implements IdIssuing {
    * Calls the issuer, and retries with its replacement as long as the issuer turns out to be
    * dropped or stale. Every iteration except the last has waited for a reservation or a read.
    */
-  private Result<List<String>> issue(Issuers open, IssueRequest request, long deadline) {
+  private Result<List<String>> issueBlocking(Issuers open, IssueRequest request, long deadline) {
     boolean confirmed = false;
     while (true) {
       Issuer issuer = issuerOf(open, request);
@@ -173,7 +175,7 @@ public final class IssuingService implements IdIssuing {
         return Result.failure(why);
       }
       if (issuer == null && confirmed) {
-        return notFound(request);
+        return Result.failure(notFound(request));
       }
       if (issuer != null) {
         Result<List<String>> result = issuer.issue(request.count(), deadline);
@@ -206,7 +208,10 @@ public final class IssuingService implements IdIssuing {
     DatedNumbers dated = open.dated();
     Result<List<String>> result =
         dated.issue(
-            key, date, request.count(), () -> issue(open, request, leaderTracker.deadlineNanos()));
+            key,
+            date,
+            request.count(),
+            () -> issueBlocking(open, request, leaderTracker.deadlineNanos()));
     if (result instanceof Result.Success
         || (result != null && leaderTracker.millisUntil(deadline) <= 0)) {
       return result;
@@ -217,109 +222,24 @@ public final class IssuingService implements IdIssuing {
     }
     result =
         dated.issue(
-            key, date, request.count(), () -> issue(open, request, leaderTracker.deadlineNanos()));
-    if (result != null) {
-      return result;
-    }
+            key,
+            date,
+            request.count(),
+            () -> issueBlocking(open, request, leaderTracker.deadlineNanos()));
+    return result != null ? result : Result.failure(unresolved(open, request));
+  }
+
+  /** Returns the problem for a rule that is missing or stale even after a linearizable read. */
+  private static Problem unresolved(Issuers open, IssueRequest request) {
     return issuerOf(open, request) == null
         ? notFound(request)
-        : Result.failure(
-            Problem.unavailable(
-                Problem.Code.NO_QUORUM,
-                "the namespace's rule was changed twice; retry the request"));
+        : Problem.unavailable(
+            Problem.Code.NO_QUORUM, "the namespace's rule was changed twice; retry the request");
   }
 
   /** Returns whether the request has neither a date nor an idempotency key or ref. */
   private static boolean isPlain(IssueRequest request) {
     return request.date() == null && request.idempotency() == null;
-  }
-
-  @Override
-  public Result<IdempotentIds> issueIdempotent(IssueRequest request) {
-    Issuers open = issuers;
-    if (closed != null || open == null || !waiters.tryAcquire()) {
-      Problem why = closed;
-      return Result.failure(why != null ? why : overloaded());
-    }
-    try {
-      return issueOnce(open, request, leaderTracker.changeDeadlineNanos(), false);
-    } finally {
-      waiters.release();
-    }
-  }
-
-  @Override
-  public @Nullable CompletableFuture<Result<IdempotentIds>> issueIdempotentAsync(
-      IssueRequest request) {
-    Issuers open = issuers;
-    if (closed != null || open == null || !waiters.tryAcquire()) {
-      return null;
-    }
-    long deadline = leaderTracker.changeDeadlineNanos();
-    CompletableFuture<@Nullable Result<IdempotentIds>> ids = null;
-    try {
-      ids = open.idempotent().issueAsync(request);
-    } finally {
-      if (ids == null) {
-        waiters.release();
-      }
-    }
-    return ids == null
-        ? null
-        : ids.thenCompose(
-                result ->
-                    result != null
-                        ? CompletableFuture.completedFuture(result)
-                        : CompletableFuture.supplyAsync(
-                            () -> issueOnce(open, request, deadline, true),
-                            Thread::startVirtualThread))
-            .whenComplete((result, thrown) -> waiters.release());
-  }
-
-  /**
-   * Issues for an idempotent request.
-   *
-   * @param proposed whether the request was already proposed
-   */
-  private Result<IdempotentIds> issueOnce(
-      Issuers open, IssueRequest request, long deadline, boolean proposed) {
-    IssueRequest plain = request.withIdempotency(null);
-    IdempotentIssuer once = open.idempotent();
-    Result<IdempotentIds> result =
-        once.issue(
-            request,
-            new IdempotentIssuer.Attempt(deadline, proposed, false),
-            () -> issueWithPermit(open, plain));
-    boolean unprintable = IdempotentIssuer.UNPRINTABLE.equals(result);
-    if (result != null && !unprintable) {
-      return result;
-    }
-    Problem unconfirmed = quorumRead.confirm(deadline);
-    if (unconfirmed != null) {
-      return Result.failure(
-          proposed || unprintable
-              ? Problem.unknown(unconfirmed.code(), unconfirmed.detail(), true)
-              : unconfirmed);
-    }
-    result =
-        once.issue(
-            request,
-            new IdempotentIssuer.Attempt(deadline, proposed, true),
-            () -> issueWithPermit(open, plain));
-    return result != null
-        ? result
-        : request.source() instanceof Source.OfNamespace(NamespaceName name)
-                && issuerOf(open, request) == null
-            ? Result.failure(unknown(request.tenant(), name))
-            : Result.failure(
-                Problem.unavailable(
-                    Problem.Code.NO_QUORUM,
-                    "the namespace's rule was changed twice; retry the request"));
-  }
-
-  /** Issues for a caller that already holds a permit of {@code waiters}. */
-  private Result<List<String>> issueWithPermit(Issuers open, IssueRequest request) {
-    return issue(open, request, leaderTracker.deadlineNanos());
   }
 
   private static @Nullable Issuer issuerOf(Issuers open, IssueRequest request) {
@@ -330,10 +250,9 @@ public final class IssuingService implements IdIssuing {
     };
   }
 
-  private static Result<List<String>> notFound(IssueRequest request) {
+  private static Problem notFound(IssueRequest request) {
     return switch (request.source()) {
-      case Source.OfNamespace(NamespaceName name) ->
-          Result.failure(unknown(request.tenant(), name));
+      case Source.OfNamespace(NamespaceName name) -> unknown(request.tenant(), name);
       case Source.OfKind(var kind) ->
           throw new IllegalStateException("no issuer for the built-in kind " + kind);
     };

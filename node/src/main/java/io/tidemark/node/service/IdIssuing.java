@@ -1,9 +1,8 @@
 package io.tidemark.node.service;
 
 import io.tidemark.node.service.request.Result;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Issues IDs. Thread-safe. */
@@ -14,54 +13,29 @@ public interface IdIssuing {
    *
    * @param text the buffer for the IDs, after {@link IdText#begin}; its content is undefined unless
    *     the request succeeds
-   * @return the buffer or a failure; null if the request would have to wait and the caller must use
-   *     {@link #issue}
+   * @return the buffer or a failure; null if the request would have to wait
    */
   @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text);
 
   /**
-   * Issues IDs, waiting for a reservation until the request deadline if necessary. Blocks, so call
-   * it from a virtual thread.
+   * Issues IDs for any request, or replays those that an idempotent request received before. IDs
+   * already taken for a failed request are burned.
    *
-   * @return the requested number of IDs, or a failure; IDs already taken for a failed request are
-   *     burned
-   */
-  Result<List<String>> issue(IssueRequest request);
-
-  /**
-   * Issues IDs that need a reservation first, without blocking a thread.
-   *
-   * @return a future that completes within the request deadline, with a writer of the IDs or a
-   *     failure, on a thread that must not be blocked; null if the caller must use {@link #issue}
-   */
-  default @Nullable CompletableFuture<Result<Consumer<IdText>>> issueAsync(IssueRequest request) {
-    return null;
-  }
-
-  /**
-   * Issues IDs for an idempotent request, or replays the IDs that it received before. Blocks, so
-   * call it from a virtual thread.
-   *
-   * @param request must have a {@link IssueRequest#idempotency}
-   */
-  Result<IdempotentIds> issueIdempotent(IssueRequest request);
-
-  /**
-   * Does the same as {@link #issueIdempotent} without blocking a thread.
-   *
+   * @param blocking runs the request if it can't wait without a thread; called at most once, before
+   *     this method returns. Nothing else blocks the caller
    * @return a future that completes within the request deadline, on a thread that must not be
-   *     blocked; null if the caller must use {@link #issueIdempotent}
+   *     blocked
    */
-  default @Nullable CompletableFuture<Result<IdempotentIds>> issueIdempotentAsync(
-      IssueRequest request) {
-    return null;
-  }
+  CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking);
 
-  /** Converts a result of {@link #issue} to the form that {@link #issueAsync} returns. */
-  static Result<Consumer<IdText>> written(Result<List<String>> result) {
-    return switch (result) {
-      case Result.Success<List<String>>(var ids) -> Result.of(text -> text.addAll(ids));
-      case Result.Failure<List<String>>(var problem) -> Result.failure(problem);
-    };
+  /** Provides a thread that may block. Each protocol applies its own limit and logging context. */
+  @FunctionalInterface
+  interface BlockingRunner {
+
+    /** For a caller whose own thread may block. */
+    BlockingRunner CALLING_THREAD = task -> CompletableFuture.completedFuture(task.get());
+
+    /** Runs the task, or returns a failure without running it. */
+    CompletableFuture<Result<IssuedIds>> run(Supplier<Result<IssuedIds>> task);
   }
 }

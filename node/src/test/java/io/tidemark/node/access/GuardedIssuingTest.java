@@ -18,9 +18,10 @@ import io.tidemark.node.access.quota.DailyQuota;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
 import io.tidemark.node.service.IdIssuing;
+import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
-import io.tidemark.node.service.IdempotentIds;
 import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
@@ -28,12 +29,9 @@ import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import java.net.InetAddress;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +39,11 @@ import org.junit.jupiter.api.Test;
 final class GuardedIssuingTest {
   private static final Grants ISSUER =
       new Grants(List.of(new Grant(Role.ISSUER, List.of(new NamePattern("orders*")))));
+
+  private static final BlockingRunner NO_THREAD =
+      _ ->
+          CompletableFuture.completedFuture(
+              Result.failure(Problem.unavailable(Problem.Code.OVERLOADED, "no thread")));
 
   private final FakeAccessState state = new FakeAccessState();
   private final Authorizer gate =
@@ -58,15 +61,6 @@ final class GuardedIssuingTest {
   /** Grants everything until it is told to fail, and keeps what it was asked for. */
   private static final class FakeIssuing implements IdIssuing {
 
-    @Override
-    public Result<IdempotentIds> issueIdempotent(IssueRequest request) {
-      return switch (issue(request)) {
-        case Result.Failure<List<String>>(Problem problem) -> Result.failure(problem);
-        case Result.Success<List<String>>(List<String> ids) ->
-            Result.of(new IdempotentIds(ids, false, Optional.empty()));
-      };
-    }
-
     final List<IssueRequest> asked = new ArrayList<>();
     boolean broken;
 
@@ -77,14 +71,11 @@ final class GuardedIssuingTest {
     }
 
     @Override
-    public Result<List<String>> issue(IssueRequest request) {
+    public CompletableFuture<Result<IssuedIds>> issue(
+        IssueRequest request, BlockingRunner blocking) {
       asked.add(request);
-      return broken ? denied() : Result.of(Collections.nCopies(request.count(), "id"));
-    }
-
-    @Override
-    public CompletableFuture<Result<Consumer<IdText>>> issueAsync(IssueRequest request) {
-      return CompletableFuture.completedFuture(IdIssuing.written(issue(request)));
+      return blocking.run(
+          () -> broken ? denied() : Result.of(IssuedIds.of(text -> text.add("id"))));
     }
 
     private static <T> Result<T> denied() {
@@ -114,6 +105,10 @@ final class GuardedIssuingTest {
         : null;
   }
 
+  private Result<IssuedIds> issue(IssueRequest request) {
+    return guarded.issue(request, BlockingRunner.CALLING_THREAD).join();
+  }
+
   private Caller known(KeyText key) {
     return Objects.requireNonNull(gate.authenticateCached(shown(key)));
   }
@@ -122,9 +117,7 @@ final class GuardedIssuingTest {
   void whatAKeyMayNotHaveIsNotIssuedOnAnyWay() {
     IssueRequest request = request(known(state.make(TenantId.DEFAULT, ISSUER)), "refunds", 1);
     assertEquals(Problem.Code.NOT_ALLOWED, code(guarded.tryIssue(request, new IdText())));
-    assertEquals(Problem.Code.NOT_ALLOWED, code(guarded.issue(request)));
-    assertEquals(
-        Problem.Code.NOT_ALLOWED, code(Objects.requireNonNull(guarded.issueAsync(request)).join()));
+    assertEquals(Problem.Code.NOT_ALLOWED, code(issue(request)));
     assertEquals(List.of(), issuing.asked);
   }
 
@@ -134,8 +127,10 @@ final class GuardedIssuingTest {
     state.commit(() -> state.put(FakeAccessState.record(key, ACME, ISSUER, 0, List.of())));
     Caller pending = Caller.pending(shown(key));
     assertNull(guarded.tryIssue(request(pending, "orders", 1), new IdText()));
-    assertNull(guarded.issueAsync(request(pending, "orders", 1)));
-    assertNull(code(guarded.issue(request(pending, "orders", 1))));
+    assertEquals(
+        Problem.Code.OVERLOADED,
+        code(guarded.issue(request(pending, "orders", 1), NO_THREAD).join()));
+    assertNull(code(issue(request(pending, "orders", 1))));
     assertEquals(ACME, issuing.asked.getFirst().tenant());
   }
 
@@ -144,9 +139,9 @@ final class GuardedIssuingTest {
     KeyText acme = state.make(ACME, ISSUER);
     KeyText root = state.make(TenantId.DEFAULT, Grants.ROOT);
     Caller toDefault = Caller.pending(shown(acme)).in(TenantId.DEFAULT);
-    assertEquals(Problem.Code.NOT_ALLOWED, code(guarded.issue(request(toDefault, "orders", 1))));
+    assertEquals(Problem.Code.NOT_ALLOWED, code(issue(request(toDefault, "orders", 1))));
     assertEquals(List.of(), issuing.asked);
-    assertNull(code(guarded.issue(request(Caller.pending(shown(root)).in(ACME), "orders", 1))));
+    assertNull(code(issue(request(Caller.pending(shown(root)).in(ACME), "orders", 1))));
     assertEquals(ACME, issuing.asked.getFirst().tenant());
   }
 
@@ -156,13 +151,20 @@ final class GuardedIssuingTest {
     issuing.broken = true;
     for (int i = 0; i < 3; i++) {
       assertEquals(Problem.Code.NO_QUORUM, code(guarded.tryIssue(request, new IdText())));
-      assertEquals(Problem.Code.NO_QUORUM, code(guarded.issue(request)));
-      assertEquals(
-          Problem.Code.NO_QUORUM, code(Objects.requireNonNull(guarded.issueAsync(request)).join()));
+      assertEquals(Problem.Code.NO_QUORUM, code(issue(request)));
+      assertEquals(Problem.Code.OVERLOADED, code(guarded.issue(request, NO_THREAD).join()));
     }
     issuing.broken = false;
     assertNull(code(guarded.tryIssue(request, new IdText())));
     assertEquals(Problem.Code.LIMIT_REACHED, code(guarded.tryIssue(request, new IdText())));
+  }
+
+  @Test
+  void aRequestThatNeedsAThreadIsChargedOnce() {
+    KeyText key = state.make(ACME, ISSUER);
+    assertNull(code(issue(request(Caller.pending(shown(key)), "orders", 5))));
+    assertNull(code(issue(request(known(key), "orders", 5))));
+    assertEquals(Problem.Code.LIMIT_REACHED, code(issue(request(known(key), "orders", 1))));
   }
 
   @Test
@@ -172,8 +174,8 @@ final class GuardedIssuingTest {
     state.live = false;
     state.reachable = false;
     assertNull(guarded.tryIssue(request, new IdText()));
-    assertNull(guarded.issueAsync(request));
-    assertEquals(Problem.Code.NO_QUORUM, code(guarded.issue(request)));
+    assertEquals(Problem.Code.OVERLOADED, code(guarded.issue(request, NO_THREAD).join()));
+    assertEquals(Problem.Code.NO_QUORUM, code(issue(request)));
 
     state.reachable = true;
     state.commit(
@@ -181,10 +183,10 @@ final class GuardedIssuingTest {
           state.remove(key);
           gate.renew();
         });
-    assertEquals(Problem.Code.NO_QUORUM, code(guarded.issue(request)));
+    assertEquals(Problem.Code.NO_QUORUM, code(issue(request)));
     assertEquals(
         Problem.Code.CREDENTIALS_INVALID,
-        code(guarded.issue(request(Caller.pending(shown(key)), "orders", 1))));
+        code(issue(request(Caller.pending(shown(key)), "orders", 1))));
     assertEquals(List.of(), issuing.asked);
     assertNotNull(
         guarded.tryIssue(request(known(state.make(ACME, ISSUER)), "orders", 1), new IdText()));

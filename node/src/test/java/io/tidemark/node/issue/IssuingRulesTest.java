@@ -23,14 +23,16 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.TestingClock;
+import io.tidemark.node.service.IdIssuing.BlockingRunner;
+import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -74,21 +76,26 @@ final class IssuingRulesTest {
         new RequestContext(ACME, "shop", "r"), new IssueRequest.Source.OfNamespace(name), 1);
   }
 
-  private static <T> T granted(Supplier<Result<T>> call) {
-    Result<T> answer = get(later(call));
-    if (answer instanceof Result.Success<T>(T value)) {
-      return value;
+  private Result<IssuedIds> resultOf(IssueRequest request) {
+    return get(later(() -> desk.issue(request, BlockingRunner.CALLING_THREAD).join()));
+  }
+
+  private List<String> idsOf(IssueRequest request) {
+    Result<IssuedIds> result = resultOf(request);
+    if (result instanceof Result.Success<IssuedIds>(IssuedIds ids)) {
+      IdText text = new IdText();
+      ids.writer().accept(text);
+      return text.ids();
     }
-    throw new AssertionError("not granted: " + answer);
+    throw new AssertionError("the request failed: " + result);
   }
 
   private String issue() {
-    return granted(() -> desk.issue(PLAIN)).getFirst();
+    return idsOf(PLAIN).getFirst();
   }
 
   private void assertNotFound(IssueRequest request) {
-    assertEquals(
-        Problem.Code.NAMESPACE_NOT_FOUND, problem(get(later(() -> desk.issue(request)))).code());
+    assertEquals(Problem.Code.NAMESPACE_NOT_FOUND, problem(resultOf(request)).code());
   }
 
   private void storeSequence() {
@@ -114,10 +121,10 @@ final class IssuingRulesTest {
   @Test
   void aStoredRuleReplacesItAndARetryStillGetsItsFirstId() {
     IssueRequest keyed = PLAIN.withIdempotency(new Idempotency.ByKey("a"));
-    List<String> first = granted(() -> desk.issueIdempotent(keyed)).ids();
-    assertEquals(first, granted(() -> desk.issueIdempotent(keyed)).ids());
+    List<String> first = idsOf(keyed);
+    assertEquals(first, idsOf(keyed));
     storeSequence();
-    assertEquals(first, granted(() -> desk.issueIdempotent(keyed)).ids());
+    assertEquals(first, idsOf(keyed));
     assertEquals("1", issue());
   }
 

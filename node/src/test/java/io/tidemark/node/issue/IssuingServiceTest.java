@@ -8,7 +8,6 @@ import static io.tidemark.node.issue.TestingNode.problem;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -27,11 +26,12 @@ import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.TestingClock;
+import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Idempotency;
-import io.tidemark.node.service.IdempotentIds;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
+import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
@@ -40,9 +40,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -53,6 +51,12 @@ final class IssuingServiceTest {
 
   private static final Problem DRAINING =
       Problem.unavailable(Problem.Code.DRAINING, "the node is stopping");
+
+  private static final Problem NO_THREAD =
+      Problem.unavailable(Problem.Code.OVERLOADED, "no thread");
+
+  private static final BlockingRunner WITHOUT_THREAD =
+      _ -> CompletableFuture.completedFuture(Result.failure(NO_THREAD));
 
   /** A bound that a test can reach. */
   private static final int WAITERS_MAX = 3;
@@ -100,7 +104,22 @@ final class IssuingServiceTest {
   }
 
   private Result<List<String>> issue(IssueRequest request) {
-    return get(later(() -> desk.issue(request)));
+    return get(later(() -> issueBlocking(request)));
+  }
+
+  private Result<List<String>> issueBlocking(IssueRequest request) {
+    return listed(desk.issue(request, BlockingRunner.CALLING_THREAD).join());
+  }
+
+  private static Result<List<String>> listed(Result<IssuedIds> result) {
+    return switch (result) {
+      case Result.Failure<IssuedIds>(Problem problem) -> Result.failure(problem);
+      case Result.Success<IssuedIds>(IssuedIds ids) -> {
+        IdText text = new IdText();
+        ids.writer().accept(text);
+        yield Result.of(text.ids());
+      }
+    };
   }
 
   private void catchUp(String name) {
@@ -207,26 +226,21 @@ final class IssuingServiceTest {
     node.put("orders", SequenceRule.DEFAULT);
     catchUp("orders");
     node.log.next(Fate.HOLD);
-    CompletableFuture<Result<List<String>>> waiting = later(() -> desk.issue(of("orders")));
+    CompletableFuture<Result<List<String>>> waiting = later(() -> issueBlocking(of("orders")));
     await().until(() -> node.log.held() == 1);
     issuers.dropHeld(key("orders"));
     assertEquals("1", id(get(waiting)));
     node.log.release(0);
-    assertEquals("3", id(desk.issue(of("orders"))));
+    assertEquals("3", id(issueBlocking(of("orders"))));
     assertEquals(0, node.log.readCount());
   }
 
-  private CompletableFuture<Result<Consumer<IdText>>> issuedLater(String name) {
-    return Objects.requireNonNull(desk.issueAsync(of(name)));
+  private CompletableFuture<Result<IssuedIds>> issuedLater(String name) {
+    return desk.issue(of(name), WITHOUT_THREAD);
   }
 
-  private static String written(CompletableFuture<Result<Consumer<IdText>>> issued) {
-    if (get(issued) instanceof Result.Success<Consumer<IdText>>(var ids)) {
-      IdText text = new IdText();
-      ids.accept(text);
-      return id(Result.of(text.ids()));
-    }
-    throw new AssertionError("not granted: " + get(issued));
+  private static String written(CompletableFuture<Result<IssuedIds>> issued) {
+    return id(listed(get(issued)));
   }
 
   private void putMonotonic() {
@@ -236,9 +250,9 @@ final class IssuingServiceTest {
 
   @Test
   void aNumberThatIsReservedFirstNeedsNoThreadThatWaits() throws InterruptedException {
-    assertNull(desk.issueAsync(of("orders")), "not open");
+    assertEquals(Problem.Code.NOT_READY, problem(get(issuedLater("orders"))).code());
     desk.open(issuers);
-    assertNull(desk.issueAsync(of("orders")), "not known");
+    assertEquals(NO_THREAD, problem(get(issuedLater("orders"))), "unknown namespace");
     putMonotonic();
     node.log.next(Fate.HOLD);
     var issued = issuedLater("orders");
@@ -247,7 +261,8 @@ final class IssuingServiceTest {
     node.log.release(0);
     assertEquals("1", written(issued));
     assertTrue(desk.awaitIdle(0));
-    assertNull(desk.issueAsync(of(Kind.UUID7)), "comes from memory, or is waited for");
+    assertEquals(NO_THREAD, problem(get(desk.issue(of(Kind.UUID7), WITHOUT_THREAD))));
+    assertTrue(desk.awaitIdle(0), "a rejected request releases its permit");
   }
 
   @Test
@@ -285,8 +300,7 @@ final class IssuingServiceTest {
     node.log.next(Fate.HOLD);
     var first = issuedLater("orders");
     await().until(() -> node.log.held() == 1);
-    IntStream.range(1, WAITERS_MAX).forEach(i -> assertNotNull(desk.issueAsync(of("orders"))));
-    assertNull(desk.issueAsync(of("orders")));
+    IntStream.range(1, WAITERS_MAX).forEach(i -> assertFalse(issuedLater("orders").isDone()));
     assertEquals(Problem.Code.OVERLOADED, problem(issue(of("orders"))).code());
     node.log.release(0);
     assertEquals("1", written(first));
@@ -300,10 +314,7 @@ final class IssuingServiceTest {
 
   private static String numberOf(Idempotency name, IssuingService desk) {
     IssueRequest request = of("orders").withIdempotency(name);
-    Result<IdempotentIds> answer = get(Objects.requireNonNull(desk.issueIdempotentAsync(request)));
-    return assertInstanceOf(Result.Success.class, answer).value() instanceof IdempotentIds once
-        ? once.ids().getFirst()
-        : "";
+    return written(desk.issue(request, WITHOUT_THREAD));
   }
 
   @Test
@@ -356,8 +367,7 @@ final class IssuingServiceTest {
     node.log.loseLeader();
     node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
     IssueRequest request = of("orders").withIdempotency(name);
-    assertEquals(
-        Problem.Effect.UNKNOWN, problem(get(later(() -> desk.issueIdempotent(request)))).effect());
+    assertEquals(Problem.Effect.UNKNOWN, problem(issue(request)).effect());
   }
 
   private static List<Idempotency> names() {
@@ -374,7 +384,7 @@ final class IssuingServiceTest {
     node.log.always(Fate.HOLD);
     List<CompletableFuture<Result<List<String>>>> waiting = new ArrayList<>();
     IntStream.range(0, WAITERS_MAX)
-        .forEach(i -> waiting.add(later(() -> desk.issue(of(Kind.UUID7)))));
+        .forEach(i -> waiting.add(later(() -> issueBlocking(of(Kind.UUID7)))));
     await().until(() -> desk.waiting() == WAITERS_MAX);
     assertEquals(Problem.Code.OVERLOADED, problem(issue(of(Kind.UUID4))).code());
     assertFalse(desk.awaitIdle(0));
@@ -386,7 +396,7 @@ final class IssuingServiceTest {
   void aClosedDeskDeniesWhatComesAndIsQuietOnceWhatWaitsIsServed() throws InterruptedException {
     desk.open(issuers);
     node.log.next(Fate.HOLD);
-    CompletableFuture<Result<List<String>>> waiting = later(() -> desk.issue(of(Kind.UUID7)));
+    CompletableFuture<Result<List<String>>> waiting = later(() -> issueBlocking(of(Kind.UUID7)));
     await().until(() -> node.log.held() == 1);
     desk.close(DRAINING);
     assertEquals(DRAINING, problem(tryIssue(of(Kind.UUID7))));
@@ -405,7 +415,7 @@ final class IssuingServiceTest {
     node.put("orders", SequenceRule.DEFAULT);
     catchUp("orders");
     node.log.always(Fate.HOLD);
-    CompletableFuture<Result<List<String>>> waiting = later(() -> desk.issue(of("orders")));
+    CompletableFuture<Result<List<String>>> waiting = later(() -> issueBlocking(of("orders")));
     await().until(() -> node.log.held() == 1);
     desk.close(DRAINING);
     issuers.drop();

@@ -1,0 +1,35 @@
+package io.tidemark.node.service;
+
+import io.tidemark.node.service.request.Result;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The IDs of a request that was not served from memory.
+ *
+ * @param writer appends the IDs to a buffer
+ * @param replayed whether they are replayed from an earlier request
+ * @param until when the request's idempotency key expires; empty if it has none
+ */
+public record IssuedIds(Consumer<IdText> writer, boolean replayed, Optional<Instant> until) {
+
+  /** Returns the IDs of a request that is not idempotent. */
+  public static IssuedIds of(Consumer<IdText> writer) {
+    return new IssuedIds(writer, false, Optional.empty());
+  }
+
+  /** Returns the IDs of an idempotent request. */
+  public static IssuedIds of(List<String> ids, boolean replayed, Optional<Instant> until) {
+    return new IssuedIds(text -> text.addAll(ids), replayed, until);
+  }
+
+  /** Converts the result of a request that is not idempotent. */
+  public static Result<IssuedIds> from(Result<List<String>> result) {
+    return switch (result) {
+      case Result.Success<List<String>>(var ids) -> Result.of(of(text -> text.addAll(ids)));
+      case Result.Failure<List<String>>(var problem) -> Result.failure(problem);
+    };
+  }
+}
