@@ -9,10 +9,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/**
- * Spring Authorization Server, as a process of its own. Prints its port when it is ready, replaces
- * its signing key for every line that it reads, and ends with its input.
- */
+/** Runs Spring Authorization Server as a separate process. Prints its port when ready, rotates its signing key for every input line, and exits at the end of its input. */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 public class AuthorizationServer {

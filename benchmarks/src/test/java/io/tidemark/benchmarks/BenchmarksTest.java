@@ -25,7 +25,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 final class BenchmarksTest {
 
   @Test
-  void everyBenchmarkDoesSomething() throws RunnerException {
+  void everyBenchmarkRunsAndProducesAResult() throws RunnerException {
     Collection<RunResult> results =
         new Runner(
                 new OptionsBuilder()
@@ -46,7 +46,7 @@ final class BenchmarksTest {
   }
 
   @Test
-  void theBareServerAnswersEachRequestWithTheSameId() throws Exception {
+  void theBareServerRespondsToEveryRequestWithTheSameId() throws Exception {
     Channel server = BareServer.start(0, false);
     try {
       assertEquals(
@@ -58,7 +58,7 @@ final class BenchmarksTest {
   }
 
   @Test
-  void theControllerAnswersEachRequestWithTheSameId() throws Exception {
+  void theControllerRespondsToEveryRequestWithTheSameId() throws Exception {
     try (EmbeddedServer server = PlainServer.start(0)) {
       assertEquals(ConstantResponse.JSON, answer(server.getPort()));
     }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** How much is held follows what is taken. */
+/** The prefetch target follows the rate of consumption. */
 final class DemandTest {
   private static final PrefetchSettings SETTINGS = PrefetchSettings.defaults().held(10, 50_000);
 
@@ -21,7 +21,7 @@ final class DemandTest {
   }
 
   @Test
-  void itRisesAtOnceAndFallsInCalm() {
+  void theTargetRisesImmediatelyAndFallsWhenIdle() {
     assertEquals(SETTINGS.heldMin(), after(1_000, 0));
     int usual = after(1_000, 100);
     assertTrue(usual >= 100, () -> "held " + usual);
@@ -39,7 +39,7 @@ final class DemandTest {
   }
 
   @Test
-  void whoHadToWaitDoublesItWithinBounds() {
+  void aCallerThatHadToWaitDoublesTheTargetWithinBounds() {
     demand.ranDry();
     assertEquals(2 * SETTINGS.heldMin(), after(0, 0));
     for (int i = 0; i < 40; i++) {

@@ -8,22 +8,22 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** What fake nodes share: the numbers, and who has them. */
+/** The state that fake nodes share: the counter and the numbers assigned so far. */
 final class FakeCluster {
   private final AtomicLong numbers = new AtomicLong();
   private final ConcurrentMap<String, String> answers = new ConcurrentHashMap<>();
 
-  /** An answer of a node. */
+  /** A node's response. */
   record Answer(int status, String body) {}
 
-  /** Takes so many numbers as {@code ids}, or one as {@code id}. */
+  /** Takes the requested count of numbers as {@code ids}, or a single one as {@code id}. */
   private String ids(Object count) {
     long many = count instanceof Long given ? given : 1;
     long end = numbers.addAndGet(many);
     List<String> ids = LongStream.range(end - many, end).mapToObj(Long::toString).toList();
     String told =
         count instanceof Long ? "\"ids\":" + Json.write(ids) : "\"id\":" + Json.write(ids.get(0));
-    // Later versions may tell more.
+    // Later versions may add fields.
     return "{%s,\"news\":{\"more\":[null,1.5e3,{}]}}".formatted(told);
   }
 

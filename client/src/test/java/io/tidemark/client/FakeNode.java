@@ -15,18 +15,18 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A node that speaks HTTP, issues numbers of its cluster, and breaks as it is told. */
+/** An HTTP node that issues its cluster's numbers and fails in a configurable way. */
 final class FakeNode implements AutoCloseable {
 
-  /** What becomes of a request. All of them but {@link #REFUSES} take their effect. */
+  /** How a request is handled. It takes effect in every mode except {@link #REFUSES}. */
   enum Behaviour {
     ANSWERS,
     REFUSES,
     /** Closes the connection. */
     HANGS_UP,
-    /** Closes the connection in the middle of the answer. */
+    /** Closes the connection in the middle of the response. */
     CUTS_OFF,
-    /** Sends half an answer, and no more. */
+    /** Sends half a response, then stalls. */
     STOPS
   }
 
@@ -72,12 +72,12 @@ final class FakeNode implements AutoCloseable {
     behaviour = Behaviour.REFUSES;
   }
 
-  /** How many calls came, questions about its health aside. */
+  /** The number of requests received, excluding health checks. */
   int calls() {
     return calls.get();
   }
 
-  /** The {@code Idempotency-Key} of each call that had one. */
+  /** The {@code Idempotency-Key} of each request that had one. */
   List<String> keys() {
     return keys;
   }
@@ -122,7 +122,7 @@ final class FakeNode implements AutoCloseable {
     }
   }
 
-  /** Dies: connections break, and nobody listens. */
+  /** Simulates a crash: breaks all connections and stops listening. */
   @Override
   public void close() {
     behaviour = Behaviour.HANGS_UP;

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** What is in memory, and for how long. */
+/** Ordering and expiry of buffered IDs. */
 final class IdBufferTest {
   private static final long AGE_MILLIS_MAX = 1_000;
 
@@ -32,7 +32,7 @@ final class IdBufferTest {
   }
 
   @Test
-  void idsComeOnceAndInTheirOrder() {
+  void idsAreReturnedExactlyOnceAndInOrder() {
     assertNull(stock.take());
     stock.append(List.of("1", "2"), now());
     stock.append(List.of("3"), now());
@@ -48,7 +48,7 @@ final class IdBufferTest {
   }
 
   @Test
-  void whatIsTooOldByEitherClockIsThrownAway() {
+  void idsThatAreTooOldByEitherClockAreDiscarded() {
     Clocks.Moment old = now();
     stock.append(List.of("1", "2"), old);
     nanos = TimeUnit.MILLISECONDS.toNanos(AGE_MILLIS_MAX);
@@ -65,7 +65,7 @@ final class IdBufferTest {
   }
 
   @Test
-  void aPauseInARushLetsFewOldIdsThroughAndNoneOnceTheRushIsOver() {
+  void aPauseDuringABurstLetsFewStaleIdsThroughAndNoneAfterTheBurst() {
     Queue<Runnable> later = new ArrayDeque<>();
     IdBuffer rushed = stock(later::add);
     rushed.append(Collections.nCopies(10 * Burst.IDS_MAX, "1"), now());

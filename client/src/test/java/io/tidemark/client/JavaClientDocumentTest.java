@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of docs/guides/java-client.md does what it says, and what else it shows compiles. */
+/** Runs the example in docs/guides/java-client.md and compiles the page's other snippets. */
 final class JavaClientDocumentTest {
   private static final Path DOCUMENT = Path.of("..", "docs", "guides", "java-client.md");
   private static final Pattern BLOCK = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);

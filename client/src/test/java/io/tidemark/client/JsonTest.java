@@ -14,12 +14,12 @@ import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Our reader of JSON agrees with Jackson's on what is JSON, and what it says. */
+/** Our JSON parser accepts the same texts as Jackson and produces the same values. */
 final class JsonTest {
   private static final int TEXTS = 5_000;
   private static final String LETTERS = "aé\"\\/\n\t\u0000\uD83D\uDE00 ";
 
-  /** What breaks a text, or doesn't. */
+  /** Fragments that may or may not make a text invalid. */
   private static final String CHANGES = "{}[]\",:\\u0019.eE+-tfn /\n\u0001é";
 
   private static final ObjectMapper JACKSON =
@@ -81,7 +81,7 @@ final class JsonTest {
     }
   }
 
-  /** A value of either reader. Long integers are as exact as a {@code double}. */
+  /** A value from either parser. Large integers have only the precision of a {@code double}. */
   private static Object plain(Object value) {
     if (value instanceof List<?> items) {
       List<Object> plain = new ArrayList<>();
@@ -91,7 +91,7 @@ final class JsonTest {
     if (value instanceof Map<?, ?> members) {
       Map<Object, Object> plain = new LinkedHashMap<>();
       members.forEach((name, member) -> plain.put(name, plain(member)));
-      plain.values().removeIf(Objects::isNull); // We read them as if they were left out.
+      plain.values().removeIf(Objects::isNull); // Our parser treats them as absent.
       return plain;
     }
     if (value instanceof Number number && number.toString().matches("-?[0-9]{19,}")) {
@@ -109,7 +109,7 @@ final class JsonTest {
   }
 
   @Test
-  void whatJacksonReadsWeReadAlikeAndNothingElse() {
+  void acceptsAndParsesTheSameTextsAsJackson() {
     long seed = System.nanoTime();
     Random random = new Random(seed);
     for (int i = 0; i < TEXTS; i++) {

@@ -17,7 +17,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** IDs out of memory, whatever the demand does. */
+/** Serving IDs from memory under varying demand. */
 final class PrefetchedIdsTest {
   private final FakeNode node = new FakeNode(new FakeCluster());
   private final TidemarkClient client = TidemarkClient.of(node.url());
@@ -38,7 +38,7 @@ final class PrefetchedIdsTest {
     return taken;
   }
 
-  /** Takes IDs in many threads at once, and adds them to those that were there. */
+  /** Takes IDs from many threads concurrently and adds them to those taken earlier. */
   private void takeAtOnce(PrefetchedIds ids, int callers, int each, Set<String> seen)
       throws Exception {
     List<Future<List<String>>> takers = new ArrayList<>();
@@ -65,7 +65,7 @@ final class PrefetchedIdsTest {
   }
 
   @Test
-  void manyMoreCallersThanIdsAreServedWithoutThreadsOfTheirOwn() {
+  void manyMoreCallersThanIdsAreServedWithoutAThreadPerCaller() {
     PrefetchedIds ids = client.ids("orders");
     List<CompletableFuture<String>> asked = new ArrayList<>();
     for (int i = 0; i < 20_000; i++) {
@@ -76,7 +76,7 @@ final class PrefetchedIdsTest {
   }
 
   @Test
-  void whoFindsNothingWaitsUntilANodeAnswers() throws Exception {
+  void aCallerWithAnEmptyBufferWaitsUntilANodeResponds() throws Exception {
     node.that(Behaviour.REFUSES);
     PrefetchedIds ids = client.ids("orders");
     Future<String> waiter = threads.submit(ids::next);
@@ -88,7 +88,7 @@ final class PrefetchedIdsTest {
   }
 
   @Test
-  void numbersThatNeedADocumentAreNotFetchedAhead() {
+  void numbersThatRequireADocumentAreNotPrefetched() {
     TidemarkException refused =
         assertThrows(TidemarkException.class, () -> client.ids("invoices").next());
 
@@ -97,7 +97,7 @@ final class PrefetchedIdsTest {
   }
 
   @Test
-  void theLastNumbersOfASequenceAreGivenToo() {
+  void theLastNumbersOfASequenceAreAlsoReturned() {
     assertEquals(3, Set.copyOf(take(client.ids("few"), 3)).size());
   }
 }

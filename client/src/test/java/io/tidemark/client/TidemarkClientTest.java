@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nodes break; callers get their IDs, each once. */
+/** Callers keep getting unique IDs while nodes fail. */
 final class TidemarkClientTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -41,7 +41,7 @@ final class TidemarkClientTest {
     other.close();
   }
 
-  /** The node that the client goes to. */
+  /** The node that the client currently uses. */
   private FakeNode preferred() {
     int before = one.calls();
     client.generate("orders");
@@ -50,7 +50,7 @@ final class TidemarkClientTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"10.0.0.1:8080", "localhost:8080", "ftp://localhost", "http://", ""})
-  void whatIsNoAddressOfANodeIsNamed(String url) {
+  void anInvalidEndpointIsNamedInTheError(String url) {
     TidemarkClient.Builder builder = TidemarkClient.builder();
 
     assertEquals(
@@ -59,7 +59,7 @@ final class TidemarkClientTest {
   }
 
   @Test
-  void credentialsAreNotQuoted() {
+  void credentialsDoNotAppearInErrorMessages() {
     TidemarkClient.Builder builder = TidemarkClient.builder();
 
     assertEquals(
@@ -74,7 +74,7 @@ final class TidemarkClientTest {
 
   @ParameterizedTest
   @EnumSource(value = Behaviour.class, names = "ANSWERS", mode = EnumSource.Mode.EXCLUDE)
-  void whatANodeCannotDoAnotherDoesUntilItCanAgain(Behaviour broken) {
+  void failsOverToAnotherNodeUntilTheFirstRecovers(Behaviour broken) {
     FakeNode node = preferred().that(broken);
     Set<String> ids = new HashSet<>();
     for (int i = 0; i < 20; i++) {
@@ -91,7 +91,7 @@ final class TidemarkClientTest {
   }
 
   @Test
-  void nobodyNoticesThatANodeDiesAndStartsAgain() throws Exception {
+  void aNodeRestartIsInvisibleToCallers() throws Exception {
     Set<String> ids = ConcurrentHashMap.newKeySet();
     AtomicBoolean enough = new AtomicBoolean();
     ExecutorService threads = Executors.newCachedThreadPool();
@@ -118,7 +118,7 @@ final class TidemarkClientTest {
     }
   }
 
-  /** A connection of somebody else may have the port for a moment. */
+  /** Another connection may briefly occupy the port. */
   private FakeNode startedAgain(FakeNode dead) {
     return Awaitility.await()
         .atMost(PATIENCE)
@@ -137,7 +137,7 @@ final class TidemarkClientTest {
   @EnumSource(
       value = Behaviour.class,
       names = {"HANGS_UP", "CUTS_OFF"})
-  void whatBelongsToADocumentIsNumberedOnceHoweverOftenItIsSent(Behaviour broken) {
+  void aRetriedRequestForADocumentGetsOnlyOneNumber(Behaviour broken) {
     FakeNode node = preferred().that(broken);
 
     Transaction transaction = client.reserve(TransactionRequest.unnamed().numbers("invoices", 1));
@@ -156,7 +156,7 @@ final class TidemarkClientTest {
   }
 
   @Test
-  void aRefusalSaysWhatTheNodesSaid() {
+  void theExceptionReportsTheErrorsFromTheNodes() {
     one.refuseFor(Duration.ofMinutes(1));
     other.refuseFor(Duration.ofMinutes(1));
     TidemarkException refused =
@@ -173,7 +173,7 @@ final class TidemarkClientTest {
   }
 
   @Test
-  void whatIsRefusedForGoodIsAskedOnce() {
+  void aPermanentErrorIsNotRetried() {
     TidemarkException refused =
         assertThrows(TidemarkException.class, () -> client.generate("none"));
 
@@ -183,7 +183,7 @@ final class TidemarkClientTest {
   }
 
   @Test
-  void silenceLeavesTheOutcomeOpen() {
+  void aMissingResponseMakesTheOutcomeUnknown() {
     one.that(Behaviour.HANGS_UP);
     other.that(Behaviour.HANGS_UP);
     TidemarkException unanswered =
@@ -196,7 +196,7 @@ final class TidemarkClientTest {
   }
 
   @Test
-  void onlyWhatRisesOverTheClusterIsCalledOrdered() {
+  void onlyClusterWideMonotonicIdsAreReportedAsOrdered() {
     OrderedIds tickets = client.orderedIds("tickets");
     assertTrue(Long.parseLong(tickets.next()) < Long.parseLong(tickets.next()));
     assertEquals(
@@ -205,7 +205,7 @@ final class TidemarkClientTest {
   }
 
   @Test
-  void aClosedClientSaysSo() {
+  void aClosedClientRejectsCalls() {
     PrefetchedIds ids = client.ids("orders");
     ids.next();
     client.close();

@@ -100,7 +100,7 @@ final class TransactionOutcomeTest {
   }
 
   @Test
-  void aNodeThatIsNotUpgradedYetIsPassedOverWithoutDroppingTheAttempt() {
+  void aNodeThatIsNotUpgradedYetIsSkippedWithoutDroppingTheAttempt() {
     script.add(
         new Answer(
             422, "{'code':'request_invalid','detail':'attempt is not a field of this request'}"));

@@ -27,7 +27,7 @@ final class ChangeLogTest {
   }
 
   @Test
-  void aMarkThatWasRaisedIsToldWithItsLine() {
+  void aRaisedHighWaterMarkIsLoggedWithItsLine() {
     NamespaceName orders = new NamespaceName("orders");
     assertEquals(
         Optional.of("the high-water mark of namespace orders was raised from 5 to 900"),
@@ -38,7 +38,7 @@ final class ChangeLogTest {
   }
 
   @Test
-  void whatNodesDoByThemselvesIsNoChange() {
+  void routineCommandsOfNodesAreNotLoggedAsChanges() {
     assertEquals(
         Optional.empty(),
         text(

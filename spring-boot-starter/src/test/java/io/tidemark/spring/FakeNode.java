@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** Issues numbers from {@link #FIRST} on. */
+/** Issues numbers starting at {@link #FIRST}. */
 final class FakeNode implements AutoCloseable {
   static final long FIRST = 5_001;
 

@@ -30,7 +30,7 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** An application that has the starter, a database in memory, and a node. */
+/** An application with the starter, an in-memory database and a node. */
 final class TidemarkAutoConfigurationTest {
   private static final Pattern COUNT = Pattern.compile("\"count\":(\\d+)");
   private static final long FIRST = 5_001;

@@ -109,7 +109,7 @@ final class TidemarkSslPropertiesTest {
   }
 
   @Test
-  void wrongSettingsStopTheStart() {
+  void invalidSettingsPreventTheStart() {
     RuntimeException e =
         assertThrows(
             RuntimeException.class,

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.tidemark.jepsen.checker.Verdict.Validity;
 import org.junit.jupiter.api.Test;
 
-/** What a node may refuse, and for how long, while something is hurt. */
+/** Which requests a node may reject during a fault, and for how long. */
 final class AvailabilityTest {
 
   private static void expect(Validity expected, HistoryBuilder history) {
@@ -26,7 +26,7 @@ final class AvailabilityTest {
   }
 
   @Test
-  void onlyAFaultExcusesARefusal() {
+  void onlyAFaultExcusesARejectedRequest() {
     expect(Validity.VALID, refused(hurtingN1(), "n1", "uuid7"));
     expect(Validity.INVALID, refused(hurtingN1(), "n2", "uuid7"));
     HistoryBuilder recovered =
@@ -35,7 +35,7 @@ final class AvailabilityTest {
   }
 
   @Test
-  void whatNeedsAMajorityMayFailUntilALeaderIsElected() {
+  void requestsThatNeedAQuorumMayFailUntilALeaderIsElected() {
     expect(Validity.VALID, refused(hurtingN1(), "n2", "m-a"));
     HistoryBuilder recovered =
         hurtingN1().nemesis("recovered", "{'name':'kill-leader','nodes':['n1'],'millis':5}");
@@ -43,7 +43,7 @@ final class AvailabilityTest {
   }
 
   @Test
-  void aBurstOfASequenceDuringAFaultIsNotExpectedToBeCovered() {
+  void aBurstOnASequenceDuringAFaultIsAllowedToFail() {
     expect(Validity.INVALID, burst(issued(1), 5));
     expect(Validity.VALID, burst(issued(1), 6));
     expect(Validity.INVALID, burst(issued(1_000), 5_000));
@@ -52,7 +52,7 @@ final class AvailabilityTest {
   }
 
   @Test
-  void ofASequenceThatANodeWasAskedForSeldomItIsExpectedToHoldNone() {
+  void aNodeIsNotExpectedToHoldValuesOfARarelyUsedSequence() {
     expect(Validity.VALID, burst(new HistoryBuilder(), 1));
     expect(Validity.VALID, burst(issued(new HistoryBuilder(), 1_000), 1));
     expect(Validity.INVALID, burst(issued(1), 1));
@@ -64,7 +64,7 @@ final class AvailabilityTest {
     expect(Validity.VALID, burst(restarted, 1));
   }
 
-  /** To as many requests as make a sequence busy. */
+  /** A history of successful requests, enough of which make a sequence count as busy. */
   private static HistoryBuilder issued(int count) {
     HistoryBuilder history = new HistoryBuilder();
     for (int request = 0; request < 5; request++) {
@@ -79,7 +79,7 @@ final class AvailabilityTest {
         .ok(1, "n2", "generate", HistoryBuilder.ids("u-a", "x"));
   }
 
-  /** Refused by a node that nothing hurts, after some time of a fault. */
+  /** A request that an unaffected node rejects some time into a fault. */
   private static HistoryBuilder burst(HistoryBuilder before, int count) {
     String asked = "{'line':'u-a','count':%d}".formatted(count);
     return before
@@ -91,7 +91,7 @@ final class AvailabilityTest {
   }
 
   @Test
-  void aClusterThatDoesNotRecoverIsFound() {
+  void aClusterThatDoesNotRecoverIsDetected() {
     expect(Validity.INVALID, hurtingN1().nemesis("lost", "{'name':'kill-leader','nodes':['n1']}"));
   }
 }

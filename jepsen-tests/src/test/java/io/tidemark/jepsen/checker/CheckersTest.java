@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.tidemark.jepsen.checker.Verdict.Validity;
 import org.junit.jupiter.api.Test;
 
-/** Every checker passes what is right, and can fail. */
+/** Every checker accepts a valid history and rejects an invalid one. */
 final class CheckersTest {
 
   private static HistoryBuilder history() {
@@ -20,7 +20,7 @@ final class CheckersTest {
   // ---- unique ----
 
   @Test
-  void anIdThatIsReceivedTwiceIsFound() {
+  void aDuplicateIdIsDetected() {
     expect(
         Validity.VALID,
         new Unique(),
@@ -33,7 +33,7 @@ final class CheckersTest {
   }
 
   @Test
-  void whereNothingWasIssuedNothingIsProven() {
+  void aRunThatIssuedNothingProvesNothing() {
     expect(Validity.UNKNOWN, new Unique(), history());
     expect(Validity.UNKNOWN, Rising.monotonic("m-"), history().issue(0, "n1", "other", "1"));
     expect(Validity.UNKNOWN, new Accounting(), history());
@@ -48,7 +48,7 @@ final class CheckersTest {
   // ---- monotonic ----
 
   @Test
-  void aSmallerIdThatWasAskedForLaterIsFound() {
+  void aSmallerIdForALaterRequestIsDetected() {
     expect(
         Validity.VALID,
         Rising.monotonic("m-"),
@@ -61,7 +61,7 @@ final class CheckersTest {
   }
 
   @Test
-  void idsThatWereAskedForAtTheSameTimeMayComeInAnyOrder() {
+  void concurrentRequestsMayGetTheirIdsInAnyOrder() {
     expect(
         Validity.VALID,
         Rising.monotonic("m-"),
@@ -73,7 +73,7 @@ final class CheckersTest {
   }
 
   @Test
-  void aMarkMayStandStillButNotFall() {
+  void aHighWaterMarkMayStayTheSameButNotDecrease() {
     HistoryBuilder still = history();
     for (String mark : new String[] {"10", "10", "20"}) {
       still
@@ -106,7 +106,7 @@ final class CheckersTest {
   }
 
   @Test
-  void whatWasIssuedAfterTheLastCopyOfTheRegistryIsNotJudged() {
+  void idsIssuedAfterTheLastRegistryCopyAreNotChecked() {
     String told = registry("n1", 7, 11, "[1,11,1,-1]");
     expect(
         Validity.UNKNOWN,
@@ -115,7 +115,7 @@ final class CheckersTest {
   }
 
   @Test
-  void aValueLiesInARangeOfItsIssuer() {
+  void aValueMustLieInARangeOfTheNodeThatIssuedIt() {
     String told = registry("n1", 7, 21, "[1,11,1,-1],[11,21,2,-1]");
     expect(Validity.VALID, new Accounting(), issuedAndTold("n2", "15", told));
     expect(Validity.INVALID, new Accounting(), issuedAndTold("n1", "15", told));
@@ -123,14 +123,14 @@ final class CheckersTest {
   }
 
   @Test
-  void aValueBehindTheEndOfASealedRangeIsFound() {
+  void aValueBeyondTheEndOfASealedRangeIsDetected() {
     String told = registry("n1", 7, 11, "[1,11,1,5]");
     expect(Validity.VALID, new Accounting(), issuedAndTold("n1", "4", told));
     expect(Validity.INVALID, new Accounting(), issuedAndTold("n1", "5", told));
   }
 
   @Test
-  void rangesCoverTheLineUpToItsMark() {
+  void rangesMustCoverTheLineUpToItsHighWaterMark() {
     expect(
         Validity.INVALID,
         new Accounting(),
@@ -139,7 +139,7 @@ final class CheckersTest {
         Validity.INVALID,
         new Accounting(),
         issuedAndTold("n1", "4", registry("n1", 7, 11, "[1,12,1,-1]")));
-    // What the registry had forgotten before it was read is not known to be right.
+    // Ranges that the registry deleted before it was read cannot be verified.
     expect(
         Validity.UNKNOWN,
         new Accounting(),
@@ -147,7 +147,7 @@ final class CheckersTest {
   }
 
   @Test
-  void aMarkThatFallsIsFound() {
+  void aDecreasingHighWaterMarkIsDetected() {
     expect(
         Validity.INVALID,
         new Accounting(),
@@ -157,7 +157,7 @@ final class CheckersTest {
   }
 
   @Test
-  void aNumberOfTwoProcessesIsFound() {
+  void anIncarnationNumberSharedByTwoProcessesIsDetected() {
     String told = registry("n1", 7, 11, "[1,11,1,-1]");
     expect(
         Validity.INVALID,
@@ -174,7 +174,7 @@ final class CheckersTest {
   // ---- same-state ----
 
   @Test
-  void statesThatDifferAtOneIndexAreFound() {
+  void statesThatDifferAtTheSameIndexAreDetected() {
     String one = "{'node':'n1','applied':7,'epoch':1,'hash':'a','members':2}";
     String other = one.replace("n1", "n2");
     expect(
@@ -190,10 +190,10 @@ final class CheckersTest {
     expect(Validity.UNKNOWN, new SameState(), history().ok(9, "n1", "registry", one));
   }
 
-  // ---- the others ----
+  // ---- other checkers ----
 
   @Test
-  void aFalseOriginIsFound() {
+  void aWrongOriginIsDetected() {
     String said = "{'line':'range-a','id':'5','issued_by':'n1','first':'1','end':'11','node':'n1'}";
     expect(Validity.VALID, new Origins(), history().ok(0, "n1", "decode", said));
     expect(Validity.VALID, new Origins(), history().ok(0, "n2", "decode", said));
@@ -208,7 +208,7 @@ final class CheckersTest {
   }
 
   @Test
-  void anEndWithoutAReasonIsFound() {
+  void anUnexplainedProcessExitIsDetected() {
     expect(Validity.VALID, new Exits(), exit(74, "clone", true));
     expect(Validity.INVALID, new Exits(), exit(74, "kill-follower", false));
     expect(Validity.INVALID, new Exits(), exit(72, "kill-follower", false));
@@ -230,7 +230,7 @@ final class CheckersTest {
   }
 
   @Test
-  void anAnswerWithTooFewIdsIsFound() {
+  void aResponseWithTooFewIdsIsDetected() {
     String asked = "{'line':'u-plain','count':2}";
     expect(
         Validity.VALID,
@@ -247,7 +247,7 @@ final class CheckersTest {
   }
 
   @Test
-  void aRunWhoseHarnessBrokeIsNotValid() {
+  void aHarnessFailureInvalidatesTheRun() {
     expect(Validity.VALID, new Harness(), history().nemesis("begin", "{}"));
     expect(Validity.UNKNOWN, new Harness(), history());
     expect(
@@ -257,7 +257,7 @@ final class CheckersTest {
   }
 
   @Test
-  void aBlowThatMissedItsMomentDoesNotCount() {
+  void aFaultThatMissedItsTriggerIsNotCounted() {
     Verdict verdict =
         history()
             .nemesis("wounded", "{'name':'kill-snapshot-take','nodes':['n1'],'struck':'false'}")
@@ -270,13 +270,13 @@ final class CheckersTest {
   }
 
   @Test
-  void aDiskThatGrowsIsFound() {
+  void growingDiskUsageIsDetected() {
     expect(Validity.VALID, new Bounded(), history().ok(0, "n1", "disk", "{'bytes':1000}"));
     expect(Validity.INVALID, new Bounded(), history().ok(0, "n1", "disk", "{'bytes':1000000000}"));
   }
 
   @Test
-  void aStampFarAheadOfTimeIsFound() {
+  void aTimestampFarInTheFutureIsDetected() {
     String begin = "{'wall_millis':1763805600000}";
     expect(
         Validity.VALID,
@@ -305,7 +305,7 @@ final class CheckersTest {
   }
 
   @Test
-  void aReservationAfterAFaultIsOneThatWasAskedForAfterIt() {
+  void aReservationCountsAsRecoveryOnlyIfRequestedAfterTheFault() {
     Verdict verdict =
         history()
             .invoke(0, "n2", "generate", "{'line':'m-a'}")
@@ -325,7 +325,7 @@ final class CheckersTest {
   }
 
   @Test
-  void hitsOnFilesAreCountedByTypeAndWhetherTheyWereNoticed() {
+  void fileCorruptionsAreCountedByTypeAndByWhetherTheyWereDetected() {
     Verdict verdict =
         struck("flip-log", "n1")
             .nemesis("hit", "{'type':'log','noticed':true}")
@@ -356,7 +356,7 @@ final class CheckersTest {
   }
 
   @Test
-  void aListOfMembersThatIsOldIsFound() {
+  void aStaleMemberListIsDetected() {
     expect(Validity.VALID, new Members(), listed(joinedAndListed("'n1','n4'"), "'n1'"));
     expect(Validity.INVALID, new Members(), joinedAndListed("'n1'"));
     expect(Validity.INVALID, new Members(), listed(joinedAndListed("'n1','n4'"), "'n1','n4'"));
@@ -380,7 +380,7 @@ final class CheckersTest {
   }
 
   @Test
-  void aKeyThatIsServedAfterItsEndIsFound() {
+  void aKeyThatIsAcceptedAfterRevocationIsDetected() {
     expect(Validity.INVALID, new Revoked(), usedAfter(0, "n2", "k1"));
     expect(Validity.VALID, new Revoked(), usedAfter(0, "n2", "k2"));
     expect(Validity.VALID, new Revoked(), usedAfter(59, "n3", "k1"));
@@ -405,7 +405,7 @@ final class CheckersTest {
   }
 
   @Test
-  void anOrderThatIsUndoneInPartOrInDisorderOrThoughItWasCommittedIsFound() {
+  void partialOrOutOfOrderCompensationAndCompensationOfACommittedOrderAreDetected() {
     String last = "'step':2,'done':true";
     String first = "'step':1,'done':true";
     String refused = "'step':2,'done':false";
@@ -434,7 +434,7 @@ final class CheckersTest {
   }
 
   @Test
-  void aDocumentWithTwoNumbersAndANumberOfTwoDocumentsAreFound() {
+  void aDocumentWithTwoNumbersAndANumberSharedByTwoDocumentsAreDetected() {
     expect(Validity.VALID, new OneNumber(), numbered("1", "2", 2));
     expect(Validity.INVALID, new OneNumber(), numbered("3", "2", 2));
     expect(Validity.INVALID, new OneNumber(), numbered("1", "1", 2));
@@ -450,7 +450,7 @@ final class CheckersTest {
   }
 
   @Test
-  void aCommitThatReturnsAnotherNumberThanWasPrintedIsFound() {
+  void aCommitThatReturnsADifferentNumberThanWasPrintedIsDetected() {
     String committed = "{'document':'a','printed':['%s'],'ids':['1']}";
     expect(
         Validity.VALID,
@@ -468,7 +468,7 @@ final class CheckersTest {
 
   // ---- fenced ----
 
-  /** One holder, then another, who both write, the first one once more. */
+  /** Two successive holders both write, and then the first one writes again. */
   private static HistoryBuilder fenced(String next, long token, boolean lateIsTaken, long after) {
     String told = "{'lease':'l','holder':'%s','token':%d,'left_millis':5000}";
     String wrote = "{'lease':'l','holder':'%s','token':%d,'taken':%b}";
@@ -485,7 +485,7 @@ final class CheckersTest {
   }
 
   @Test
-  void aTokenThatFallsOrHasTwoHoldersAndALeaseThatIsTakenOverEarlyAreFound() {
+  void aDecreasingOrSharedFencingTokenAndAnEarlyTakeoverAreDetected() {
     expect(Validity.VALID, new Fenced(), fenced("b", 8, false, 5));
     expect(Validity.VALID, new Fenced(), fenced("a", 7, true, 1));
     expect(Validity.INVALID, new Fenced(), fenced("b", 8, true, 5));
@@ -511,7 +511,7 @@ final class CheckersTest {
   }
 
   @Test
-  void aRestoreBelowWhatWasIssuedIsFound() {
+  void aRestoreBelowTheIssuedIdsIsDetected() {
     expect(Validity.VALID, new Restored(), drilled(2, "a", 101));
     expect(Validity.INVALID, new Restored(), drilled(2, "a", 100));
     expect(Validity.INVALID, new Restored(), drilled(2, "b", 101));

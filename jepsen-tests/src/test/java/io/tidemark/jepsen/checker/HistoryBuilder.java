@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes histories by hand; a millisecond passes with every operation. */
+/** Builds histories for tests. Each operation takes a millisecond. */
 final class HistoryBuilder {
   private static final JsonMapper JSON = new JsonMapper();
   private static final long STEP_NANOS = 1_000_000;
@@ -36,7 +36,7 @@ final class HistoryBuilder {
     return add(Operation.NEMESIS, Operation.Type.INFO, f, null, value, null);
   }
 
-  /** Asks for IDs and gets them. */
+  /** Records a successful request for IDs. */
   HistoryBuilder issue(int process, String node, String line, String... ids) {
     String asked = "{'line':'%s'}".formatted(line);
     return invoke(process, node, "generate", asked).ok(process, node, "generate", ids(line, ids));

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** The search for an order finds one where there is one, and only there. */
+/** The search finds a linearization if and only if one exists. */
 final class WingGongTest {
 
   private static HistoryBuilder history() {
@@ -43,13 +43,13 @@ final class WingGongTest {
   }
 
   @Test
-  void aReadSeesTheLastChange() {
+  void aReadSeesTheLastWrite() {
     expect(Validity.VALID, read(write(write(history(), 0, "a", 1), 0, "b", 2), 1, "b", 2));
     expect(Validity.INVALID, read(write(write(history(), 0, "a", 1), 0, "b", 2), 1, "a", 1));
   }
 
   @Test
-  void aReadDuringAChangeMaySeeEither() {
+  void aReadConcurrentWithAWriteMaySeeEitherValue() {
     for (String seen : List.of("a", "b")) {
       HistoryBuilder open =
           write(history(), 0, "a", 1).invoke(0, "n1", "write", "{'key':'k','text':'b'}");
@@ -60,7 +60,7 @@ final class WingGongTest {
   }
 
   @Test
-  void twoReadsDuringAChangeDoNotGoBack() {
+  void successiveReadsDuringAWriteNeverReturnToTheOldValue() {
     HistoryBuilder open =
         write(history(), 0, "a", 1).invoke(0, "n1", "write", "{'key':'k','text':'b'}");
     read(read(open, 1, "b", 2), 2, "a", 1)
@@ -69,7 +69,7 @@ final class WingGongTest {
   }
 
   @Test
-  void aChangeThatNobodyAnsweredMayTakeEffectAtAnyTimeOrNever() {
+  void aWriteWithoutAResponseMayTakeEffectAtAnyTimeOrNever() {
     HistoryBuilder lost =
         write(history(), 0, "a", 1)
             .invoke(0, "n1", "write", "{'key':'k','text':'b'}")
@@ -77,9 +77,9 @@ final class WingGongTest {
     expect(Validity.VALID, read(read(lost, 1, "a", 1), 1, "b", 2));
   }
 
-  /** As after a lost answer: whatever became of the first one, the second finds it or makes it. */
+  /** A retry after a lost response: it either finds the first write applied or applies it. */
   @Test
-  void whatIsWrittenAgainChangesNothingWhileItStands() {
+  void rewritingTheCurrentValueChangesNothing() {
     HistoryBuilder lost =
         write(history(), 0, "a", 1)
             .invoke(0, "n1", "write", "{'key':'k','text':'b'}")
@@ -90,7 +90,7 @@ final class WingGongTest {
   }
 
   @Test
-  void aChangeThatFailedTakesNoEffect() {
+  void aFailedWriteHasNoEffect() {
     HistoryBuilder failed =
         write(history(), 0, "a", 1)
             .invoke(0, "n1", "write", "{'key':'k','text':'b'}")
@@ -99,7 +99,7 @@ final class WingGongTest {
   }
 
   @Test
-  void aComparisonHoldsOnlyForThePresentGeneration() {
+  void compareAndSetSucceedsOnlyForTheCurrentGeneration() {
     String asked = "{'key':'k','expected':1,'text':'b'}";
     expect(
         Validity.VALID,
@@ -118,9 +118,9 @@ final class WingGongTest {
             .ok(1, "n2", "cas", "{'key':'k','held':false}"));
   }
 
-  /** Histories of a real register, asked by several at once, always have an order. */
+  /** Concurrent histories of a real register are always linearizable. */
   @Test
-  void whatARegisterAnsweredIsFoundLinearizable() {
+  void historiesOfARealRegisterAreLinearizable() {
     for (long seed = 0; seed < 50; seed++) {
       expect(Validity.VALID, simulated(new SplittableRandom(seed)));
     }
@@ -140,7 +140,7 @@ final class WingGongTest {
             "n1",
             writes ? "write" : "read",
             writes ? "{'key':'k','text':'t%d'}".formatted(step) : "{'key':'k'}");
-        // It takes effect at once, and is answered later.
+        // The operation takes effect immediately, and its response arrives later.
         register = writes ? new VersionedRegister(register.generation() + 1, "t" + step) : register;
         String answer =
             "{'key':'k','text':'%s','generation':%d}"

@@ -12,12 +12,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is written is what is read, and what Jepsen reads. */
+/** A history survives a round trip and is in Jepsen's format. */
 final class HistoryTest {
   @TempDir private Path directory;
 
   @Test
-  void whatIsWrittenIsRead() throws IOException {
+  void aHistorySurvivesARoundTrip() throws IOException {
     JsonMapper json = new JsonMapper();
     AtomicLong nanos = new AtomicLong(100);
     List<Operation> written = new ArrayList<>();

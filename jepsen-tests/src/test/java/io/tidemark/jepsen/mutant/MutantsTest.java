@@ -12,9 +12,9 @@ final class MutantsTest {
 
   private static final Path CHECKOUT = Path.of("").toAbsolutePath().getParent();
 
-  /** What is changed in a broken build must be found, or a run that takes long ends at once. */
+  /** A mutant whose source snippet no longer matches would abort a long run, so check them early. */
   @Test
-  void everyChangeFitsTheSourcesAsTheyAre() throws IOException {
+  void everyMutationMatchesTheCurrentSources() throws IOException {
     for (Mutant mutant : Mutants.all()) {
       for (Mutant.Edit edit : mutant.edits()) {
         String source = Files.readString(CHECKOUT.resolve(edit.source()));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a power cut leaves of files that {@code sync}, the command, has forced. */
+/** What survives a power failure of files that were fsynced with the {@code sync} command. */
 final class FsyncedFilesTest {
   @TempDir private Path scratch = Path.of("");
   private Path files = Path.of("");
@@ -49,7 +49,7 @@ final class FsyncedFilesTest {
   }
 
   @Test
-  void contentIsAsItWasWhenItWasLastForced() throws IOException {
+  void contentRevertsToTheLastFsync() throws IOException {
     FsyncedFiles forced = forced();
     Path file = Files.writeString(files.resolve("a"), "forced");
     force(file, files);
@@ -59,7 +59,7 @@ final class FsyncedFilesTest {
   }
 
   @Test
-  void aNameThatItsDirectoryWasNotForcedWithIsLost() throws IOException {
+  void aNewFileIsLostUnlessItsDirectoryWasFsynced() throws IOException {
     FsyncedFiles forced = forced();
     force(files);
     Path file = Files.writeString(files.resolve("a"), "forced");
@@ -69,7 +69,7 @@ final class FsyncedFilesTest {
   }
 
   @Test
-  void aRenameThatWasNotForcedDidNotHappen() throws IOException {
+  void aRenameIsUndoneUnlessItWasFsynced() throws IOException {
     FsyncedFiles forced = forced();
     Path below = Files.createDirectory(files.resolve("below"));
     Path old = Files.writeString(below.resolve("old"), "content");
@@ -81,7 +81,7 @@ final class FsyncedFilesTest {
   }
 
   @Test
-  void whatOnePowerCutHasLeftIsThereAfterTheNext() throws IOException {
+  void filesThatSurviveOnePowerFailureSurviveTheNext() throws IOException {
     FsyncedFiles forced = forced();
     Path file = Files.writeString(files.resolve("a"), "content");
     force(file, files);

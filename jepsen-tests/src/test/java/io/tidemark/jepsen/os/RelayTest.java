@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What stands between callers and a server that says back what it is told. */
+/** The relay between clients and an echo server. */
 @Timeout(30)
 final class RelayTest {
   private static final String HOST = "127.0.0.1";
@@ -47,7 +47,7 @@ final class RelayTest {
           next = caller.getInputStream().read();
         }
       } catch (SocketException e) {
-        // The caller is gone, or the test is over.
+        // The client disconnected, or the test is over.
       } catch (IOException e) {
         throw new java.io.UncheckedIOException(e);
       }
@@ -66,7 +66,7 @@ final class RelayTest {
   }
 
   @Test
-  void bothWaysTakeAsLongAsIsSaid() throws IOException {
+  void bothDirectionsAreDelayedAsConfigured() throws IOException {
     try (Relay relay = Relay.delaying(HOST, address(), Duration.ofMillis(40))) {
       long before = System.nanoTime();
       assertEquals('x', ask(relay));
@@ -75,7 +75,7 @@ final class RelayTest {
   }
 
   @Test
-  void whatWasAskedForHappensThoughItsAnswerIsCutOff() throws IOException {
+  void aRequestTakesEffectEvenIfItsResponseIsCutOff() throws IOException {
     try (Relay relay = Relay.droppingResponses(HOST, address(), 100)) {
       assertThrows(SocketException.class, () -> ask(relay));
       assertEquals(1, told.get());
@@ -84,7 +84,7 @@ final class RelayTest {
   }
 
   @Test
-  void halfOfTheAnswersAreCutOffIfThatIsSaid() throws IOException {
+  void halfOfTheResponsesAreCutOffWhenSoConfigured() throws IOException {
     try (Relay relay = Relay.droppingResponses(HOST, address(), 50)) {
       assertEquals('x', ask(relay));
       assertThrows(SocketException.class, () -> ask(relay));

@@ -1,4 +1,4 @@
-/** What the machine gives. */
+/** Tests of the operating system tools that inject faults. */
 @NullMarked
 package io.tidemark.jepsen.os;
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What release runs demand, and what they say of it. */
+/** The requirements of release runs, and how they are reported. */
 final class ReleaseTest {
 
   private static List<Verdict> measured(Number millis) {
@@ -22,7 +22,7 @@ final class ReleaseTest {
   }
 
   @Test
-  void aFigureIsHeldAgainstItsBound() {
+  void aMeasurementIsComparedWithItsBound() {
     ReleaseRequirement atMost = ReleaseRequirement.atMost("recovery", "max_ms", 5_000);
     assertTrue(atMost.isMet(measured(5_000)));
     assertFalse(atMost.isMet(measured(5_000.1)));
@@ -32,13 +32,13 @@ final class ReleaseTest {
   }
 
   @Test
-  void whatWasNotMeasuredIsNotMet() {
+  void aRequirementWithoutAMeasurementIsNotMet() {
     assertFalse(ReleaseRequirement.atMost("recovery", "other", 5_000).isMet(measured(1)));
     assertFalse(ReleaseRequirement.atMost("unique", "max_ms", 5_000).isMet(measured(1)));
   }
 
   @Test
-  void theTableSaysWhatWasMissed() {
+  void theTableShowsTheUnmetRequirements() {
     ReleaseRun run =
         new ReleaseRun(
             "r",
@@ -69,7 +69,7 @@ final class ReleaseTest {
   }
 
   @Test
-  void everyReleaseRunNamesFaultsThatThereAre() {
+  void everyReleaseRunNamesOnlyExistingFaults() {
     for (ReleaseRun run : ReleaseRun.all()) {
       assertFalse(
           TestCommand.faults(run.faults(), run.workload(), run.nodes()).isEmpty(), run.name());
@@ -77,7 +77,7 @@ final class ReleaseTest {
   }
 
   @Test
-  void aFaultThatWouldDoNothingIsRefused() {
+  void aFaultThatWouldHaveNoEffectIsRejected() {
     assertThrows(
         IllegalArgumentException.class,
         () -> TestCommand.faults(List.of("majorities-ring"), Workloads.ALL, 3));
@@ -88,7 +88,7 @@ final class ReleaseTest {
   }
 
   @Test
-  void aPlanIsToldAsTheOptionsThatDrawItAgain() {
+  void aPlanIsPrintedAsTheOptionsThatReproduceIt() {
     TestPlan plan =
         new TestPlan(
             "ranges",
@@ -111,7 +111,7 @@ final class ReleaseTest {
   }
 
   @Test
-  void linesOfTheListOfRegressionsMayBeComments() {
+  void theRegressionListMayContainComments() {
     assertEquals(
         List.of("--seed 1"), RegressionsCommand.tests(List.of("# why", "", " --seed 1 ", "#")));
   }

@@ -1,4 +1,4 @@
-/** What a release must show. */
+/** Tests of release runs and their requirements. */
 @NullMarked
 package io.tidemark.jepsen.run;
 

@@ -2,7 +2,7 @@ package io.tidemark.jepsen.spec;
 
 import java.util.Locale;
 
-/** The protocol without one of its rules, and what must then be refuted. */
+/** The protocol with one rule removed, and the property that TLC must then refute. */
 enum BrokenModel {
   PUBLISH_BEFORE_COMMIT("Reservation", "Reservation.cfg", "NoDuplicate"),
   BUFFER_KEPT_AT_RESTART("Reservation", "Reservation.cfg", "NoDuplicate"),
@@ -53,7 +53,7 @@ enum BrokenModel {
     return refutes;
   }
 
-  /** What the modules call the fault. */
+  /** The name of the fault in the TLA+ modules. */
   String fault() {
     return name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }

@@ -1,20 +1,20 @@
 package io.tidemark.jepsen.spec;
 
-/** The protocol, as it is meant, in parts that a model checker can visit wholly. */
+/** The correct protocol, split into models that are small enough to check exhaustively. */
 enum Model {
-  /** The main one: values of one line, processes, messages. */
+  /** The main model: the values of one line, processes and messages. */
   RESERVATION("Reservation", "Reservation.cfg", 100_000),
   /** The same with ranges of several values, and fewer messages. */
   RESERVATION_RANGES("Reservation", "ReservationRanges.cfg", 10_000),
-  /** Windows of worker numbers, and how a number passes on. */
+  /** Windows of worker numbers, and the handover of a number. */
   WORKERS("Windows", "Workers.cfg", 3_000),
-  /** Windows of the processes' own time lines. */
+  /** Windows on each process's own time line. */
   TIME_LINES("Windows", "TimeLines.cfg", 1_000),
   /** Backups, and the lines and incarnations of clusters that are restored from them. */
   RESTORE("Restore", "Restore.cfg", 1_000),
-  /** The same of worker numbers. */
+  /** Backup and restore for worker numbers. */
   RESTORE_WINDOWS("Restore", "RestoreWindows.cfg", 1_000),
-  /** What the voters' clocks make of time. */
+  /** How replicated time is derived from the voters' clocks. */
   REPLICATED_TIME("ReplicatedTime", "ReplicatedTime.cfg", 100),
   /** Numbers that belong to transactions, and the gaps that they leave. */
   TRANSACTIONS("Transactions", "Transactions.cfg", 1_000);
@@ -38,7 +38,7 @@ enum Model {
     return configuration;
   }
 
-  /** With fewer distinct states something has been bounded away that was meant to happen. */
+  /** The minimum number of distinct states. Fewer means that the bounds exclude intended behaviour. */
   long statesMin() {
     return statesMin;
   }

@@ -7,12 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What TLC found out about a model.
+ * The result of checking a model with TLC.
  *
- * @param complete whether every reachable state was visited and nothing was wrong with any
- * @param refuted the invariant or property of which TLC gives a counterexample
- * @param distinctStates how many states were visited; empty if TLC came to no end
- * @param output all that TLC said, a counterexample included
+ * @param complete whether every reachable state was visited without a violation
+ * @param refuted the invariant or property for which TLC found a counterexample
+ * @param distinctStates the number of states visited; empty if TLC did not finish
+ * @param output TLC's full output, including any counterexample
  */
 record ModelVerdict(
     boolean complete, Optional<String> refuted, OptionalLong distinctStates, Path output) {
@@ -24,10 +24,10 @@ record ModelVerdict(
       Pattern.compile("(?m)^[\\d,]+ states generated, ([\\d,]+) distinct states found, ");
 
   /**
-   * Reads what TLC printed.
-   *
-   * @param exitCode of TLC; 0 if it found nothing
-   */
+ * Parses TLC's output.
+ *
+ * @param exitCode TLC's exit code; 0 if it found no violation
+ */
   static ModelVerdict of(int exitCode, String printed, Path output) {
     Matcher refuted = REFUTED.matcher(printed);
     Matcher total = TOTAL.matcher(printed);

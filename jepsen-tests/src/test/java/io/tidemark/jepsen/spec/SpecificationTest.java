@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** TLC visits every state of the formal model, and refutes it without any one of its rules. */
+/** TLC checks the formal model exhaustively, and finds a violation when any one rule is removed. */
 @Tag("slow")
 class SpecificationTest {
 
@@ -46,14 +46,14 @@ class SpecificationTest {
 
   @ParameterizedTest
   @EnumSource
-  void withoutOneOfItsRulesItIsRefuted(BrokenModel model) throws Exception {
+  void removingARuleCausesAViolation(BrokenModel model) throws Exception {
     ModelVerdict verdict = measured(model, model.module(), broken(model));
 
     assertEquals(Optional.of(model.refutes()), verdict.refuted(), verdict::toString);
   }
 
   @Test
-  void everyFaultOfAModuleIsTried() throws IOException {
+  void everyFaultThatAModuleDefinesIsChecked() throws IOException {
     Set<String> written = new TreeSet<>();
     try (Stream<Path> files = Files.list(SPECIFICATIONS)) {
       for (Path file : files.filter(file -> file.toString().endsWith(".tla")).toList()) {
@@ -87,7 +87,7 @@ class SpecificationTest {
     return verdict;
   }
 
-  /** The small configuration of the module, with this fault and this one thing to hold. */
+  /** The module's small configuration, with this fault enabled and only this property checked. */
   private static String broken(BrokenModel model) throws IOException {
     String holds = model.refutes().equals("MarkRises") ? "PROPERTY " : "INVARIANT ";
     String configuration = Files.readString(BROKEN.resolve(model.configuration()));

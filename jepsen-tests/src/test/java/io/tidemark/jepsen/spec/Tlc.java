@@ -10,11 +10,10 @@ import java.util.concurrent.TimeUnit;
 import tlc2.TLC;
 
 /**
- * TLC, the model checker of TLA+, in a process of its own with a bounded heap and time: it ends its
- * process itself, and keeps in statics what one run knows.
+ * Runs TLC, the TLA+ model checker, with bounded heap and time. It needs a separate process because it exits the JVM and keeps the state of a run in static fields.
  *
- * @param specifications where the modules are
- * @param work where TLC may write; a directory for each run is made in it
+ * @param specifications the directory of the modules
+ * @param work the directory in which each run gets a subdirectory
  */
 record Tlc(Path specifications, Path work) {
 
@@ -22,11 +21,11 @@ record Tlc(Path specifications, Path work) {
   private static final long RUN_SECONDS_MAX = 600;
 
   /**
-   * Checks a module.
-   *
-   * @param run names the run, and the files that it leaves behind
-   * @param configuration the text of TLC's configuration file
-   */
+ * Checks a module.
+ *
+ * @param run the name of the run and of its output files
+ * @param configuration the text of TLC's configuration file
+ */
   ModelVerdict check(String run, String module, String configuration)
       throws IOException, InterruptedException {
     Path directory = Files.createDirectories(work.resolve(run));
@@ -55,7 +54,7 @@ record Tlc(Path specifications, Path work) {
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xmx%dm".formatted(HEAP_MEGABYTES_MAX),
         "-XX:+UseParallelGC",
-        // Most runs are short: quick code and classes from an archive are worth more than the best.
+        // Most runs are short, so start-up time matters more than peak performance.
         "-XX:TieredStopAtLevel=1",
         "-XX:+AutoCreateSharedArchive",
         "-XX:SharedArchiveFile=" + work.resolve("tlc.jsa"),

@@ -35,7 +35,7 @@ final class AccessBootstrapTest {
   private final KeyText key = ApiKeyGenerator.forNewCluster(new SecureRandom());
   private final RootKey root = new RootKey(key.id(), key.hash());
 
-  /** A founder's way to the cluster that it shares with the others. */
+  /** A founding node's connection to the shared cluster. */
   private record Founder(FakeLog log, Proposer proposer, AccessBootstrap founding) {}
 
   private Founder founder(FakeLog log, String name, @Nullable RootKey told) {
@@ -61,7 +61,7 @@ final class AccessBootstrapTest {
   }
 
   @Test
-  void aClusterBeginsClosedOnceAllFoundersHaveRegistered() {
+  void accessIsEnforcedOnceAllFoundersHaveRegistered() {
     FakeLog log = new FakeLog(new TestingTicker(), "n1", "n2");
     Founder first = founder(log, "n1", root);
     Founder second = founder(log.sharing(), "n2", root);
@@ -84,7 +84,7 @@ final class AccessBootstrapTest {
   }
 
   @Test
-  void whatIsLostOnTheWayIsProposedAgainAndCountsOnce() {
+  void aLostProposalIsRetriedAndAppliedOnce() {
     FakeLog log = new FakeLog(new TestingTicker(), "n1");
     Founder founder = founder(log, "n1", root);
     register(founder, "process-1");
@@ -98,7 +98,7 @@ final class AccessBootstrapTest {
   }
 
   @Test
-  void aNodeThatWasGivenNoRootKeyWaitsForNothing() {
+  void aNodeWithoutARootKeyDoesNotWait() {
     FakeLog log = new FakeLog(new TestingTicker(), "n1");
     Founder founder = founder(log, "n1", null);
     assertTrue(founder.founding().isDone());
@@ -107,7 +107,7 @@ final class AccessBootstrapTest {
   }
 
   @Test
-  void aFounderJudgesAsIfAccessWereEnforcedUntilTheStateSaysMore() {
+  void aFounderEnforcesAccessUntilTheReplicatedStateDecides() {
     FakeLog log = new FakeLog(new TestingTicker(), "n1");
     assertEquals(AccessMode.ENFORCE, new StoredAccess(state(log), true).access().mode());
     assertEquals(AccessMode.OFF, new StoredAccess(state(log)).access().mode());

@@ -105,7 +105,7 @@ final class AccessControlServiceTest {
     if (answer instanceof Result.Success<T>(T value)) {
       return value;
     }
-    throw new AssertionError("not granted: " + answer);
+    throw new AssertionError("request failed: " + answer);
   }
 
   private static Problem problem(Result<?> answer) {
@@ -125,7 +125,7 @@ final class AccessControlServiceTest {
   }
 
   @Test
-  void aKeyTellsWhereItCounts() {
+  void aKeyResponseListsWhereTheKeyIsInForce() {
     peers.upToDate(FakePeers.N2, FakePeers.N1);
     Propagation inForce = granted(create(root, ISSUER)).inForce();
     assertEquals(List.of(FakePeers.N1, FakePeers.N2), inForce.on());
@@ -136,7 +136,7 @@ final class AccessControlServiceTest {
   }
 
   @Test
-  void aRevokedKeyChangesNothingAnyMore() {
+  void aRevokedKeyCanNoLongerMakeChanges() {
     KeyText admin = granted(create(root, new Grants(List.of(new Grant(Role.ADMIN))))).key();
     RequestContext known = by(admin);
     assertTrue(create(known, ISSUER) instanceof Result.Success<Issued>);
@@ -146,7 +146,7 @@ final class AccessControlServiceTest {
   }
 
   @Test
-  void aLostAnswerIsReadFromTheState() {
+  void theOutcomeOfALostResponseIsReadFromTheState() {
     node.log.next(FakeLog.Fate.LOSE_REPLY);
     KeyText made = granted(create(root, ISSUER)).key();
     node.log.next(FakeLog.Fate.LOSE_REPLY);
@@ -157,7 +157,7 @@ final class AccessControlServiceTest {
     assertEquals(1, node.log.submitted(AccessCommand.RotateKey.class).size());
   }
 
-  /** A second attempt could bring back what was revoked between the two. */
+  /** A retry could restore a key that was revoked between the two attempts. */
   @Test
   void aKeyIsNotProposedTwice() {
     node.log.next(FakeLog.Fate.LOSE_ENTRY);
@@ -168,7 +168,7 @@ final class AccessControlServiceTest {
   }
 
   @Test
-  void aRevocationWhoseAnswerIsLostIsNotCalledAFailure() {
+  void aRevocationWhoseResponseIsLostIsNotReportedAsFailed() {
     KeyText key = granted(create(root, ISSUER)).key();
     node.log.next(FakeLog.Fate.LOSE_REPLY);
     assertEquals(Problem.Effect.UNKNOWN, problem(desk.revokeKey(root, key.id())).effect());
@@ -176,7 +176,7 @@ final class AccessControlServiceTest {
   }
 
   @Test
-  void keysOfAnotherTenantAreNotThere() {
+  void keysOfAnotherTenantAreInvisible() {
     granted(desk.putTenant(root, ACME, TenantLimits.NONE));
     RequestContext there = new RequestContext(granted(gate.switchTenant(root.caller(), ACME)), "");
     KeyText theirs = granted(create(there, ISSUER)).key();
@@ -194,7 +194,7 @@ final class AccessControlServiceTest {
   }
 
   @Test
-  void oneLearnsWhatAKeyMayDoAndWhy() {
+  void aPermissionCheckReportsWhatAKeyMayDoAndWhy() {
     KeyText key = granted(create(root, ISSUER)).key();
     var orders = Optional.of(new NamespaceName("orders-eu"));
     var refunds = Optional.of(new NamespaceName("refunds"));
@@ -204,7 +204,7 @@ final class AccessControlServiceTest {
   }
 
   @Test
-  void aLostRootKeyIsReplacedByProofOfTheDiskOnly() throws IOException {
+  void replacingALostRootKeyRequiresProofOfDiskAccess() throws IOException {
     granted(desk.setMode(root, AccessMode.ENFORCE));
     assertEquals(
         Problem.Code.CREDENTIALS_INVALID,
@@ -220,7 +220,7 @@ final class AccessControlServiceTest {
   }
 
   @Test
-  void theUseOfKeysIsReportedOnceAnHour() {
+  void keyUsageIsReportedOnceAnHour() {
     KeyText key = granted(create(root, ISSUER)).key();
     KeyUsageReporter use = new KeyUsageReporter(gate, new StoredAccess(stored()), node.proposer);
     Caller caller = by(key).caller();
@@ -279,7 +279,7 @@ final class AccessControlServiceTest {
             gate,
             random,
             node.clock);
-    // A token has the access of its key and ends with it, so programs that use one keep working.
+    // A token has its key's permissions and expires with it, so clients that use one keep working.
     granted(tokens.create(new Credential(old.reveal(), HERE), Duration.ofMinutes(1)));
   }
 }

@@ -19,7 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a cluster draws for people: keys, and the proof of a disk. */
+/** Generation of API keys and of proofs of disk access. */
 final class ApiKeyGeneratorTest {
   private static final ClusterSecret OURS = new ClusterSecret("5e".repeat(ClusterSecret.BYTES));
   private static final ClusterSecret THEIRS = new ClusterSecret("7a".repeat(ClusterSecret.BYTES));
@@ -27,7 +27,7 @@ final class ApiKeyGeneratorTest {
   private final SecureRandom random = new SecureRandom();
 
   @Test
-  void onlyTheClusterThatDrewAnIdKnowsIt() {
+  void onlyTheClusterThatGeneratedAKeyIdRecognizesIt() {
     KeyIds ours = new KeyIds(OURS);
     KeyIds theirs = new KeyIds(THEIRS);
     int mistaken = 0;
@@ -43,7 +43,7 @@ final class ApiKeyGeneratorTest {
   }
 
   @Test
-  void aKeyIsReadAgainAndRotatedUnderItsId() {
+  void aKeyCanBeParsedAndKeepsItsIdWhenRotated() {
     KeyText key = new ApiKeyGenerator(OURS, random).generate();
     assertEquals(Optional.of(key), KeyText.parse(key.reveal()));
     KeyText next = ApiKeyGenerator.secretFor(key.id(), random);
@@ -52,7 +52,7 @@ final class ApiKeyGeneratorTest {
   }
 
   @Test
-  void aProofCountsOnceAndIsTheOwnersAlone(@TempDir Path directory) throws IOException {
+  void aDiskProofIsSingleUseAndReadableOnlyByItsOwner(@TempDir Path directory) throws IOException {
     DiskProof proof = DiskProof.in(directory, random);
     String first = Files.readString(proof.file());
     assertEquals(

@@ -17,10 +17,10 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/** A real authorization server on this machine's loopback address, which ends with this. */
+/** A real authorization server on loopback, which stops when this object is closed. */
 final class AuthorizationServerProcess implements AutoCloseable {
 
-  /** The build writes it; see the module's {@code pom.xml}. */
+  /** Written by the build; see the module's {@code pom.xml}. */
   static final Path JARS = Path.of("target", "authorization-server.classpath");
 
   /** Longer than any test takes. */
@@ -35,10 +35,10 @@ final class AuthorizationServerProcess implements AutoCloseable {
   private final URI address;
 
   /**
-   * Starts one.
-   *
-   * @param clients who may have tokens; of each the id is subject and audience of its tokens
-   */
+ * Starts the server.
+ *
+ * @param clients the registered clients; each id is the subject and audience of its tokens
+ */
   AuthorizationServerProcess(String... clients) throws IOException {
     List<String> command =
         new ArrayList<>(
@@ -66,12 +66,12 @@ final class AuthorizationServerProcess implements AutoCloseable {
     address = URI.create("http://127.0.0.1:" + await("port ") + "/");
   }
 
-  /** The server wants another one for each client. */
+  /** The server requires a different secret for each client. */
   private static String secretOf(String id) {
     return "secret-" + id;
   }
 
-  /** What follows these words at the beginning of a line that the process prints. */
+  /** Returns the rest of the process's next output line that starts with this prefix. */
   private String await(String words) throws IOException {
     List<String> before = new ArrayList<>();
     for (String line = out.readLine(); line != null; line = out.readLine()) {
@@ -83,12 +83,12 @@ final class AuthorizationServerProcess implements AutoCloseable {
     throw new IOException("the authorization server ended:\n" + String.join("\n", before));
   }
 
-  /** What it says of itself. */
+  /** The server's discovery document. */
   JsonNode discovery() throws IOException, InterruptedException {
     return json(HttpRequest.newBuilder(address.resolve(".well-known/openid-configuration")));
   }
 
-  /** A new token for a client, by the grant {@code client_credentials}. */
+  /** Requests a new token for a client with the {@code client_credentials} grant. */
   String token(String id) throws IOException, InterruptedException {
     String credentials =
         Base64.getEncoder()
@@ -101,7 +101,7 @@ final class AuthorizationServerProcess implements AutoCloseable {
         .asText();
   }
 
-  /** From now on it signs with a new key, and publishes no other. */
+  /** Switches to a new signing key and stops publishing the old one. */
   void rotateKey() throws IOException {
     in.write("\n");
     in.flush();

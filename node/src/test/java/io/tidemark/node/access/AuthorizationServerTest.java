@@ -23,7 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tokens of a server that other people wrote, found as its discovery document says. */
+/** Tokens from a third-party server that is configured through its discovery document. */
 @Tag("slow")
 final class AuthorizationServerTest {
 
@@ -61,7 +61,7 @@ final class AuthorizationServerTest {
             ""));
   }
 
-  /** A new one. The node's clock is not behind the server's, which shows the real time. */
+  /** Returns a new token. The node's clock is kept at or ahead of the server's, which is real time. */
   private String token(AuthorizationServerProcess server, String client) throws Exception {
     String token = server.token(client);
     cluster.passMillis(Math.max(0, System.currentTimeMillis() - cluster.node.clock.millis()));
@@ -75,7 +75,7 @@ final class AuthorizationServerTest {
   }
 
   @Test
-  void itsTokensCountForTheirAudienceUntilTheyEndAndAfterItsKeyWasReplaced() throws Exception {
+  void tokensAreValidForTheirAudienceUntilExpiryAndAcrossKeyRotation() throws Exception {
     assumeTrue(
         Files.exists(AuthorizationServerProcess.JARS),
         "Maven fetches the authorization server: mvn -pl node -am test");

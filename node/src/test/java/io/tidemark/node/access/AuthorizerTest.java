@@ -76,7 +76,7 @@ final class AuthorizerTest {
     if (gate.authenticate(shown(key)) instanceof Result.Success<Caller>(Caller caller)) {
       return caller;
     }
-    throw new AssertionError("nobody can say who that is");
+    throw new AssertionError("authentication is unavailable");
   }
 
   private Problem.@Nullable Code refusal(Caller caller) {
@@ -92,7 +92,7 @@ final class AuthorizerTest {
   }
 
   @Test
-  void aKeyThatWasJustMadeElsewhereCostsOneLook() {
+  void aKeyJustCreatedOnAnotherNodeCostsOneLinearizableRead() {
     KeyText key = state.draw();
     state.commit(
         () -> {
@@ -106,7 +106,7 @@ final class AuthorizerTest {
   }
 
   @Test
-  void aKeyIsNotCalledWrongWhileNobodyCanTell() {
+  void aKeyIsNotReportedAsInvalidWhileNoQuorumIsAvailable() {
     KeyText key = state.draw();
     state.reachable = false;
     Problem problem = problem(gate.authenticate(shown(key)));
@@ -115,7 +115,7 @@ final class AuthorizerTest {
   }
 
   @Test
-  void aRevokedKeyIsWrongForASecondThenLookedUpAgain() {
+  void aRevokedKeyIsCachedAsInvalidForASecondThenLookedUpAgain() {
     KeyText key = state.make(TenantId.DEFAULT, ISSUER);
     assertNull(refusal(known(key)));
     state.remove(key);
@@ -129,7 +129,7 @@ final class AuthorizerTest {
   }
 
   @Test
-  void whatThisClusterNeverDrewCostsNothing() {
+  void aKeyThatThisClusterNeverGeneratedCostsNoRead() {
     KeyText invented = KeyText.of(new KeyId("0123456789abcdef"), new byte[KeyText.SECRET_BYTES]);
     Map<String, String> faults =
         Map.of(
@@ -152,7 +152,7 @@ final class AuthorizerTest {
   }
 
   @Test
-  void whoeverInventsSecretsDoesNotKeepTheLeaderBusy() {
+  void guessedSecretsDoNotOverloadTheLeader() {
     KeyText key = state.make(TenantId.DEFAULT, ISSUER);
     for (int i = 0; i < 200; i++) {
       gate.authenticate(shown(state.rotated(key)));
@@ -166,7 +166,7 @@ final class AuthorizerTest {
   }
 
   @Test
-  void aKeyEndsForThoseWhoAreRemembered() {
+  void aCachedKeyStillExpires() {
     KeyText key = state.draw();
     state.put(
         FakeAccessState.record(key, TenantId.DEFAULT, ISSUER, START_MILLIS + HOUR, List.of()));
@@ -183,7 +183,7 @@ final class AuthorizerTest {
   }
 
   @Test
-  void aFormerSecretEndsWithItsOverlap() {
+  void thePreviousSecretExpiresWhenTheOverlapEnds() {
     KeyText former = state.make(TenantId.DEFAULT, ISSUER);
     KeyText next = state.rotated(former);
     KeyRecord stored = Objects.requireNonNull(state.key(former.id()));
@@ -199,7 +199,7 @@ final class AuthorizerTest {
   }
 
   @Test
-  void aKeyCountsFromItsNetworksOnly() {
+  void aKeyIsValidOnlyFromItsNetworks() {
     KeyText key = state.make(TenantId.DEFAULT, ISSUER, "10.1.0.0/16", "2001:db8::/32");
     for (String from : List.of("10.1.255.1", "2001:db8::1")) {
       assertNull(
@@ -213,7 +213,7 @@ final class AuthorizerTest {
   }
 
   @Test
-  void whatNobodyGrantedPassesUntilAccessIsEnforced() {
+  void requestsWithoutPermissionPassUntilAccessIsEnforced() {
     state.in(AccessMode.OFF);
     gate.renew();
     Caller anybody = Objects.requireNonNull(gate.authenticateCached(shown(null, "10.1.2.3")));
@@ -240,7 +240,7 @@ final class AuthorizerTest {
 
   @ParameterizedTest
   @EnumSource(AccessMode.class)
-  void anotherTenantIsBehindAWallInEveryMode(AccessMode mode) {
+  void tenantsAreIsolatedInEveryMode(AccessMode mode) {
     state.in(mode);
     state.put(ACME, TenantLimits.NONE);
     gate.renew();
@@ -264,10 +264,10 @@ final class AuthorizerTest {
         problem(gate.switchTenant(known(root), new TenantId("nobody"))).code());
   }
 
-  /** It would get IDs of a namespace of the same name, and take them for its own. */
+  /** The caller would get IDs from a namespace of the same name and mistake them for its own. */
   @ParameterizedTest
   @EnumSource(AccessMode.class)
-  void aTenantsKeyThatHasEndedDoesNotLeadToTheDefaultTenant(AccessMode mode) {
+  void anExpiredTenantKeyDoesNotFallBackToTheDefaultTenant(AccessMode mode) {
     state.in(mode);
     state.put(ACME, TenantLimits.NONE);
     gate.renew();
@@ -281,7 +281,7 @@ final class AuthorizerTest {
   }
 
   @Test
-  void aNodeThatWasCutOffOnlyHelpsToRescueTheCluster() {
+  void aNodeThatWasCutOffAllowsOnlyClusterRecovery() {
     state.live = false;
     state.reachable = false;
     for (Permission permission : Permission.values()) {
@@ -294,9 +294,9 @@ final class AuthorizerTest {
     assertTrue(gate.isInForce(Permission.ISSUE));
   }
 
-  /** Keys may be needed since it stopped. */
+  /** Access may have been enforced since the node stopped. */
   @Test
-  void anOpenClusterNeedsNoMajorityOnceANodeHasCaughtUp() {
+  void anOpenClusterNeedsNoQuorumOnceTheNodeHasCaughtUp() {
     state.in(AccessMode.OFF);
     gate.renew();
     state.live = false;
@@ -313,7 +313,7 @@ final class AuthorizerTest {
   }
 
   @Test
-  void aNodeWithoutDataCanOnlyBeWatchedUntilItHasCaughtUp() {
+  void aNodeWithoutDataAllowsOnlyMonitoringUntilItHasCaughtUp() {
     state.in(AccessMode.OFF);
     state.millis = 0;
     state.live = false;
@@ -326,7 +326,7 @@ final class AuthorizerTest {
   }
 
   @Test
-  void aRootKeyUsesUpWhatTheTenantMayHave() {
+  void aRootKeyConsumesTheTenantsQuota() {
     state.put(ACME, new TenantLimits(10, 0, 0));
     KeyText root = state.make(TenantId.DEFAULT, Grants.ROOT);
     Caller there =
@@ -340,7 +340,7 @@ final class AuthorizerTest {
   }
 
   @Test
-  void theKeysThatWereUsedAreToldOnce() {
+  void eachUsedKeyIsReportedOnlyOnce() {
     KeyText key = state.make(TenantId.DEFAULT, ISSUER);
     assertNull(refusal(known(key)));
     assertEquals(Set.of(key.id()), gate.takeUsed());

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tokens of an issuer that really signs and publishes, on this machine. */
+/** Tokens from a local issuer that signs them and publishes its keys. */
 final class ExternalTokensTest {
 
   private static final IssuerName CORP = new IssuerName("corp");
@@ -94,7 +94,7 @@ final class ExternalTokensTest {
   }
 
   @Test
-  void aTokenCountsForWhatItsIssuerIsTrustedWith() throws JOSEException {
+  void aTokenGetsThePermissionsGrantedToItsIssuer() throws JOSEException {
     Caller caller = caller(gate, issuer.sign(issuer.claims(now())));
     assertEquals("token:corp:repo:acme/shop", caller.principal().text());
     assertTrue(caller.may(Permission.ISSUE, null));
@@ -103,7 +103,7 @@ final class ExternalTokensTest {
     assertWrong(issuer.sign(issuer.claims(now())), "issuer or audience is not trusted");
   }
 
-  /** RFC 8725, and what people have been caught by. */
+  /** Known attacks, including those in RFC 8725. */
   @Test
   void forgedTokensAreRefused() throws JOSEException {
     assertWrong(new PlainJWT(issuer.claims(now()).build()).serialize(), "not a signed JWT");
@@ -134,7 +134,7 @@ final class ExternalTokensTest {
   }
 
   @Test
-  void inventedKeysMakeNobodyCallTheIssuerForEachRequest() throws JOSEException {
+  void unknownKeyIdsDoNotTriggerAFetchPerRequest() throws JOSEException {
     int before = issuer.calls.get();
     RSAKey own = TestingIssuer.draw("x");
     for (int i = 0; i < 1_000; i++) {
@@ -151,7 +151,7 @@ final class ExternalTokensTest {
   }
 
   @Test
-  void aNewKeyOfTheIssuerIsTakenUpAndAnOldOneStaysWhileItIsDown() throws JOSEException {
+  void aNewIssuerKeyIsPickedUpAndKnownKeysSurviveAnIssuerOutage() throws JOSEException {
     String old = issuer.sign(issuer.claims(now()));
     keys.poll();
     cluster.passMillis(61_000);
@@ -173,7 +173,7 @@ final class ExternalTokensTest {
   }
 
   @Test
-  void keysAreFetchedFromWhereTheyShouldBeOnly() {
+  void keysAreFetchedOnlyFromAllowedLocations() {
     for (String address :
         List.of(
             "http://id.example.com/keys",

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What one node has applied, behind a majority that may know more. */
+/** The state that one node has applied, which may lag behind the quorum. */
 public final class FakeAccessState implements AccessState, TokenState, Freshness {
 
   public static final TenantId ACME = new TenantId("acme");
@@ -41,7 +41,7 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
   boolean live = true;
   int looks;
 
-  /** A key of the cluster that has no row yet. */
+  /** A key generated for this cluster that is not stored yet. */
   KeyText draw() {
     return new ApiKeyGenerator(SECRET, random).generate();
   }
@@ -77,7 +77,7 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
         IncarnationNumber.NONE);
   }
 
-  /** The key with another secret, while the former one counts until a moment. */
+  /** Rotates the key's secret. The previous one stays valid until the given time. */
   static KeyRecord rotated(KeyRecord key, KeyText next, long formerEndMillis) {
     return new KeyRecord(
         key.id(),
@@ -113,7 +113,7 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
     mode = next;
   }
 
-  /** Something that the majority has decided, and this node learns with its next read. */
+  /** A committed change that this node learns of with its next read. */
   void commit(Runnable change) {
     committed.add(change);
   }

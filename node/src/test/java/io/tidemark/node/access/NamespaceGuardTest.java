@@ -58,7 +58,7 @@ final class NamespaceGuardTest {
       new GuardedCompensations(fake(Compensations.class), fake(Transactions.class), gate);
   private Result<List<NamespaceName>> lookup = Result.of(BOTH);
 
-  /** Returns a service that records its changes and responds with the same transaction to all. */
+  /** Returns a service that records changes and always responds with the same transaction. */
   private <T> T fake(Class<T> service) {
     return service.cast(
         Proxy.newProxyInstance(

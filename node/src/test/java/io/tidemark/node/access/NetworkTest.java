@@ -30,7 +30,7 @@ final class NetworkTest {
     "2001:db8::/33, 2001:db8:8000::1, false",
     "10.1.0.0/16, ::ffff:10.1.2.3, true",
   })
-  void aNetworkHasTheAddressesThatBeginAlike(String text, String address, boolean contained) {
+  void aNetworkContainsTheAddressesWithItsPrefix(String text, String address, boolean contained) {
     assertEquals(contained, network(text).contains(InetAddress.ofLiteral(address)));
   }
 
@@ -51,12 +51,12 @@ final class NetworkTest {
         "10.0.0.0/8/8",
         " 10.0.0.1"
       })
-  void anythingElseIsNone(String text) {
+  void malformedNetworksAreRejected(String text) {
     assertEquals(Optional.empty(), Network.parse(text));
   }
 
   @Test
-  void aNetworkIsWrittenAsItIsRead() {
+  void formattingAndParsingRoundTrip() {
     for (String text : new String[] {"10.1.0.0/16", "10.1.2.3", "0.0.0.0/0"}) {
       assertEquals(text, network(text).toString());
     }

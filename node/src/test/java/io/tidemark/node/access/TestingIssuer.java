@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** An issuer of tokens that publishes its keys on this machine. */
+/** A token issuer that publishes its keys on loopback. */
 final class TestingIssuer implements AutoCloseable {
 
   static final String AUDIENCE = "tidemark";
@@ -51,7 +51,7 @@ final class TestingIssuer implements AutoCloseable {
     return new RSAKeyGenerator(2_048).keyID(id).generate();
   }
 
-  /** Whom its tokens name, and where its keys are. */
+  /** The issuer name in its tokens, and the location of its keys. */
   String address() {
     return "http://127.0.0.1:%d/keys".formatted(server.getAddress().getPort());
   }

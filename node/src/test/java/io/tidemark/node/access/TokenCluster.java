@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
-/** A cluster of one node with enforced access, a root key, and a desk that makes tokens. */
+/** A one-node cluster with enforced access, a root key and a token service. */
 final class TokenCluster {
 
   final TestingNode node = new TestingNode();
@@ -96,7 +96,7 @@ final class TokenCluster {
     return new ApiKeyGenerator(access.secret(), random).generate();
   }
 
-  /** A new key that may get IDs. */
+  /** Creates a key that may generate IDs. */
   KeyText key(long lifeMillis) {
     KeyText key = draw();
     byRoot(
@@ -121,7 +121,7 @@ final class TokenCluster {
     return propose(rootContext().caller(), command);
   }
 
-  /** Whoever has the root key. */
+  /** The caller that presents the root key. */
   RequestContext rootContext() {
     return new RequestContext(
         new Caller(
@@ -141,7 +141,7 @@ final class TokenCluster {
         && !(decided.outcome() instanceof Outcome.Rejected)) {
       return decided.outcome();
     }
-    throw new AssertionError("not carried out: " + proposal);
+    throw new AssertionError("request failed: " + proposal);
   }
 
   void passMillis(long millis) {
@@ -155,11 +155,11 @@ final class TokenCluster {
     return new Credential(text, InetAddress.getLoopbackAddress());
   }
 
-  /** Whoever shows this, once the majority was asked. */
+  /** Authenticates this credential, with a linearizable read if necessary. */
   static Caller caller(Authorizer judge, String text) {
     if (judge.authenticate(shown(text)) instanceof Result.Success<Caller>(Caller caller)) {
       return caller;
     }
-    throw new AssertionError("nobody can say who it is");
+    throw new AssertionError("authentication is unavailable");
   }
 }

@@ -46,7 +46,7 @@ final class TokensTest {
     if (cluster.desk.create(shown(key.reveal()), life) instanceof Result.Success<Token>(var made)) {
       return made;
     }
-    throw new AssertionError("no token was made");
+    throw new AssertionError("no token was issued");
   }
 
   private void assertWrong(String text, String fault) {
@@ -56,7 +56,7 @@ final class TokensTest {
   }
 
   @Test
-  void aTokenCountsAsItsKeyOnEveryNode() {
+  void aTokenHasThePermissionsOfItsKeyOnEveryNode() {
     KeyText key = cluster.key(0);
     Token token = token(key, Duration.ofMinutes(10));
     Caller asKey = caller(gate, key.reveal());
@@ -70,7 +70,7 @@ final class TokensTest {
   }
 
   @Test
-  void anybodyVerifiesATokenByThePublicKeys() throws ParseException, JOSEException {
+  void aTokenCanBeVerifiedWithThePublicKeys() throws ParseException, JOSEException {
     Token token = token(cluster.key(0), Duration.ofMinutes(10));
     SignedJWT jwt = SignedJWT.parse(token.text());
     ECKey key = ECKey.parse(cluster.desk.publicKeys().getFirst());
@@ -81,7 +81,7 @@ final class TokensTest {
   }
 
   @Test
-  void aTokenEndsAtItsTimeAndWithItsKey() {
+  void aTokenExpiresOnTimeOrWithItsKey() {
     KeyText key = cluster.key(HOUR);
     Token brief = token(key, Duration.ofMinutes(10));
     Token greedy = token(key, Duration.ofHours(24));
@@ -95,7 +95,7 @@ final class TokensTest {
   }
 
   @Test
-  void aTokenEndsWithTheSecretThatItWasMadeWith() {
+  void aTokenExpiresWithTheSecretThatItWasExchangedFor() {
     KeyText key = cluster.key(0);
     Token old = token(key, Duration.ofHours(24));
     KeyText next = cluster.rotate(key.id(), HOUR);
@@ -107,7 +107,7 @@ final class TokensTest {
   }
 
   @Test
-  void aTokenIsMadeForAKeyOnly() {
+  void aTokenIsIssuedOnlyInExchangeForAKey() {
     String token = token(cluster.key(0), Duration.ofHours(1)).text();
     assertEquals(
         Problem.Code.CREDENTIALS_REQUIRED,
@@ -118,7 +118,7 @@ final class TokensTest {
   }
 
   @Test
-  void aProcessDrawsAnotherKeyAboutOnceADay() {
+  void aProcessRotatesItsSigningKeyAboutOnceADay() {
     KeyText key = cluster.key(0);
     token(key, Duration.ofHours(24));
     cluster.passMillis(23 * HOUR);
@@ -132,7 +132,7 @@ final class TokensTest {
     assertEquals(1, cluster.desk.publicKeys().size());
   }
 
-  /** What people try who have read about tokens (RFC 8725). */
+  /** Known attacks on JWTs (RFC 8725). */
   @Test
   void forgedTokensAreRefused() throws ParseException, JOSEException {
     String good = token(cluster.key(0), Duration.ofHours(1)).text();
@@ -166,7 +166,7 @@ final class TokensTest {
   }
 
   @Test
-  void inventedSigningKeysCostNoLookAtTheMajority() throws JOSEException, ParseException {
+  void madeUpSigningKeysCostNoLinearizableRead() throws JOSEException, ParseException {
     JWTClaimsSet claims =
         SignedJWT.parse(token(cluster.key(0), Duration.ofHours(1)).text()).getJWTClaimsSet();
     ECKey own = new ECKeyGenerator(Curve.P_256).generate();
@@ -181,7 +181,7 @@ final class TokensTest {
 
   /** The signing key of another node may be committed and not applied here yet. */
   @Test
-  void anUnheardSigningKeyIsLookedForBeforeATokenIsRefused() throws JOSEException, ParseException {
+  void anUnknownSigningKeyIsLookedUpBeforeATokenIsRejected() throws JOSEException, ParseException {
     JWTClaimsSet claims =
         SignedJWT.parse(token(cluster.key(0), Duration.ofHours(1)).text()).getJWTClaimsSet();
     ClusterSecret secret = new StoredAccess(cluster.state).secret();

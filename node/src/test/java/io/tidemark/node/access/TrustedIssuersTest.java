@@ -77,14 +77,14 @@ final class TrustedIssuersTest {
     if (answer instanceof Result.Success<T>(T value)) {
       return value;
     }
-    throw new AssertionError("not granted: " + answer);
+    throw new AssertionError("request failed: " + answer);
   }
 
   private Result<Changed<Entry>> put(String name, Role role, String subject, String jwks) {
     return desk.put(cluster.rootContext(), new IssuerName(name), trusted(role, "", subject), jwks);
   }
 
-  /** Stores an entry as a version without any of the checks did. */
+  /** Stores an entry as an earlier version did, without validation. */
   private void putAtLevel5(String name, TenantId tenant, TokenIssuer trusted) {
     FeatureLevels.set(cluster.node, FeatureLevel.ACCESS);
     cluster
@@ -139,7 +139,7 @@ final class TrustedIssuersTest {
   }
 
   @Test
-  void ofStoredOverlapsTheClosestEntryAppliesAndAmbiguousTokensAreRefused() throws JOSEException {
+  void amongStoredOverlapsTheClosestEntryAppliesAndAmbiguousTokensAreRefused() throws JOSEException {
     cluster.byRoot(new AccessCommand.PutTenant(BETA, TenantLimits.NONE));
     putAtLevel5("a", TenantId.DEFAULT, trusted(Role.ADMIN, ""));
     putAtLevel5("b", TenantId.DEFAULT, trusted(Role.READER, "", "shop/*", "tie", "same"));

@@ -31,12 +31,12 @@ class BackupRetentionTest {
   }
 
   @Test
-  void theOldestOwnBackupsGoAndNothingElse() throws IOException {
+  void onlyThisNodesOldestBackupsAreDeleted() throws IOException {
     BackupRetention own = new BackupRetention(directory, CLUSTER, new NodeName("n1"));
     for (int index : new int[] {7, 30, 200, 1_000}) {
       write(CLUSTER, own.file(index));
     }
-    // Another node's, another cluster's, one whose content is another cluster's, and no backup.
+    // Files of another node, of another cluster, with another cluster's content, and a non-backup.
     List<Path> strangers =
         List.of(
             new BackupRetention(directory, CLUSTER, new NodeName("n2")).file(1),

@@ -82,7 +82,7 @@ final class ScheduledBackupTest {
   }
 
   @Test
-  void anEncryptedBackupIsReadableWithTheKeyThatTheFileHeldThen() throws IOException {
+  void anEncryptedBackupIsReadableWithTheKeyThatWasConfiguredAtTheTime() throws IOException {
     Files.writeString(key, "0f".repeat(32));
     BackupKey first = BackupKey.read(key);
     ScheduledBackup schedule = schedule(key);
@@ -110,7 +110,7 @@ final class ScheduledBackupTest {
   }
 
   @Test
-  void oldBackupsGoWhetherTheyAreEncryptedOrNot() throws IOException {
+  void oldBackupsAreDeletedWhetherOrNotTheyAreEncrypted() throws IOException {
     assertTrue(schedule(null).attempt());
     Path clear = newest();
     Files.writeString(key, "correct horse battery staple");

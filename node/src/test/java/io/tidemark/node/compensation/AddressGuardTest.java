@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nothing is looked up, and nobody is connected to. */
+/** These tests make no DNS lookups and open no connections. */
 final class AddressGuardTest {
 
   private static List<InetAddress> addresses(String host, String... resolved)
@@ -50,7 +50,7 @@ final class AddressGuardTest {
         "64:ff9b::169.254.169.254",
         "2002:7f00:1::"
       })
-  void aNameDoesNotLeadToAnAddressThatOnlyThisMachineShouldReach(String address)
+  void aHostNameMustNotResolveToAnAddressThatIsLocalToThisMachine(String address)
       throws UnknownHostException {
     assertThrows(UnknownHostException.class, () -> addresses("shop.example", address));
     assertEquals(
@@ -65,12 +65,12 @@ final class AddressGuardTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "169.254.169.254", "168.63.129.16"})
-  void anAddressOfIpv4IsKnownInTheBytesOfIpv6(String special) throws UnknownHostException {
+  void anIpv4AddressEmbeddedInIpv6IsRecognized(String special) throws UnknownHostException {
     assertThrows(UnknownHostException.class, () -> mapped(special));
     assertEquals(1, mapped("10.0.0.7").size());
   }
 
-  /** What the guard says of an {@link Inet6Address} that stands for an address of IPv4. */
+  /** The guard's verdict on an {@link Inet6Address} that embeds an IPv4 address. */
   private static List<InetAddress> mapped(String ipv4) throws UnknownHostException {
     byte[] bytes = new byte[16];
     bytes[10] = (byte) 0xff;
@@ -81,13 +81,13 @@ final class AddressGuardTest {
   }
 
   @Test
-  void localhostIsThisMachineAndNothingElse() throws UnknownHostException {
+  void localhostMustResolveToThisMachineOnly() throws UnknownHostException {
     assertEquals(2, addresses("localhost", "127.0.0.1", "::1").size());
     assertThrows(UnknownHostException.class, () -> addresses("localhost", "169.254.169.254"));
   }
 
   @Test
-  void otherMachinesOfTheSameNetworkAreReached() throws UnknownHostException {
+  void otherMachinesOnTheSameNetworkAreAllowed() throws UnknownHostException {
     assertEquals(3, addresses("shop", "10.0.0.7", "192.168.1.1", "fd12::7").size());
   }
 }

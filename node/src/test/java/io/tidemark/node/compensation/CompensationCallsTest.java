@@ -44,7 +44,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A leader undoes what a transaction did, whatever its receivers and the log do. */
+/** The leader compensates a transaction despite failures of receivers and of the log. */
 final class CompensationCallsTest {
 
   private static final RequestContext CONTEXT = new RequestContext(TenantId.DEFAULT, "shop", "r-1");
@@ -105,7 +105,7 @@ final class CompensationCallsTest {
                         new DestinationRecord(url, WebhookSecret.of(new byte[24]), null, 0, 0)));
   }
 
-  /** Answers as told, or with 200; 0 is no answer. Slow ones answer once they are let. */
+  /** Responds with the scripted statuses, then 200; 0 means no response. Slow calls wait until released. */
   private HttpPost.Response receive(CallAddress to, Map<String, String> headers, String body)
       throws IOException {
     if (to.host().startsWith("slow")) {
@@ -126,10 +126,10 @@ final class CompensationCallsTest {
     if (answer instanceof Result.Success<T>(T value)) {
       return value;
     }
-    throw new AssertionError("not granted: " + answer);
+    throw new AssertionError("request failed: " + answer);
   }
 
-  /** A transaction that has come to nothing. */
+  /** Creates an aborted transaction. */
   private void undo(String id, String... steps) {
     undoAt(SHOP, id, steps);
   }
@@ -168,7 +168,7 @@ final class CompensationCallsTest {
   }
 
   @Test
-  void theStepsAreUndoneFromTheLastToTheFirst() {
+  void stepsAreCompensatedInReverseOrder() {
     undo("a", "stock", "payment", "parcel");
     leads = false;
     calls.poll();
@@ -179,7 +179,7 @@ final class CompensationCallsTest {
   }
 
   @Test
-  void aFailedCallIsMadeAgainUnderTheSameKey() {
+  void aFailedCallIsRetriedWithTheSameIdempotencyKey() {
     answers.addAll(List.of(503, 0, 302));
     undo("a", "payment");
     for (int attempts = 1; attempts <= 4; attempts++) {
@@ -199,7 +199,7 @@ final class CompensationCallsTest {
   }
 
   @Test
-  void aReceiverThatAsksForTimeIsNotCalledBefore() {
+  void aReceiverIsNotCalledBeforeItsRetryAfter() {
     answers.add(429);
     undo("a", "payment");
     await()
@@ -224,13 +224,13 @@ final class CompensationCallsTest {
   }
 
   @Test
-  void whatIsNotCommittedIsNotCalledAndALostAnswerIsNoLostCompensation() {
+  void onlyCommittedAttemptsAreCalledAndALostResponseLosesNoCompensation() {
     undo("a", "payment");
     node.log.next(Fate.LOSE_ENTRY);
     calls.poll();
     await().until(() -> calls.underway().isEmpty());
     assertEquals(List.of(), stepsCalled());
-    // Committed, but the leader doesn't hear of it: nobody calls, until the answer is overdue.
+    // Committed, but the leader gets no response, so no call is made until the attempt is overdue.
     node.log.next(Fate.LOSE_REPLY);
     calls.poll();
     await().until(() -> calls.underway().isEmpty());
@@ -238,15 +238,15 @@ final class CompensationCallsTest {
     assertTrue(calls.underway().isEmpty());
     assertEquals(List.of(), stepsCalled());
     node.clock.stepMillis(CompensationRecord.RESPONSE_MILLIS_MAX);
-    node.put("invoices", SequenceRule.DEFAULT); // Tells the cluster what time it is.
+    node.put("invoices", SequenceRule.DEFAULT); // Advances replicated time.
     lookUntil(Phase.DONE, 1);
     assertEquals(List.of("payment"), stepsCalled());
   }
 
   @Test
-  void aBacklogOfOneReceiverKeepsNoOtherWaiting() {
+  void oneReceiversBacklogDoesNotDelayOthers() {
     allow("slow", "https://slow.example/");
-    // More than one look sees, without those that are being called.
+    // More than one scan covers, not counting calls in progress.
     for (int i = 0; i < CompensationCalls.LOOKED_AT_MAX + 100; i++) {
       undoAt("https://slow.example/", "slow-" + i, "x");
     }
@@ -262,7 +262,7 @@ final class CompensationCallsTest {
   }
 
   @Test
-  void theReceiversOfOneTenantLeaveRoomForOthers() {
+  void oneTenantsReceiversLeaveCapacityForOtherTenants() {
     for (int i = 0; i < CompensationCalls.CALLS_OF_TENANT_MAX; i++) {
       String destination = "https://slow-%d.example/".formatted(i);
       allow("slow-" + i, destination);
@@ -276,7 +276,7 @@ final class CompensationCallsTest {
   }
 
   @Test
-  void aCallWithoutAThreadIsMadeByTheNextLook() {
+  void aCallThatGotNoThreadIsMadeByTheNextScan() {
     undo("a", "payment");
     Executor usual = threads;
     threads =
@@ -289,7 +289,7 @@ final class CompensationCallsTest {
   }
 
   @Test
-  void aLeaderThatStopsWaitsForWhatItCalls() throws InterruptedException {
+  void aStoppingLeaderWaitsForCallsInProgress() throws InterruptedException {
     allow("slow", "https://slow.example/");
     undoAt("https://slow.example/", "a", "x");
     calls.poll();
@@ -305,7 +305,7 @@ final class CompensationCallsTest {
   }
 
   @Test
-  void thePagesOfAListFollowOneAnother() {
+  void listPagesAreConsecutive() {
     undo("a", "stock", "payment");
     undo("b", "stock");
     Page first = granted(desk.list(CONTEXT, Phase.PENDING, null, 2, Optional.empty()));

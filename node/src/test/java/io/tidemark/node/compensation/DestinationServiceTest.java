@@ -50,7 +50,7 @@ final class DestinationServiceTest {
   }
 
   @Test
-  void aDeletionWhoseAnswerIsLostIsNotCalledAFailure() {
+  void aDeletionWhoseResponseIsLostIsNotReportedAsFailed() {
     var _ =
         node.proposer
             .propose(

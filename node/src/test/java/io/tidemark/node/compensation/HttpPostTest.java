@@ -39,7 +39,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Calls servers of its own on this machine. */
+/** Calls local servers that the test starts. */
 final class HttpPostTest {
 
   private static final char[] PASSWORD = "password".toCharArray();
@@ -91,7 +91,7 @@ final class HttpPostTest {
   }
 
   @Test
-  void theStatusIsTheAnswerAndNoRedirectIsFollowed() throws Exception {
+  void returnsTheStatusAndFollowsNoRedirect() throws Exception {
     HttpServer server = started(HttpServer.create());
     HttpPost post = post((SSLSocketFactory) SSLSocketFactory.getDefault());
     try {
@@ -109,7 +109,7 @@ final class HttpPostTest {
   }
 
   @Test
-  void nobodyIsCalledOnceTheLookUpHasTakenAllTheTime() throws Exception {
+  void noRequestIsSentIfTheDnsLookupUsedUpTheTimeout() throws Exception {
     HttpServer server = started(HttpServer.create());
     HttpPost post =
         post(
@@ -127,7 +127,7 @@ final class HttpPostTest {
   }
 
   @Test
-  void theProxiesOfTheProcessAreNotAskedFor() throws Exception {
+  void theJvmProxySettingsAreIgnored() throws Exception {
     HttpServer server = started(HttpServer.create());
     HttpPost post = post((SSLSocketFactory) SSLSocketFactory.getDefault());
     Queue<URI> asked = new ConcurrentLinkedQueue<>();
@@ -155,7 +155,7 @@ final class HttpPostTest {
   }
 
   @Test
-  void aCertificateMustBeTheNamesNotTheAddresss(@TempDir Path directory) throws Exception {
+  void theCertificateMustMatchTheHostNameNotTheAddress(@TempDir Path directory) throws Exception {
     for (String name : List.of("localhost", "elsewhere.example")) {
       SSLContext tls = contextFor(name, directory);
       HttpsServer server = HttpsServer.create();
@@ -179,7 +179,7 @@ final class HttpPostTest {
   }
 
   @Test
-  void aFailureComesWithItsRetryAfter() throws Exception {
+  void aFailureCarriesItsRetryAfter() throws Exception {
     HttpServer server = started(HttpServer.create());
     try {
       status = 429;
@@ -209,7 +209,7 @@ final class HttpPostTest {
     }
   }
 
-  /** Shows a certificate for a name, and trusts it. */
+  /** Presents a certificate for a host name, and trusts that certificate. */
   private static SSLContext contextFor(String name, Path directory) throws Exception {
     Path file = directory.resolve(name + ".p12");
     String command =

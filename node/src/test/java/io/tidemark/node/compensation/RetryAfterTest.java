@@ -20,7 +20,7 @@ final class RetryAfterTest {
           "Fri Nov  6 08:49:37 2026");
 
   @Test
-  void secondsAndAllFormatsOfDatesAreRead() {
+  void secondsAndAllDateFormatsAreParsed() {
     IN_30_SECONDS.forEach(text -> assertEquals(30_000, RetryAfter.millis(text, "", NOW), text));
   }
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Receivers take our signatures by the library that Standard Webhooks offers them. */
+/** Receivers can verify our signatures with the Standard Webhooks library. */
 final class WebhookSignatureTest {
 
   private static final String BODY = "{\"grund\":\"für\"}";
@@ -35,7 +35,7 @@ final class WebhookSignatureTest {
   }
 
   @Test
-  void whoeverHasTheSecretOrTheFormerOneVerifiesTheCall() throws Exception {
+  void aCallCanBeVerifiedWithTheCurrentOrThePreviousSecret() throws Exception {
     Map<String, List<String>> headers = headers(secret(1), secret(2));
     new Webhook(secret(1).text()).verify(BODY, headers);
     new Webhook(secret(2).text()).verify(BODY, headers);
@@ -46,7 +46,7 @@ final class WebhookSignatureTest {
   }
 
   @Test
-  void theSignatureIsThatOfTheLibrary() throws Exception {
+  void theSignatureMatchesTheReferenceLibrary() throws Exception {
     assertEquals(
         new Webhook(secret(1).text()).sign("cp_1", 1_674_087_231, BODY),
         WebhookSignature.of(List.of(secret(1)), "cp_1", 1_674_087_231, BODY));

@@ -49,7 +49,7 @@ final class ConfigurationDocumentTest {
   private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z_.]+)` \\|.*?( [^|\n]+ \\|)$");
 
   @Test
-  void itsTablesHaveEverySettingAndNoOther() throws IOException {
+  void theTablesListExactlyTheExistingSettings() throws IOException {
     assertEquals(
         ConfigKey.ALL.stream().map(ConfigKey::toString).sorted().toList(),
         ROW.matcher(Files.readString(DOCUMENT))
@@ -60,7 +60,7 @@ final class ConfigurationDocumentTest {
   }
 
   @Test
-  void itsFlagsVariablesDefaultsAndRangesAreThoseOfTheCode() throws IOException {
+  void flagsVariablesDefaultsAndRangesMatchTheCode() throws IOException {
     Map<String, String> generated = new HashMap<>();
     DEFAULTS.forEach((key, value) -> generated.put(key.toString(), cells(key, value)));
     for (Limit limit : Limit.values()) {

@@ -24,7 +24,7 @@ final class KeyFileTest {
   @TempDir Path directory;
 
   @Test
-  void aWrittenKeyIsItsOwnersAloneAndIsNeverWrittenOver() throws IOException {
+  void aKeyFileIsReadableOnlyByItsOwnerAndNeverOverwritten() throws IOException {
     Path file = directory.resolve("root.key");
     KeyFile.write(file, KEY);
     assertEquals(KEY.reveal(), KeyFile.read(file));
@@ -34,7 +34,7 @@ final class KeyFileTest {
   }
 
   @Test
-  void aKeyIsFoundHoweverItWasSaved() throws IOException {
+  void aKeyIsReadHoweverTheFileWasSaved() throws IOException {
     Path file = directory.resolve("saved");
     Files.writeString(file, "export TIDEMARK_API_KEY='%s'\r\n".formatted(KEY.reveal()));
     assertEquals(KEY.reveal(), KeyFile.read(file));
@@ -43,7 +43,7 @@ final class KeyFileTest {
   }
 
   @Test
-  void whatHoldsNoKeyOrAWrongOneIsNamed() throws IOException {
+  void aFileWithAMissingOrInvalidKeyIsNamedInTheError() throws IOException {
     Path file = directory.resolve("wrong");
     assertRefused(file, "can't be read");
     Files.writeString(file, "");

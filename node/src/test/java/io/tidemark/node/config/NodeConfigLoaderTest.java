@@ -28,7 +28,7 @@ final class NodeConfigLoaderTest {
   @TempDir Path directory;
 
   @Test
-  void whatIsCalledASecretIsNeverShown() {
+  void secretSettingsAreNeverShown() {
     for (String secret : List.of("auth.token", "tls.key_password", "cluster_secret", "api_key")) {
       ConfigKey key = new ConfigKey(secret);
       assertEquals("(hidden)", EffectiveSetting.of(key, new Setting("s", "--x")).value(), secret);
@@ -52,7 +52,7 @@ final class NodeConfigLoaderTest {
   }
 
   @Test
-  void originsOfWebPagesAreReadFromEveryPlaceAndWrittenAsBrowsersDo() throws IOException {
+  void corsOriginsAreReadFromEverySourceAndNormalizedAsBrowsersDo() throws IOException {
     List<String> both = List.of("http://localhost:3000", "https://app.example.com");
     String text = "https://App.Example.com:443, http://localhost:3000";
     Map<String, String> flags = new HashMap<>(FLAGS);
@@ -73,7 +73,7 @@ final class NodeConfigLoaderTest {
   }
 
   @Test
-  void whatIsNoOriginIsRefusedWithAnExample() {
+  void anInvalidOriginIsRejectedWithAnExample() {
     for (String wrong :
         List.of(
             "app.example.com",
@@ -92,7 +92,7 @@ final class NodeConfigLoaderTest {
   }
 
   @Test
-  void flagsWinOverVariablesOverTheFile() throws IOException {
+  void flagsOverrideVariablesWhichOverrideTheFile() throws IOException {
     String file =
         file(
             """
@@ -144,7 +144,7 @@ final class NodeConfigLoaderTest {
   }
 
   @Test
-  void everyFaultIsSaidAtOnceWithKeyOriginValueAndWayOut() throws IOException {
+  void allErrorsAreReportedTogetherWithKeySourceValueAndRemedy() throws IOException {
     String file =
         file(
             """
@@ -183,7 +183,7 @@ final class NodeConfigLoaderTest {
   }
 
   @Test
-  void aMisspeltSettingIsRefusedByTheNameThatWasMeantAndNothingElse() throws IOException {
+  void aMisspeltSettingIsRejectedWithOnlyTheIntendedNameAsSuggestion() throws IOException {
     String rest = "name: n1\ndata_dir: /d\n";
     String peers = "\n  n1: h1:7400\n";
     assertEquals(
@@ -209,7 +209,7 @@ final class NodeConfigLoaderTest {
   }
 
   @Test
-  void aFileThatCannotBeReadIsTheOnlyFaultThatIsNamed() throws IOException {
+  void anUnreadableFileIsTheOnlyErrorReported() throws IOException {
     assertEquals(1, refused(directory + "/absent.yaml", Map.of(), Map.of()).size());
     assertEquals(1, refused(file("name: n1\nhttp: 'open\n"), Map.of(), Map.of()).size());
   }
@@ -240,7 +240,7 @@ final class NodeConfigLoaderTest {
   }
 
   @Test
-  void anExampleIsWhatWasTypedInTheRightForm() {
+  void theSuggestedExampleIsTheInputInTheCorrectForm() {
     for (String[] typed :
         new String[][] {
           {"backup.interval", "6 hours", "6h"},
@@ -280,7 +280,7 @@ final class NodeConfigLoaderTest {
   }
 
   @Test
-  void variablesForOtherPurposesAndThoseOfKubernetesAreNot() {
+  void unrelatedAndKubernetesVariablesAreIgnored() {
     Map<String, String> environment = new HashMap<>(Map.of("PATH", "/bin", "TIDEMARKET", "x"));
     NodeConfigLoader.OTHER_VARIABLES.stream()
         .filter(variable -> !variable.equals("TIDEMARK_CONFIG"))
@@ -306,7 +306,7 @@ final class NodeConfigLoaderTest {
   }
 
   @Test
-  void aNodeThatServesOnAllAddressesIsReachedAtItsHostAmongThePeers() {
+  void aNodeBoundToAllAddressesAdvertisesItsHostFromThePeerList() {
     assertEquals(
         HostPort.parse("h1:8080"),
         valid("", with("http", "0.0.0.0:8080"), Map.of()).config().httpAddress());
@@ -342,7 +342,7 @@ final class NodeConfigLoaderTest {
   }
 
   @Test
-  void redisIsServedOnlyIfAskedForAndOnAPortOfItsOwn() {
+  void redisIsServedOnlyIfEnabledAndOnItsOwnPort() {
     assertNull(valid("", FLAGS, Map.of()).config().redis());
     assertEquals(
         HostPort.parse("h1:6379"), valid("", with("redis", "h1:6379"), Map.of()).config().redis());
@@ -351,7 +351,7 @@ final class NodeConfigLoaderTest {
   }
 
   @Test
-  void httpMustNotBeServedWhereRaftListens() {
+  void httpAndRaftMustNotShareAPort() {
     assertSaid(
         refused("", with("http", "h1:7400"), Map.of()), "http", "collides with raft h1:7400");
     assertSaid(refused("", with("http", "0.0.0.0:7400"), Map.of()), "http", "collides");
@@ -360,7 +360,7 @@ final class NodeConfigLoaderTest {
   }
 
   @Test
-  void aCertificateAndItsKeyComeTogether() throws IOException {
+  void aCertificateAndItsKeyMustBeSetTogether() throws IOException {
     assertSaid(
         refused("", with("tls.key", "/k"), Map.of()), "tls.key", "--tls-key", "tls.certificate is");
     assertSaid(
@@ -371,7 +371,7 @@ final class NodeConfigLoaderTest {
   }
 
   @Test
-  void backupsAreEncryptedToAKeyThatCanBeReadOrTheNodeDoesNotStart() throws IOException {
+  void anUnreadableBackupEncryptionKeyPreventsTheStart() throws IOException {
     Path key = directory.resolve("backup.key");
     Map<String, String> flags = with("backup.dir", "/backups");
     flags.put("backup.encrypt_to", key.toString());
@@ -388,7 +388,7 @@ final class NodeConfigLoaderTest {
   }
 
   @Test
-  void boundsMustFitOneAnother() {
+  void limitsMustBeConsistentWithEachOther() {
     assertSaid(
         refused("", with("limits.election_millis_min", "1200"), Map.of()),
         "limits.election_millis_min (from --limit election_millis_min): 1200 must be below",
@@ -406,7 +406,7 @@ final class NodeConfigLoaderTest {
   }
 
   @Test
-  void aFileThatIsNoConfigurationIsRefusedWithItsLine() throws IOException {
+  void aMalformedFileIsRejectedWithTheLineNumber() throws IOException {
     assertSaid(refused(file("- a\n- b\n"), FLAGS, Map.of()), ":1: ");
     assertSaid(refused(file("http: 'open\n"), FLAGS, Map.of()), "node.yaml:");
     assertSaid(refused(file("http: h:1\nhttp: h:2\n"), FLAGS, Map.of()), ":2: ", "http");
@@ -427,7 +427,7 @@ final class NodeConfigLoaderTest {
   }
 
   @Test
-  void everyBoundIsALimitOfTheSameNameInTheSameOrderAndItsDefaultIsWithinIt() {
+  void limitSettingsMatchTheLimitsByNameAndOrderAndDefaultsAreInRange() {
     assertEquals(
         Arrays.stream(NodeLimits.class.getRecordComponents())
             .map(
@@ -463,7 +463,7 @@ final class NodeConfigLoaderTest {
     return flags;
   }
 
-  /** One of the lines says all of this. */
+  /** Asserts that one line contains all the given parts. */
   private static void assertSaid(List<String> lines, String... parts) {
     assertTrue(
         lines.stream().anyMatch(line -> List.of(parts).stream().allMatch(line::contains)),

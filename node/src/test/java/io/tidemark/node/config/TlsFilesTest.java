@@ -29,7 +29,7 @@ final class TlsFilesTest {
   }
 
   @Test
-  void keysAreReadInAllFormsThatToolsWrite() throws Exception {
+  void keysAreReadInAllCommonFormats() throws Exception {
     PrivateKey rsa = KeyPairGenerator.getInstance("RSA").generateKeyPair().getPrivate();
     assertEquals(rsa, read("PRIVATE KEY", rsa.getEncoded()));
     PrivateKeyInfo rsaInfo = PrivateKeyInfo.getInstance(rsa.getEncoded());
@@ -51,7 +51,7 @@ final class TlsFilesTest {
   }
 
   @Test
-  void anEncryptedKeyIsRefusedWithTheWayOut() {
+  void anEncryptedKeyIsRejectedWithARemedy() {
     IllegalArgumentException e =
         assertThrows(
             IllegalArgumentException.class, () -> read("ENCRYPTED PRIVATE KEY", new byte[1]));
@@ -59,7 +59,7 @@ final class TlsFilesTest {
   }
 
   @Test
-  void aDamagedKeyIsNamed() {
+  void aDamagedKeyFileIsNamedInTheError() {
     for (String type : new String[] {"PRIVATE KEY", "RSA PRIVATE KEY", "EC PRIVATE KEY"}) {
       IllegalArgumentException e =
           assertThrows(IllegalArgumentException.class, () -> read(type, new byte[] {48, 1, 5}));

@@ -89,7 +89,7 @@ final class DecodingServiceTest {
   }
 
   @Test
-  void aUuid7TellsItsTimeAndIncarnationAndTheRegistryItsNode() {
+  void aUuid7YieldsItsTimeAndIncarnationAndTheRegistryYieldsItsNode() {
     InstanceField field = new InstanceField(ClusterKey.of(FakeLog.CLUSTER_ID));
     long counter = 42;
     String id =
@@ -119,7 +119,7 @@ final class DecodingServiceTest {
   }
 
   @Test
-  void theOtherKindsAreRecognizedAndTellWhatTheyCarry() {
+  void theOtherKindsAreRecognizedAndTheirFieldsDecoded() {
     InstanceField field = new InstanceField(ClusterKey.of(FakeLog.CLUSTER_ID));
     Reading.Stamped ksuid =
         stamped(
@@ -142,7 +142,7 @@ final class DecodingServiceTest {
   }
 
   @Test
-  void aTypeidIsReadWithItsPrefixAndIsOfNoNamespaceWithAnother() {
+  void aTypeidIsDecodedWithItsPrefixAndRejectedByANamespaceWithAnotherPrefix() {
     node.put("users", NamespaceRule.of(Kind.TYPEID, new Form.Prefixed("user")));
     node.put("orders", NamespaceRule.of(Kind.TYPEID, new Form.Prefixed("order")));
     String id = issued(issuers.ofNamespace(key("users")));
@@ -153,7 +153,7 @@ final class DecodingServiceTest {
   }
 
   @Test
-  void aSnowflakeIsReadByTheLayoutOfItsNamespace() {
+  void aSnowflakeIsDecodedWithTheLayoutOfItsNamespace() {
     node.put(
         "flakes",
         NamespaceRule.of(
@@ -168,7 +168,7 @@ final class DecodingServiceTest {
   }
 
   @Test
-  void aSequenceValueTellsTheRangeThatItCameFrom() {
+  void aSequenceValueIsTracedToItsRange() {
     node.put("orders", new SequenceRule(SequenceMode.RANGE, 10, 10, 100_000, 5, 5));
     Issuer issuer = issuers.ofNamespace(key("orders"));
     for (int i = 0; i < 6; i++) {
@@ -184,7 +184,7 @@ final class DecodingServiceTest {
   }
 
   @Test
-  void whatIsNoIdOfTheNamespaceIsRefused() {
+  void anIdFromOutsideTheNamespaceIsRejected() {
     node.put("orders", SequenceRule.DEFAULT);
     String uuid = issued(issuers.ofKind(Kind.UUID7));
     assertEquals(Problem.Code.ID_INVALID, problem(decode(uuid, "orders")).code());
@@ -192,7 +192,7 @@ final class DecodingServiceTest {
   }
 
   @Test
-  void anUnknownNamespaceIsDeniedOnlyAfterALinearizableRead() {
+  void anUnknownNamespaceIsReportedOnlyAfterALinearizableRead() {
     assertEquals(Problem.Code.NAMESPACE_NOT_FOUND, problem(decode("1", "late")).code());
     assertEquals(1, node.log.readCount());
     node.log.reads(
@@ -204,9 +204,9 @@ final class DecodingServiceTest {
     assertTrue(node.log.readCount() == 2);
   }
 
-  /** A node that follows is behind by what was committed in the last moment. */
+  /** A follower may not have applied the latest commits. */
   @Test
-  void whatWasIssuedAMomentAgoTellsItsRangeOnANodeThatHasNotAppliedIt() {
+  void aJustIssuedIdIsTracedToItsRangeOnALaggingNode() {
     TestingNode behind = new TestingNode();
     AtomicBoolean caughtUp = new AtomicBoolean();
     StateReader lagging =
@@ -250,7 +250,7 @@ final class DecodingServiceTest {
   }
 
   @Test
-  void whatIsNotOnRecordIsAnsweredWithoutItsRangeIfNoMajorityAnswers() {
+  void anUnrecordedIdIsDecodedWithoutItsRangeIfThereIsNoQuorum() {
     node.put("orders", SequenceRule.DEFAULT);
     node.log.loseLeader();
     node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
@@ -259,7 +259,7 @@ final class DecodingServiceTest {
   }
 
   @Test
-  void whatWasReservedLongAgoNeedsNoMajority() {
+  void anIdReservedLongAgoIsDecodedWithoutAQuorum() {
     node.put("orders", new SequenceRule(SequenceMode.RANGE, 10, 10, 100_000, 5, 5));
     issued(issuers.ofNamespace(key("orders")));
     for (String id : List.of("10", "11", "5", "100010")) {
@@ -272,6 +272,6 @@ final class DecodingServiceTest {
     if (answer instanceof Result.Success<List<Reading>>(List<Reading> readings)) {
       return readings;
     }
-    throw new AssertionError("not granted: " + answer);
+    throw new AssertionError("request failed: " + answer);
   }
 }

@@ -51,9 +51,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/**
- * What is printed by a template is read back, previewed and raised; nothing is reserved for that.
- */
+/** Decoding, previewing and raising the mark of template IDs. None of these reserves anything. */
 class TemplateDecodingTest {
 
   private static final NamespaceName ORDERS = new NamespaceName("orders");
@@ -103,7 +101,7 @@ class TemplateDecodingTest {
     if (answer instanceof Result.Success<T>(T value)) {
       return value;
     }
-    throw new AssertionError("not granted: " + answer);
+    throw new AssertionError("request failed: " + answer);
   }
 
   private Result<Preview> preview(Optional<NamespaceRule> rule) {
@@ -119,7 +117,7 @@ class TemplateDecodingTest {
   }
 
   @Test
-  void aPrintedIdTellsValuePeriodCheckAndTheRangeThatItCameFrom() {
+  void aFormattedIdYieldsItsValuePeriodCheckDigitAndRange() {
     node.put("orders", DAILY);
     List<String> ids = issued(3);
     assertEquals("ORD-20260101-00000003", ids.getLast().substring(0, 21));
@@ -133,7 +131,7 @@ class TemplateDecodingTest {
   }
 
   @Test
-  void aReaderOfOtherNamespacesIsNotToldWhoseAnIdIs() {
+  void aCallerWithAccessOnlyToOtherNamespacesDoesNotLearnTheNamespaceOfAnId() {
     node.put("orders", DAILY);
     String id = issued(1).getFirst();
     Grants grants =
@@ -164,7 +162,7 @@ class TemplateDecodingTest {
   }
 
   @Test
-  void whatTheTemplateNeverPrintsIsNoIdOfTheNamespace() {
+  void textThatTheTemplateCannotProduceIsRejected() {
     node.put("orders", DAILY);
     assertEquals(
         Problem.Code.ID_INVALID,
@@ -173,7 +171,7 @@ class TemplateDecodingTest {
   }
 
   @Test
-  void anOpaqueIdHidesItsValueButIsReadBack() {
+  void anOpaqueIdHidesItsValueButCanBeDecoded() {
     node.put("orders", OPAQUE);
     List<String> ids = issued(100);
     assertEquals(100, new HashSet<>(ids).size());
@@ -194,7 +192,7 @@ class TemplateDecodingTest {
   }
 
   @Test
-  void aRuleIsPreviewedForANameThatDoesNotExist() {
+  void aRuleCanBePreviewedForANamespaceThatDoesNotExist() {
     Preview preview = granted(preview(Optional.of(NamespaceRule.of(DAILY))));
     assertEquals(Optional.of("2026-01-01"), preview.period());
     assertTrue(preview.examples().getFirst().startsWith("ORD-20260101-00000001-"));
@@ -205,7 +203,7 @@ class TemplateDecodingTest {
   }
 
   @Test
-  void aZoneThatNobodyKnowsIsRefusedByField() {
+  void anUnknownTimeZoneIsRejectedWithAFieldError() {
     NamespaceRule rule =
         NamespaceRule.of(DAILY.withTemplate(DAILY.template(), Reset.DAILY, "Europe/Atlantis"));
     Problem refused =
@@ -220,7 +218,7 @@ class TemplateDecodingTest {
   }
 
   @Test
-  void theMarkOfOnePeriodIsRaised() {
+  void theHighWaterMarkOfASinglePeriodCanBeRaised() {
     node.put("orders", DAILY);
     Raised raised = granted(raise(Optional.of("2026-01-01"), 500));
     assertEquals(new Raised(1, 500), raised);
@@ -236,7 +234,7 @@ class TemplateDecodingTest {
   }
 
   @Test
-  void aNamespaceTellsHowMuchIsLeftAndWhenThatIsUsedUp() {
+  void aNamespaceReportsItsRemainingCapacityAndForecastExhaustion() {
     node.put("orders", new SequenceRule(DAILY.mode(), 1, 1, 1_000, 10, 10));
     LineStatus fresh = standing();
     assertEquals(1_000, fresh.left());
@@ -254,7 +252,7 @@ class TemplateDecodingTest {
   }
 
   @Test
-  void valuesThatNobodyAskedForDoNotBringTheEndNearer() {
+  void valuesThatWereNeverRequestedDoNotShortenTheForecast() {
     node.put("orders", new SequenceRule(DAILY.mode(), 1, 1, 2_000, 10, 10));
     issued(1);
     node.clock.stepMillis(10_000);

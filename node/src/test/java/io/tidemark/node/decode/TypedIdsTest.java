@@ -32,10 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * IDs as people type them, and as spreadsheets and documents keep them: read as what they are taken
- * for if that is one ID, and otherwise refused with the form that is expected.
- */
+/** IDs as people type them and as spreadsheets and documents alter them. Unambiguous input is accepted; anything else is rejected with the expected format. */
 final class TypedIdsTest {
 
   private static final String UUID = "017f22e2-79b0-7cc3-98c4-dc0c0c07398f";
@@ -85,7 +82,7 @@ final class TypedIdsTest {
     throw new AssertionError(id + ": " + answer);
   }
 
-  /** What a reading says that the text was taken for. */
+  /** The ID that the decoder interpreted the text as. */
   private static String readAs(Reading reading, String text) {
     return reading instanceof Reading.Respelled(String id, Reading _) ? id : text;
   }
@@ -137,7 +134,7 @@ final class TypedIdsTest {
         "nanoid   | <V1StGXR8_Z5jdHi6B-myT>                       | V1StGXR8_Z5jdHi6B-myT",
         "snowflake| NumberLong(\"224311574827638784\")            | 224311574827638784"
       })
-  void whatIsUnambiguousIsReadAndSaysWhatItWasTakenFor(String namespace, String typed, String id) {
+  void unambiguousInputIsDecodedAndItsInterpretationReported(String namespace, String typed, String id) {
     for (String text : List.of(typed, "\u00a0" + typed + "\u00ad ")) {
       List<Reading> readings = readings(text, namespace);
       assertEquals(1, readings.size());
@@ -158,7 +155,7 @@ final class TypedIdsTest {
         "V1StGXR8_Z5jdHi6B-myT",
         "V-K7QF2MX0"
       })
-  void anIdThatIsOneWasTakenForNothingElse(String id) {
+  void anExactIdIsNotReinterpreted(String id) {
     List<Reading> readings = readings(id, "");
     assertEquals(1, readings.size());
     assertFalse(readings.getFirst() instanceof Reading.Respelled);
@@ -183,7 +180,7 @@ final class TypedIdsTest {
             + " 017f22e2-79b0-4",
         "objectid | 68bc38698a1f0d3b2c41e90 | 24 hexadecimal digits"
       })
-  void whatIsNoIdOrCouldBeTwoIsRefusedWithTheFormThatIsExpected(
+  void invalidOrAmbiguousInputIsRejectedWithTheExpectedFormat(
       String namespace, String typed, String detail) {
     Problem refused = problem(decode(typed, namespace));
     assertEquals(Problem.Code.ID_INVALID, refused.code());
@@ -191,16 +188,16 @@ final class TypedIdsTest {
   }
 
   @Test
-  void withoutANamespaceANumberMayBeWhatASpreadsheetLeft() {
+  void withoutANamespaceANumberMayHaveBeenAlteredByASpreadsheet() {
     assertEquals(
         List.of("1", "1", "1", "00000001"),
         readings("1", "").stream().map(reading -> readAs(reading, "1")).toList());
     assertTrue(problem(decode("no id", "")).detail().contains("name the namespace that issued it"));
   }
 
-  /** No text makes a node fail, and whatever it is taken for is an ID as it would be issued. */
+  /** No input crashes a node, and any interpretation is an ID in its canonical form. */
   @Test
-  void anyTextIsReadOrRefused() {
+  void anyTextIsDecodedOrRejected() {
     SplittableRandom random = new SplittableRandom(20_261_218);
     String symbols = "00112579aAbBcCdDeEfFiIlLoOuUvV--__..,,'\"{}()+ \n\u00a0\u00ad\u2013\ud83d";
     List<String> namespaces =

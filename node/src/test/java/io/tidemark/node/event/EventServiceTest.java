@@ -70,7 +70,7 @@ final class EventServiceTest {
     if (answer instanceof Result.Success<T>(T value)) {
       return value;
     }
-    throw new AssertionError("not granted: " + answer);
+    throw new AssertionError("request failed: " + answer);
   }
 
   private Page after(String id, int limit) {
@@ -82,7 +82,7 @@ final class EventServiceTest {
   }
 
   @Test
-  void aReaderGoesOnWhereItLeftOff() {
+  void aReaderResumesWhereItLeftOff() {
     List<Event> all = all();
     assertTrue(all.size() > 2, all::toString);
     Page page = after(all.getFirst().id(), 1);
@@ -92,7 +92,7 @@ final class EventServiceTest {
   }
 
   @Test
-  void aReaderThatWaitsHearsOfTheNextEvent() {
+  void aWaitingReaderReceivesTheNextEvent() {
     String last = all().getLast().id();
     CompletableFuture<Result<Page>> waiting =
         later(() -> desk.after(CONTEXT, Optional.of(last), ALL, Duration.ofSeconds(60)));
@@ -102,7 +102,7 @@ final class EventServiceTest {
   }
 
   @Test
-  void anEventThatThisClusterNeverHadIsAFork() {
+  void anEventThatThisClusterNeverHadIsReportedAsAFork() {
     Event last = all().getLast();
     String future = EventChain.id(FakeLog.CLUSTER_ID, 1_000_000);
     assertEquals(
@@ -118,7 +118,7 @@ final class EventServiceTest {
   }
 
   @Test
-  void anotherTenantsEventsAreNotTold() {
+  void anotherTenantsEventsAreNotReturned() {
     RequestContext elsewhere = new RequestContext(new TenantId("other"), "shop", "r-2");
     assertEquals(
         List.of(),
@@ -172,7 +172,7 @@ final class EventServiceTest {
   }
 
   @Test
-  void copiesThatAreTakenTogetherAreToldOnce() {
+  void backupsTakenTogetherAreRecordedOnce() {
     BackupRecorder telling =
         new BackupRecorder(new ClientCommands(node.proposer, node.sight), () -> 0);
     int before = all().size();
@@ -187,7 +187,7 @@ final class EventServiceTest {
   }
 
   @Test
-  void whatIsNoIdIsRefused() {
+  void anInvalidIdIsRejected() {
     for (String text : List.of("", "17", FakeLog.CLUSTER_ID, FakeLog.CLUSTER_ID + "-x")) {
       assertEquals(
           Problem.Code.PAGE_TOKEN_INVALID,

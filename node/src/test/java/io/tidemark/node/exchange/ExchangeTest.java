@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Calls over real sockets. */
+/** Peer requests over real sockets. */
 @Timeout(60)
 class ExchangeTest {
 
@@ -55,7 +55,7 @@ class ExchangeTest {
   }
 
   @Test
-  void requestsAndAnswersArriveAsTheyWereSent() throws Exception {
+  void requestsAndResponsesArriveUnchanged() throws Exception {
     try (ExchangeServer server = serve(new EchoExchange())) {
       assertEquals(address.port(), server.port());
       Probe.Response probe = call(PeerRpc.PROBE, new Probe.Request("n2"));
@@ -87,7 +87,7 @@ class ExchangeTest {
   }
 
   @Test
-  void aPeerThatComesBackIsReachedAtOnceHoweverOftenItWasMissed() throws Exception {
+  void aPeerThatComesBackIsReachedImmediatelyEvenAfterManyFailures() throws Exception {
     for (int i = 0; i < 20; i++) {
       assertThrows(
           CompletionException.class,
@@ -106,7 +106,7 @@ class ExchangeTest {
   }
 
   @Test
-  void aPeerThatDoesNotAnswerCostsItsDeadlineAndHoldsUpNoOther() throws Exception {
+  void anUnresponsivePeerTimesOutWithoutDelayingOthers() throws Exception {
     EchoExchange silent =
         new EchoExchange() {
           @Override
@@ -147,7 +147,7 @@ class ExchangeTest {
   }
 
   @Test
-  void aTakenPortIsAnError() throws Exception {
+  void aPortInUseIsAnError() throws Exception {
     try (ExchangeServer server = serve(new EchoExchange())) {
       assertThrows(IOException.class, () -> serve(new EchoExchange()).close());
       assertEquals(address.port(), server.port());
@@ -175,7 +175,7 @@ class ExchangeTest {
           new PendingMember(
               new NodeName("n4"), MemberStatus.Role.LISTENER, "h:4", new NodeName("n1"), 5));
 
-  /** Answers what it is asked. */
+  /** Responds to every request. */
   static class EchoExchange implements PeerExchange {
 
     @Override

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Who gets through on the Raft port, over real sockets. */
+/** Which peers are accepted on the Raft port, over real sockets. */
 @Timeout(60)
 class PeerTransportTest {
 
@@ -73,7 +73,7 @@ class PeerTransportTest {
     }
   }
 
-  /** Node n1 answers, in this mode. */
+  /** Starts node n1 as the server, in this mode. */
   private void serve(PeerTlsMode mode) throws IOException {
     serve(authority.issued(mode, N1));
   }
@@ -87,7 +87,7 @@ class PeerTransportTest {
             ExchangeTest.identity("n1")));
   }
 
-  /** What a caller gets that expects n1. */
+  /** The result for a client that expects n1. */
   private String call(PeerTls settings) {
     return call(settings, N2.value());
   }
@@ -129,19 +129,19 @@ class PeerTransportTest {
   }
 
   @Test
-  void aCertificateOfAnotherAuthorityIsRefusedOnBothSides() throws IOException {
+  void aCertificateFromAnotherCaIsRejectedOnBothSides() throws IOException {
     serve(PeerTlsMode.REQUIRED);
     TestingAuthority stranger = new TestingAuthority(root.resolve("stranger"));
     requireRefused(stranger.issued(PeerTlsMode.REQUIRED, N2));
 
-    // The caller is known here, and does not know who answers.
+    // The server trusts the client, but the client does not trust the server.
     PeerTls known = authority.issued(PeerTlsMode.REQUIRED, N2);
     requireRefused(new PeerTls(PeerTlsMode.REQUIRED, known.own(), stranger.file()));
     assertEquals("n2", call(known));
   }
 
   @Test
-  void twoAuthoritiesAreBelievedWhileTheFileHasBoth() throws IOException {
+  void twoCasAreTrustedWhileTheFileContainsBoth() throws IOException {
     TestingAuthority next = new TestingAuthority(root.resolve("next"));
     Path both = root.resolve("both.crt");
     Files.writeString(both, Files.readString(authority.file()) + Files.readString(next.file()));
@@ -157,13 +157,13 @@ class PeerTransportTest {
   }
 
   @Test
-  void whoAnswersMustBeTheMemberThatIsExpectedThere() throws IOException {
+  void theServerMustBeTheMemberExpectedAtThatAddress() throws IOException {
     serve(authority.issued(PeerTlsMode.REQUIRED, N2));
     requireRefused(authority.issued(PeerTlsMode.REQUIRED, N2));
   }
 
   @Test
-  void aCertificateThatHasEndedIsRefused() throws IOException {
+  void anExpiredCertificateIsRejected() throws IOException {
     serve(PeerTlsMode.REQUIRED);
     authority.issue(N2, Instant.now().minus(Duration.ofDays(1)), Duration.ofHours(1));
     requireRefused(authority.told(PeerTlsMode.REQUIRED, N2));
@@ -173,7 +173,7 @@ class PeerTransportTest {
   void aCertificateThatNamesNoNodeIsRefused() throws IOException {
     serve(PeerTlsMode.REQUIRED);
     PeerTls settings = authority.issued(PeerTlsMode.REQUIRED, N2);
-    // The authority's own is good, and nobody's among the nodes.
+    // The CA's own certificate is valid, but belongs to no node.
     Path key = root.resolve("authority.key");
     Files.writeString(key, authority.keyText());
     requireRefused(
@@ -182,7 +182,7 @@ class PeerTransportTest {
   }
 
   @Test
-  void renewedFilesAreTakenWithoutARestart() throws IOException {
+  void renewedFilesAreLoadedWithoutARestart() throws IOException {
     authority.issue(N1, Instant.now().minus(Duration.ofDays(1)), Duration.ofHours(1));
     serve(authority.told(PeerTlsMode.REQUIRED, N1));
     PeerTls caller = authority.issued(PeerTlsMode.REQUIRED, N2);
@@ -192,7 +192,7 @@ class PeerTransportTest {
   }
 
   @Test
-  void aFileThatCantBeReadLeavesWhatIsServedAsItWas() throws IOException {
+  void anUnreadableFileLeavesTheCurrentCertificateInUse() throws IOException {
     PeerTls settings = authority.issued(PeerTlsMode.REQUIRED, N1);
     serve(settings);
     Files.writeString(settings.own().certificate(), "half a cer");
@@ -200,16 +200,16 @@ class PeerTransportTest {
   }
 
   @Test
-  void aCallerSpeaksForItselfAlone() throws Exception {
+  void aCallerCannotImpersonateAnotherNode() throws Exception {
     serve(PeerTlsMode.REQUIRED);
     PeerTls caller = authority.issued(PeerTlsMode.REQUIRED, N2);
     CompletionException e = assertThrows(CompletionException.class, () -> call(caller, "n3"));
     assertEquals(Status.Code.PERMISSION_DENIED, Status.fromThrowable(e).getCode());
   }
 
-  /** As Ratis' own service is guarded, which stands beside the exchange. */
+  /** Guarded in the same way as Ratis's own service, which runs beside the exchange. */
   @Test
-  void aVoteIsAskedForInOnesOwnNameAlone() throws Exception {
+  void aNodeCanRequestVotesOnlyInItsOwnName() throws Exception {
     PeerTransport transport =
         new PeerTransport(authority.issued(PeerTlsMode.REQUIRED, N1), InstantSource.system());
     Server server =

@@ -17,10 +17,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Forming against a network that loses and delays answers and nodes that are killed between any two
- * writes, from seeds. A failure prints the seed, which replays it.
- */
+/** Seeded simulation of cluster formation. The network loses and delays responses, and nodes are killed between any two writes. A failure prints the seed that replays it. */
 @Tag("slow")
 class FormationModelTest {
 
@@ -28,7 +25,7 @@ class FormationModelTest {
   private static final int STEPS = 400;
 
   @Test
-  void killsAndLostAnswersNeverMakeTwoClustersAndEndInExactlyOne() {
+  void killsAndLostResponsesAlwaysResultInExactlyOneCluster() {
     for (long seed = 1; seed <= SEEDS; seed++) {
       ModelNetwork network = new ModelNetwork(new SplittableRandom(seed), 1 + (int) (seed % 5));
       for (int step = 0; step < STEPS; step++) {
@@ -42,7 +39,7 @@ class FormationModelTest {
   }
 
   @Test
-  void aWipedNodeThatHasRunRaftIsNoMemberAgainWhileADiskOfItsClusterIsLeft() {
+  void aWipedNodeThatRanRaftCannotRejoinWhileAnyDiskOfItsClusterRemains() {
     int ran = 0;
     for (long seed = 1; seed <= SEEDS; seed++) {
       ModelNetwork network = new ModelNetwork(new SplittableRandom(seed), 2 + (int) (seed % 3));
@@ -58,7 +55,7 @@ class FormationModelTest {
   }
 
   @Test
-  void twoWipedNodesOfThreeWaitForTheThirdAndThenAreRefused() {
+  void twoWipedNodesOfThreeWaitForTheThirdAndAreThenRefused() {
     for (int kept = 0; kept < 3; kept++) {
       ModelNetwork network = new ModelNetwork(new SplittableRandom(kept), 3);
       network.settle();
@@ -93,7 +90,7 @@ class FormationModelTest {
   }
 
   @Test
-  void aDrawerThatForgotWhatItBeganIsRefused() {
+  void aNodeThatLostTheClusterIdItGeneratedIsRefused() {
     ModelNetwork network = new ModelNetwork(new SplittableRandom(7), 3);
     for (int node = 0; node < 3; node++) {
       network.start(node);
@@ -109,7 +106,7 @@ class FormationModelTest {
   }
 
   @Test
-  void nodesThatAreRestoredAlikeBeginTheirClusterWhateverIsKilledOrLost() {
+  void nodesRestoredFromTheSameBackupFormTheirClusterDespiteKillsAndLosses() {
     for (long seed = 1; seed <= SEEDS; seed++) {
       int size = 1 + (int) (seed % 5);
       ModelNetwork network = new ModelNetwork(new SplittableRandom(seed), size);
@@ -126,7 +123,7 @@ class FormationModelTest {
   }
 
   @Test
-  void aRestoredNodeAmongEmptyOnesBeginsNoClusterAndIsNoPartOfOne() {
+  void aRestoredNodeAmongEmptyOnesNeitherFormsNorJoinsACluster() {
     for (long seed = 1; seed <= SEEDS; seed++) {
       int size = 2 + (int) (seed % 4);
       int restored = 1 + (int) (seed / 5 % (size - 1));
@@ -186,7 +183,7 @@ class FormationModelTest {
   }
 
   @Test
-  void foundersNeverTakeOneClusterForOpenAndForClosed() {
+  void foundersNeverDisagreeOnWhetherAccessIsEnforced() {
     List<Optional<RootKey>> keys = List.of(Optional.empty(), root("one"), root("two"));
     int closed = 0;
     for (long seed = 1; seed <= SEEDS; seed++) {
@@ -217,7 +214,7 @@ class FormationModelTest {
   }
 
   @Test
-  void peersThatWereToldOtherListsWaitAndSaySo() {
+  void peersWithDifferentPeerListsWaitAndReportWhy() {
     FormationRules rules = ModelNetwork.rules("n1", "n1", "n2");
     Step step =
         rules.next(

@@ -18,12 +18,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Nodes with fake disks on a fake network. A round of questions is many events: each peer answers
- * from its disk at a moment of its own, the answers may take their time, and the node that asked
- * may be killed meanwhile; a killed node starts again with a new round. Nodes that are up and
- * formed run Raft: they vote and acknowledge, which they must not forget.
- */
+/** Nodes with fake disks on a fake network. A round of probes consists of many events: each peer responds from its disk at a different moment, responses may be delayed, and the probing node may be killed meanwhile. A killed node restarts with a new round. Nodes that are up and formed run Raft, so they cast votes and acknowledge entries, which they must never lose. */
 final class ModelNetwork {
 
   /** Thrown by a disk when its process is killed just before or after a write. */
@@ -86,7 +81,7 @@ final class ModelNetwork {
     runRaft();
   }
 
-  /** All nodes up, nothing lost, until nothing changes any more. */
+  /** Runs with all nodes up and no losses until nothing changes. */
   void settle() {
     nodes.forEach(Node::start);
     for (int i = 0; i < 10; i++) {
@@ -94,7 +89,7 @@ final class ModelNetwork {
     }
   }
 
-  /** Every running node asks all others and decides. */
+  /** Every running node probes all others and decides. */
   void round() {
     for (int i = 0; i < nodes.size(); i++) {
       roundOf(i);
@@ -124,7 +119,7 @@ final class ModelNetwork {
     nodes.get(index).start();
   }
 
-  /** Somebody puts the state of a backup there, in place of whatever the disk had. */
+  /** Replaces the disk's content with the state of a backup. */
   void restore(int index, String clusterId) {
     Node node = nodes.get(index);
     node.wipe();
@@ -140,7 +135,7 @@ final class ModelNetwork {
     node.start();
   }
 
-  /** All who have recorded one cluster have recorded one root key, or none. */
+  /** All nodes that recorded the same cluster recorded the same root key, or none. */
   void requireOneRootKey(String context) {
     Set<Optional<RootKey>> keys = new HashSet<>();
     for (Node node : nodes) {
@@ -153,7 +148,7 @@ final class ModelNetwork {
     }
   }
 
-  /** What the first node goes by, who draws the id. */
+  /** The root key of the first node, which generates the cluster id. */
   @Nullable RootKey rootKeyOfDrawer() {
     return nodes.getFirst().formation.rootKey();
   }
@@ -203,10 +198,7 @@ final class ModelNetwork {
     return raftHasRun;
   }
 
-  /**
-   * No node that ran Raft and was wiped is a member again while a disk is left that took part then;
-   * and no second id runs beside a first.
-   */
+  /** Checks that a node that ran Raft and was wiped does not rejoin while a disk from that time remains, and that two cluster ids never run at the same time. */
   void requireNoRaftForgotten(String context) {
     if (clusterIds().size() > 1) {
       throw new AssertionError("%s: clusters %s".formatted(context, clusterIds()));
@@ -246,7 +238,7 @@ final class ModelNetwork {
     }
   }
 
-  /** One node: its disk lasts, its process does not. */
+  /** One node. Its disk survives a kill, but its process state does not. */
   private final class Node {
 
     final NodeName name;
@@ -303,7 +295,7 @@ final class ModelNetwork {
       return missing.isEmpty() ? this : missing.get(random.nextInt(missing.size()));
     }
 
-    /** A question is asked and answered; the answer waits until the node decides. */
+    /** Sends a probe and keeps the response until the node decides. */
     void hears(Node other, boolean lost) {
       if (other == this || !up) {
         return;
@@ -320,7 +312,7 @@ final class ModelNetwork {
           : new PeerObservation.At(stage, other.saw.contains(name));
     }
 
-    /** Takes the step that a whole round allows; killed at the write of this number, if any. */
+    /** Takes the step that a complete round allows. Is killed at the write with this number, if any. */
     void decides(int killedAtWrite) {
       if (!up || heard.size() < nodes.size() - 1) {
         return;
@@ -337,7 +329,7 @@ final class ModelNetwork {
     }
   }
 
-  /** What lasts. */
+  /** The durable state. */
   private final class Disk implements FormationDisk {
 
     @Nullable Identity identity;

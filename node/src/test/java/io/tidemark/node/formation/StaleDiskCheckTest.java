@@ -15,14 +15,14 @@ class StaleDiskCheckTest {
   private static final ObservedProgress OWN = new ObservedProgress(4, "process-4", 100);
 
   @Test
-  void aDiskThatKnowsAllThatOthersHaveSeenIsAccepted() {
+  void aDiskWithEverythingThatPeersHaveSeenIsAccepted() {
     assertEquals(Optional.empty(), check(new ObservedProgress(4, "process-4", 100)));
     assertEquals(Optional.empty(), check(new ObservedProgress(3, "process-3", 99)));
     assertEquals(Optional.empty(), check(ObservedProgress.NOTHING));
   }
 
   @Test
-  void aNodeKilledBetweenItsRegistrationAndTheNoteOfItsNumberIsAccepted() {
+  void aNodeKilledBetweenRegisteringAndStoringItsIncarnationIsAccepted() {
     assertEquals(
         Optional.empty(),
         StaleDiskCheck.refusal(
@@ -32,13 +32,13 @@ class StaleDiskCheckTest {
   }
 
   @Test
-  void aDiskThatHasForgottenAnIncarnationIsRefused() {
+  void aDiskThatLacksAnIncarnationIsRefused() {
     assertTrue(
         check(new ObservedProgress(5, "process-5", 0)).orElseThrow().contains("incarnation 5"));
   }
 
   @Test
-  void aDiskThatHasForgottenAnEntryIsRefused() {
+  void aDiskThatLacksAnEntryIsRefused() {
     assertTrue(check(new ObservedProgress(0, "", 101)).orElseThrow().contains("log index 101"));
   }
 

@@ -22,7 +22,7 @@ final class DataDirectoryTest {
   @TempDir Path root;
 
   @Test
-  void anExistingDirectoryBecomesPrivateOnceTheNodeStays() throws Exception {
+  void anExistingDirectoryBecomesPrivateOnceTheNodeClaimsIt() throws Exception {
     try (DataDirectory directory = DataDirectory.open(open(root), SELF)) {
       Path log =
           open(Files.createFile(open(Files.createDirectory(directory.raft())).resolve("log")));
@@ -37,7 +37,7 @@ final class DataDirectoryTest {
   }
 
   @Test
-  void inADirectoryWithOtherFilesOnlyTheNodesOwnBecomePrivate() throws Exception {
+  void inASharedDirectoryOnlyTheNodesOwnFilesBecomePrivate() throws Exception {
     Path foreign = open(Files.createFile(open(root).resolve("notes")));
     Path replica = open(Files.createDirectory(root.resolve("replica")));
 
@@ -56,7 +56,7 @@ final class DataDirectoryTest {
     return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
   }
 
-  /** Every proposal looks at it. */
+  /** Every proposal reads the identity. */
   @Test
   void theIdentityCanBeReadWhileItIsChanged() throws Exception {
     TreeMap<NodeName, HostPort> peers = new TreeMap<>();

@@ -16,7 +16,7 @@ class DurableFileTest {
   @TempDir Path directory;
 
   @Test
-  void whatWasWrittenLastIsRead() throws IOException {
+  void aReadReturnsTheLastWrite() throws IOException {
     DurableFile file = new DurableFile(directory.resolve("f"));
     assertEquals(Optional.empty(), file.read());
     file.write("one\n");
@@ -26,7 +26,7 @@ class DurableFileTest {
   }
 
   @Test
-  void anyChangedOrMissingByteIsNoticed() throws IOException {
+  void anyChangedOrMissingByteIsDetected() throws IOException {
     DurableFile file = new DurableFile(directory.resolve("f"));
     file.write("{\"a\": 1}\n");
     byte[] whole = Files.readAllBytes(file.path());
@@ -41,7 +41,7 @@ class DurableFileTest {
   }
 
   @Test
-  void whatACrashLeftOfAWriteIsIgnored() throws IOException {
+  void aPartialWriteLeftByACrashIsIgnored() throws IOException {
     DurableFile file = new DurableFile(directory.resolve("f"));
     file.write("old\n");
     Files.writeString(directory.resolve("f.tmp"), "ne");

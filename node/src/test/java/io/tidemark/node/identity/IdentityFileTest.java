@@ -27,7 +27,7 @@ final class IdentityFileTest {
   private static final RootKey ROOT =
       new RootKey(new KeyId("a".repeat(16)), SecretHash.of("secret"));
 
-  /** As versions without access control wrote it. */
+  /** The file as written by versions without access control. */
   private static final String BEFORE_ROOT_KEYS =
       """
       {
@@ -60,14 +60,14 @@ final class IdentityFileTest {
   }
 
   @Test
-  void withoutARootKeyItHasTheBytesThatEveryVersionReads() throws IOException {
+  void withoutARootKeyTheFileIsReadableByEveryVersion() throws IOException {
     file.write(prepared(null));
     assertTrue(text().startsWith(BEFORE_ROOT_KEYS), text());
     assertEquals(Optional.of(prepared(null)), file.read());
   }
 
   @Test
-  void theRootKeyStaysWithWhateverTheNodeBecomes() throws IOException {
+  void theRootKeyIsKeptThroughEveryStateChange() throws IOException {
     Identity formed = prepared(ROOT).formed().withProcess("nonce").withIncarnation(3);
     file.write(formed.withMembers(peers, formed.listeners(), 7));
     assertEquals(ROOT, file.read().orElseThrow().rootKey());

@@ -54,7 +54,7 @@ final class LeaseServiceTest {
           new VoterClocks(new NodeName("n1"), _ -> Map.of(), node.clock, node.ticker),
           new TestingTicker());
 
-  /** A tenant has half of the pools that there can be. */
+  /** A tenant may use half of the maximum number of pools. */
   private void fillPools() {
     node.log
         .store()
@@ -92,7 +92,7 @@ final class LeaseServiceTest {
   }
 
   @Test
-  void whoHasAsManyWorkerPoolsAsAreLeftGetsNoFurtherOne() {
+  void aTenantWithAsManyWorkerPoolsAsRemainFreeGetsNoMore() {
     fillPools();
     assertEquals(Problem.Code.LIMIT_REACHED, problem(claim(ACME, "new")).code());
     assertInstanceOf(Result.Success.class, claim(ACME, "known-7"));
@@ -100,7 +100,7 @@ final class LeaseServiceTest {
   }
 
   @Test
-  void onlyWhoHoldsALeaseIsToldThatItWasGivenBack() {
+  void onlyTheHoldersTokenReleasesALease() {
     NamespaceName lease = new NamespaceName("nightly-report");
     RequestContext context = context(TenantId.DEFAULT);
     long token = granted(() -> desk.acquire(context, lease, "host-7", LIFE)).token();

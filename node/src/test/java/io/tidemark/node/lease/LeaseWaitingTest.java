@@ -21,7 +21,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** On an idle cluster, waiting as long as a response says is enough, and is needed. */
+/** On an idle cluster, the wait that a response reports is both sufficient and necessary. */
 final class LeaseWaitingTest {
 
   private static final RequestContext CONTEXT = new RequestContext(TenantId.DEFAULT, "shop", "r-1");

@@ -25,25 +25,21 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A replicated log in memory, over the real replicated state. What becomes of an entry is decided
- * by a {@link Fate}; the default is {@link Fate#COMMIT}. Several nodes may share one cluster: see
- * {@link #sharing}. Safe for use by many threads.
- */
+/** An in-memory replicated log over the real replicated state. A {@link Fate} decides the outcome of each entry; the default is {@link Fate#COMMIT}. Several nodes may share one cluster: see {@link #sharing}. Thread-safe. */
 public final class FakeLog implements ReplicatedLog {
 
-  /** The id of every cluster. */
+  /** The id of every fake cluster. */
   public static final String CLUSTER_ID = "7c9e6679-7425-40de-944b-e07fc1f90ae7";
 
-  /** What becomes of an entry. */
+  /** The outcome of a submitted entry. */
   public enum Fate {
-    /** Committed and answered within the call. */
+    /** Committed and acknowledged synchronously. */
     COMMIT,
-    /** Kept until {@link #release}, then committed and answered. */
+    /** Held until {@link #release}, then committed and acknowledged. */
     HOLD,
-    /** Committed within the call, but the answer is lost. */
+    /** Committed synchronously, but the response is lost. */
     LOSE_REPLY,
-    /** The submitter learns nothing; committed by {@link #commitLate}, or never. */
+    /** The outcome is unknown to the submitter. Committed by {@link #commitLate}, or never. */
     LOSE_ENTRY,
     /** Never reaches a log. */
     REFUSE
@@ -51,13 +47,13 @@ public final class FakeLog implements ReplicatedLog {
 
   private record Waiting(Entry entry, CompletableFuture<Submission> answer) {}
 
-  /** What nodes share: the state, and who hears of what was applied. */
+  /** What the nodes share: the state, and the listeners for applied entries. */
   private static final class Cluster {
     final Store store = new MemoryStore();
     final List<BiConsumer<Entry, List<Reply>>> hearers = new CopyOnWriteArrayList<>();
     private long index;
 
-    /** All nodes belong to the cluster, and those that don't vote listen. */
+    /** All nodes are members; those that don't vote are listeners. */
     Cluster(Set<NodeName> voters) {
       Set<NodeName> listeners = new TreeSet<>(names("n1", "n2", "n3"));
       listeners.removeAll(voters);
@@ -92,7 +88,7 @@ public final class FakeLog implements ReplicatedLog {
   private volatile long leaderlessSinceNanos = Long.MAX_VALUE;
   private volatile Supplier<ReadPoint> read;
 
-  /** A cluster with these voters, and the first node's way to it. */
+  /** Creates a cluster with these voters and returns the first node's log. */
   public FakeLog(LongSupplier nanos, String... voters) {
     this(new Cluster(names(voters)), nanos);
   }
@@ -103,7 +99,7 @@ public final class FakeLog implements ReplicatedLog {
     this.read = () -> new ReadPoint.Reached(cluster.applied());
   }
 
-  /** Another node's way to the same cluster, with switches of its own. */
+  /** Returns another node's log for the same cluster, with its own fault settings. */
   public FakeLog sharing() {
     return new FakeLog(cluster, nanos);
   }
@@ -118,23 +114,23 @@ public final class FakeLog implements ReplicatedLog {
     cluster.hearers.add(listener);
   }
 
-  /** What becomes of the coming entries, one each, before {@link #always} has its say again. */
+  /** Sets the fates of the next entries, one each. After them, {@link #always} applies again. */
   public synchronized void next(Fate... coming) {
     next.addAll(List.of(coming));
   }
 
-  /** What becomes of every entry from now on. */
+  /** Sets the fate of all future entries. */
   public void always(Fate fate) {
     fates = () -> fate;
     reachable = fate == Fate.COMMIT;
   }
 
-  /** Whether entries are committed at once, as far as {@link #always(Fate)} says. */
+  /** Whether the fate set by {@link #always(Fate)} commits entries immediately. */
   public boolean isReachable() {
     return reachable;
   }
 
-  /** What becomes of every entry from now on. */
+  /** Sets the fate of all future entries. */
   public void always(Supplier<Fate> fate) {
     fates = fate;
   }
@@ -145,10 +141,10 @@ public final class FakeLog implements ReplicatedLog {
   }
 
   /**
-   * Commits and answers one of the entries held.
-   *
-   * @param place 0 is the one that was submitted first
-   */
+ * Commits and acknowledges one held entry.
+ *
+ * @param place its position; 0 is the oldest
+ */
   public void release(int place) {
     Waiting waiting;
     synchronized (this) {
@@ -157,7 +153,7 @@ public final class FakeLog implements ReplicatedLog {
     waiting.answer().complete(cluster.commit(waiting.entry()));
   }
 
-  /** Commits and answers what is held, in order, until nothing is. */
+  /** Commits and acknowledges held entries in order until none is left. */
   public void releaseAll() {
     while (held() > 0) {
       release(0);
@@ -169,7 +165,7 @@ public final class FakeLog implements ReplicatedLog {
     return late.size();
   }
 
-  /** Commits the lost entries; nobody hears of it. */
+  /** Commits the lost entries without notifying their submitters. */
   public void commitLate() {
     List<Entry> entries;
     synchronized (this) {
@@ -194,22 +190,22 @@ public final class FakeLog implements ReplicatedLog {
         .toList();
   }
 
-  /** The leader is out of sight from now on. */
+  /** Makes this node lose contact with the leader. */
   public void loseLeader() {
     leaderlessSinceNanos = nanos.getAsLong();
   }
 
-  /** The leader is in sight again. */
+  /** Restores contact with the leader. */
   public void findLeader() {
     leaderlessSinceNanos = Long.MAX_VALUE;
   }
 
-  /** How linearizable reads end from now on. */
+  /** Sets the outcome of future linearizable reads. */
   public void reads(Supplier<ReadPoint> outcome) {
     read = outcome;
   }
 
-  /** Whether a linearizable read would come about now; it is not counted as one. */
+  /** Whether a linearizable read would succeed now. Does not count as a read. */
   public boolean isReadable() {
     return reachable && leader() != null && read.get() instanceof ReadPoint.Reached;
   }

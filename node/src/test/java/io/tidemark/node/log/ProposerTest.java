@@ -68,7 +68,7 @@ final class ProposerTest {
   }
 
   @Test
-  void aLoneCommandLeavesAtOnceInAnEnvelopeOfItsProcess() {
+  void aSingleCommandIsSentImmediatelyInAnEnvelopeOfItsProcess() {
     register("p");
     clock.stepMillis(7);
     Proposal proposal = proposer.propose(CLOCK, RequestContext.ofNode()).join();
@@ -89,7 +89,7 @@ final class ProposerTest {
   }
 
   @Test
-  void theEnvelopeSaysWhoAsked() {
+  void theEnvelopeNamesTheCaller() {
     register("p");
     RequestContext asking = new RequestContext(new TenantId("shop"), "ops", "request-1");
     var _ = proposer.propose(CLOCK, asking).join();
@@ -109,7 +109,7 @@ final class ProposerTest {
         Proposal.Decided.class, proposer.propose(CLOCK, RequestContext.ofNode()).join());
   }
 
-  /** Proposes until as many entries are on their way as may be; says how many commands. */
+  /** Proposes until the maximum number of entries is in flight. Returns the number of commands. */
   private int holdUp(Command command) {
     log.always(Fate.HOLD);
     int commands = 0;
@@ -121,7 +121,7 @@ final class ProposerTest {
   }
 
   @Test
-  void theMoreCommandsAreOnTheirWayTheMoreGatherForTheNextEntry() {
+  void batchesGrowWithTheNumberOfCommandsInFlight() {
     register("p");
     log.always(Fate.HOLD);
     List<CompletableFuture<Proposal>> proposals =
@@ -140,7 +140,7 @@ final class ProposerTest {
   }
 
   @Test
-  void aFewCommandsDoNotWaitForEntriesThatAreHeldUp() {
+  void aFewCommandsDoNotWaitForStalledEntries() {
     register("p");
     log.always(Fate.HOLD);
     for (int i = 0; i < 5; i++) {
@@ -153,7 +153,7 @@ final class ProposerTest {
   }
 
   @Test
-  void entriesThatWereHeldUpOnceKeepNobodyWaitingAfterwards() {
+  void entriesThatStalledEarlierDoNotDelayLaterCommands() {
     register("p");
     log.always(Fate.HOLD);
     var _ = proposer.propose(CLOCK, RequestContext.ofNode());
@@ -169,7 +169,7 @@ final class ProposerTest {
   }
 
   @Test
-  void aFullEntryLeavesHoweverFewItsCommandsAre() {
+  void aFullEntryIsSentEvenWithFewCommands() {
     register("p");
     log.always(Fate.HOLD);
     Command put =
@@ -213,7 +213,7 @@ final class ProposerTest {
   }
 
   @Test
-  void commandsBeyondTheBoundOfTheQueueAreRefused() {
+  void commandsBeyondTheQueueLimitAreRefused() {
     register("p");
     int taken = holdUp(CLOCK) + LIMITS.queuedCommandsMax();
     for (int i = 0; i < LIMITS.queuedCommandsMax(); i++) {
@@ -225,9 +225,9 @@ final class ProposerTest {
     assertEquals(1 + taken, sum(entrySizes()));
   }
 
-  /** As when the leader is lost while many wait: thousands of entries, each concluded at once. */
+  /** As when the leader is lost under load: thousands of entries, each completed synchronously. */
   @Test
-  void aFullQueueIsRefusedAtOnceHoweverLongItIs() {
+  void aFullQueueIsRefusedImmediatelyHoweverLongItIs() {
     register("p");
     var _ = holdUp(CLOCK);
     Command put =
@@ -243,11 +243,11 @@ final class ProposerTest {
   }
 
   @Test
-  void aLogThatThrowsHoldsUpNothingBehind() {
+  void aLogThatThrowsDoesNotBlockLaterCommands() {
     register("p");
     log.always(
         () -> {
-          throw new AssertionError("of the log");
+          throw new AssertionError("log failure");
         });
     for (int i = 0; i <= LIMITS.entriesInFlightMax(); i++) {
       assertInstanceOf(
@@ -259,7 +259,7 @@ final class ProposerTest {
   }
 
   @Test
-  void everyCommandHasANonceOfItsOwnThatIsNeverZero() {
+  void everyCommandHasAUniqueNonzeroNonce() {
     Proposer wrapping = proposer(log, -3);
     Set<Long> nonces = new HashSet<>();
     for (int i = 0; i < 10; i++) {
@@ -269,7 +269,7 @@ final class ProposerTest {
   }
 
   @Test
-  void aRefusedEntryIsRefusedAndALostOneUnknown() {
+  void aRefusedEntryIsReportedAsRefusedAndALostOneAsUnknown() {
     register("p");
     log.next(Fate.REFUSE, Fate.LOSE_REPLY, Fate.LOSE_ENTRY);
     assertInstanceOf(
@@ -281,7 +281,7 @@ final class ProposerTest {
     assertEquals(4, log.submitted().size(), "nothing is repeated behind the caller's back");
   }
 
-  /** A log that answers every entry with replies of the test's making. */
+  /** A log that responds to every entry with replies that the test supplies. */
   private record AnsweringLog(List<Reply> replies) implements ReplicatedLog {
 
     @Override
@@ -347,7 +347,7 @@ final class ProposerTest {
   }
 
   @Test
-  void closingRefusesWhatWaitsAndLetsWhatIsOnItsWayReturn() {
+  void closingRefusesQueuedCommandsAndLetsThoseInFlightComplete() {
     register("p");
     log.always(Fate.HOLD);
     CompletableFuture<Proposal> left = proposer.propose(CLOCK, RequestContext.ofNode());
@@ -365,7 +365,7 @@ final class ProposerTest {
   }
 
   @Test
-  void waitingForQuietEndsWithTheLastEntryOrTheDeadline() throws InterruptedException {
+  void waitingForIdleEndsWithTheLastEntryOrAtTheDeadline() throws InterruptedException {
     register("p");
     proposer.awaitQuiet(ticker.getAsLong() + 1_000_000, ticker);
     log.always(Fate.HOLD);

@@ -5,7 +5,7 @@ import io.tidemark.core.fault.FaultHandler;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Remembers faults instead of halting. */
+/** Records faults instead of halting. */
 public final class RecordedFaults implements FaultHandler {
 
   private final List<Fault> faults = new CopyOnWriteArrayList<>();

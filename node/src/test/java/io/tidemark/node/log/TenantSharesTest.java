@@ -56,7 +56,7 @@ final class TenantSharesTest {
                 .put(tenant, new TenantRecord(tenant, TenantLimits.NONE, 0, 0, 0, 0)));
   }
 
-  /** By what was counted, once that is done. */
+  /** Checks for capacity after the pending count has finished. */
   private boolean hasRoom(TenantId tenant, int number) {
     shares.hasRoom(TenantShares.POOLS, pool(tenant, number));
     counting.forEach(Runnable::run);
@@ -79,13 +79,13 @@ final class TenantSharesTest {
   }
 
   @Test
-  void whoIsAloneMayUseAll() {
+  void aSoleTenantMayUseAllCapacity() {
     use(TenantId.DEFAULT, 0, HALF + 1);
     assertTrue(hasRoom(TenantId.DEFAULT, HALF + 1));
   }
 
   @Test
-  void nobodyIsRefusedWhereOtherRowsCanBeForgotten() {
+  void noTenantIsRefusedWhileOtherRowsCanBeEvicted() {
     make(ACME);
     use(ACME, 0, HALF);
     assertFalse(hasRoom(ACME, HALF));
@@ -96,7 +96,7 @@ final class TenantSharesTest {
   }
 
   @Test
-  void nobodyWaitsForACount() {
+  void requestsDoNotWaitForACount() {
     make(ACME);
     use(ACME, 0, HALF);
     assertTrue(shares.hasRoom(TenantShares.POOLS, pool(ACME, HALF)));

@@ -3,10 +3,10 @@ package io.tidemark.node.log;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/** A monotonic clock that moves only when told. */
+/** A monotonic clock that moves only when the test advances it. */
 public final class TestingTicker implements LongSupplier {
 
-  // Close to the overflow, because a monotonic clock may be anywhere.
+  // Starts close to overflow, because a monotonic clock may have any origin.
   private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 10_000_000_000L);
 
   @Override
@@ -14,7 +14,7 @@ public final class TestingTicker implements LongSupplier {
     return nanos.get();
   }
 
-  /** Lets time pass. */
+  /** Advances the clock. */
   public void advanceMillis(long millis) {
     nanos.addAndGet(millis * 1_000_000);
   }

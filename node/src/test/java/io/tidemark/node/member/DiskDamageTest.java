@@ -29,11 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * One node's files are damaged while it is down, one at a time, on real disks: either its start is
- * refused in words, or the damage did no harm, and the node comes to the same state as the others.
- * {@code -Dtidemark.test.seed} replays a run.
- */
+/** Damages the files of a stopped node, one at a time, on real disks. Either the node refuses to start with a clear message, or the damage is harmless and the node reaches the same state as the others. {@code -Dtidemark.test.seed} replays a run. */
 @Timeout(300)
 @Tag("slow")
 class DiskDamageTest {
@@ -42,18 +38,18 @@ class DiskDamageTest {
   private static final int PLACES = Integer.getInteger("tidemark.test.damages", 2);
   private static final int PAGE_BYTES = 4_096;
 
-  /** What the log is filled up with behind its last entry. */
+  /** The padding after the log's last entry. */
   private static final int PREALLOCATED_BYTES = 4 << 20;
 
   @TempDir Path root;
 
   private final Random random = new Random(SEED);
 
-  /** What is told of a file when all its bytes are alive. */
+  /** The expected result of damaging the meaningful bytes of a file. */
   private enum Verdict {
-    /** Every change is found. */
+    /** Every change is detected. */
     REFUSED,
-    /** What is not found does no harm. */
+    /** Undetected changes are harmless. */
     REFUSED_OR_HARMLESS
   }
 
@@ -105,7 +101,7 @@ class DiskDamageTest {
   }
 
   @Test
-  void damageIsFoundOrDoesNoHarm() throws Exception {
+  void damageIsDetectedOrHarmless() throws Exception {
     System.out.println("DiskDamageTest seed " + SEED);
     try (LocalCluster cluster = new LocalCluster(root, 3)) {
       cluster.startAll();
@@ -156,7 +152,7 @@ class DiskDamageTest {
     closeWithImage(cluster, victim, image);
   }
 
-  /** Enough entries for two snapshots, and some behind them; a new leader begins a segment. */
+  /** Writes enough entries for two snapshots and a few more. A new leader starts a new segment. */
   private static void fill(LocalCluster cluster) throws Exception {
     propose(cluster, 3_000);
     LocalNode leader = cluster.leader();
@@ -166,7 +162,7 @@ class DiskDamageTest {
     propose(cluster, 2_500);
   }
 
-  /** On a busy machine some answers are lost; so many are committed all the same. */
+  /** Commits this many entries, even if some responses are lost on a busy machine. */
   private static void propose(LocalCluster cluster, int commands) throws Exception {
     int committed = 0;
     while (committed < commands) {
@@ -180,7 +176,7 @@ class DiskDamageTest {
     }
   }
 
-  /** The others know how far the node is; its directory is copied as a crash would leave it. */
+  /** Copies the node's directory as a crash would leave it, once its peers know its progress. */
   private void closeWithImage(LocalCluster cluster, LocalNode victim, Path image) throws Exception {
     awaitEqual(cluster);
     long held = victim.member().raftState().lastIndex();
@@ -199,7 +195,7 @@ class DiskDamageTest {
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
         .until(() -> Files.exists(victim.config.dataDir().resolve("sightings")));
-    // The node runs, and may rename a file between the look at its directory and the copy.
+    // The node is running, and may rename a file between the listing and the copy.
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
         .ignoreExceptions()
@@ -233,7 +229,7 @@ class DiskDamageTest {
     }
   }
 
-  /** How many bytes of a file mean anything: the log's end is filled up with zeros. */
+  /** The number of meaningful bytes in a file, excluding the zero padding at the end of the log. */
   private static long liveBytes(Path file) throws IOException {
     byte[] bytes = Files.readAllBytes(file);
     int live = bytes.length;

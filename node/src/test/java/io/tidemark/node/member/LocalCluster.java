@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 
-/** Nodes that make a cluster on loopback. */
+/** A cluster of nodes on loopback. */
 public final class LocalCluster implements AutoCloseable {
 
   static final Duration WAIT_MAX = Duration.ofSeconds(60);
@@ -45,7 +45,7 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  /** Waits until a node that runs has a leader, and registers it. */
+  /** Waits until a running node has a leader, and registers it. */
   void awaitRegistered(LocalNode node) {
     Awaitility.await()
         .atMost(WAIT_MAX)

@@ -37,7 +37,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** One node on loopback in this JVM, started and stopped as a test wants. */
+/** One node on loopback in this JVM, which a test can start and stop. */
 public final class LocalNode implements AutoCloseable, SelfReport, DrainControl, AppliedListener {
 
   static final long SUBMIT_MILLIS = 3_000;
@@ -58,16 +58,14 @@ public final class LocalNode implements AutoCloseable, SelfReport, DrainControl,
   private volatile @Nullable Thread starter;
   private volatile IncarnationNumber incarnation = IncarnationNumber.NONE;
 
-  /** Tells one command of a test from all others. */
+  /** Distinguishes each command of a test from all others. */
   record Proposed(NodeName node, long nonce) {}
 
   LocalNode(NodeName name, Path dataDir, Map<NodeName, HostPort> peers) {
     this(name, dataDir, peers, null);
   }
 
-  /**
-   * @param join the cluster that exists and that it is to join; null to form one
-   */
+  /** @param join the existing cluster to join; null to form a new one */
   LocalNode(NodeName name, Path dataDir, Map<NodeName, HostPort> peers, @Nullable String join) {
     this.name = name;
     HostPort raft = peers.get(name);
@@ -85,14 +83,14 @@ public final class LocalNode implements AutoCloseable, SelfReport, DrainControl,
             NodeLimits.DEFAULT);
   }
 
-  /** Starts on a thread of its own. */
+  /** Starts the node on a separate thread. */
   CompletableFuture<RaftMember> start() {
     CompletableFuture<RaftMember> future = new CompletableFuture<>();
     starter = Thread.ofPlatform().daemon().name("start-" + name).start(() -> run(future));
     return future;
   }
 
-  /** Gives up a start that waits for peers. */
+  /** Cancels a start that is waiting for peers. */
   void interruptStart() {
     Thread thread = starter;
     if (thread != null) {
@@ -118,7 +116,7 @@ public final class LocalNode implements AutoCloseable, SelfReport, DrainControl,
     }
   }
 
-  /** Whether the last start was given up or refused. */
+  /** Whether the last start was cancelled or refused. */
   boolean startFailed() {
     return startFailed;
   }

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node refuses to start on, and what it waits for, over real sockets and files. */
+/** When a node refuses to start and when it waits, over real sockets and files. */
 @Timeout(120)
 @Tag("slow")
 class MemberStartTest {
@@ -60,7 +60,7 @@ class MemberStartTest {
   }
 
   @Test
-  void aTakenPortIsRefusedBeforeAnythingIsWritten() throws Exception {
+  void aPortInUseIsRefusedBeforeAnythingIsWritten() throws Exception {
     cluster = new LocalCluster(root, 1);
     LocalNode node = cluster.node(1);
     try (ServerSocket other = new ServerSocket()) {
@@ -124,7 +124,7 @@ class MemberStartTest {
   }
 
   @Test
-  void foundersWaitUntilAllHaveTheSameRootKeyWhichNobodyNeedsLater() throws Exception {
+  void foundersWaitUntilAllHaveTheSameRootKeyAndDoNotNeedItLater() throws Exception {
     cluster = new LocalCluster(root.resolve("a"), 2);
     KeyText key = ApiKeyGenerator.forNewCluster(new SecureRandom());
     Path file = root.resolve("root.key");
@@ -152,7 +152,7 @@ class MemberStartTest {
   }
 
   @Test
-  void aFounderWithoutTheRootKeyThatItWasToldOfIsRefused() throws Exception {
+  void aFounderWithoutTheAgreedRootKeyIsRefused() throws Exception {
     cluster = new LocalCluster(root.resolve("a"), 1);
     LocalNode node = cluster.node(1);
     node.config = node.config.withRootKeyFile(root.resolve("missing.key"));
@@ -203,7 +203,7 @@ class MemberStartTest {
   }
 
   @Test
-  void twoWipedNodesOfThreeWaitForTheThirdAndSaySo() throws Exception {
+  void twoWipedNodesOfThreeWaitForTheThirdAndReportWhy() throws Exception {
     form(3);
     String id = cluster.node(3).member().clusterId();
     cluster.close();
@@ -251,7 +251,7 @@ class MemberStartTest {
   }
 
   @Test
-  void aCopyThatLacksAcknowledgedEntriesIsRefusedAlsoAfterAllWereRestarted() throws Exception {
+  void aCopyThatLacksAcknowledgedEntriesIsRefusedEvenAfterAFullRestart() throws Exception {
     form(3);
     LocalNode node = cluster.node(2);
     cluster.close();
@@ -277,9 +277,9 @@ class MemberStartTest {
     assertTrue(refusal.getMessage().contains("has seen it hold log index"), refusal.getMessage());
   }
 
-  /** A clone knows all that its original does, so nothing but the original itself tells it. */
+  /** A clone has all the data of its original, so only the running original can expose it. */
   @Test
-  void aCloneOfANodeThatRunsIsRefused() throws Exception {
+  void aCloneOfARunningNodeIsRefused() throws Exception {
     form(3);
     LocalNode original = cluster.node(2);
     awaitQuiet(original.config.dataDir());
@@ -302,7 +302,7 @@ class MemberStartTest {
     clone.close();
   }
 
-  /** Waits until the other nodes have written down how far this one is. */
+  /** Waits until the other nodes have recorded this node's progress. */
   private void requireSeen(LocalNode node) {
     long held = cluster.leader().member().raftState().commitIndex();
     for (LocalNode other : cluster.nodes) {
@@ -319,7 +319,7 @@ class MemberStartTest {
     }
   }
 
-  /** Waits until a member that runs writes nothing any more. */
+  /** Waits until a running member stops writing. */
   private static void awaitQuiet(Path directory) {
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
@@ -365,7 +365,7 @@ class MemberStartTest {
             directory.relativize(file).toString(), Files.getLastModifiedTime(file).toString());
       }
     }
-    // What runs in a directory that is in use goes on writing.
+    // The node that owns a directory in use keeps writing to it.
     content.keySet().removeIf(name -> name.startsWith("raft") || name.startsWith("sightings"));
     return content;
   }

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that come and go, over real sockets and files. */
+/** Adding and removing members, over real sockets and files. */
 @Timeout(180)
 @Tag("slow")
 class MembershipTest {
@@ -72,12 +72,12 @@ class MembershipTest {
   }
 
   @Test
-  void anEmptyNodeIsAddedAndTakesPartInTheMajority() {
+  void anEmptyNodeIsAddedAndCountsTowardsTheQuorum() {
     LocalNode joining = join("n4");
     assertEquals(Verdict.DONE, change(add(joining)).verdict());
     cluster.awaitRegistered(joining);
     assertEquals(MemberStatus.Role.VOTER, roleOf("n4"));
-    // A majority of four is three: without the newcomer there is none.
+    // A majority of four is three, so there is no quorum without the new node.
     LocalNode down = follower();
     down.close();
     Awaitility.await().atMost(LocalCluster.WAIT_MAX).until(() -> commits(cluster.leader()));
@@ -86,7 +86,7 @@ class MembershipTest {
   }
 
   @Test
-  void whoIsLetInAndHasNotCaughtUpIsToldOfByEveryMember() {
+  void everyMemberReportsAnAdmittedNodeThatHasNotCaughtUp() {
     CountDownLatch disk = new CountDownLatch(1);
     NodeName name = new NodeName("n4");
     Map<NodeName, HostPort> peers = new TreeMap<>(cluster.peers);
@@ -133,7 +133,7 @@ class MembershipTest {
   }
 
   @Test
-  void aListenerStaysOneAfterARestartAndAfterAnotherLeaderCame() throws Exception {
+  void aListenerRemainsAListenerAfterARestartAndALeaderChange() throws Exception {
     LocalNode joining = join("n4");
     MemberChange listener =
         new MemberChange(
@@ -151,7 +151,7 @@ class MembershipTest {
   }
 
   @Test
-  void aNodeThatDoesNotRunCanNotBeAddedYet() {
+  void aNodeThatIsNotRunningCannotBeAddedYet() {
     NodeName name = new NodeName("n4");
     Result result =
         change(
@@ -166,14 +166,14 @@ class MembershipTest {
   }
 
   @Test
-  void aNodeThatWaitsForAnotherClusterIsNotTakenIn() {
+  void aNodeThatWaitsForAnotherClusterIsNotAdmitted() {
     LocalNode stranger = start("n4", "00000000-0000-0000-0000-000000000001");
     Awaitility.await().atMost(LocalCluster.WAIT_MAX).until(() -> isRefused(stranger));
     assertEquals(Verdict.NOT_YET, change(add(stranger)).verdict());
   }
 
   @Test
-  void aRemovedNodeHaltsAndCanNotComeBackOnItsOldDisk() throws Exception {
+  void aRemovedNodeHaltsAndCannotRejoinWithItsOldDisk() throws Exception {
     LocalNode leaving = follower();
     assertEquals(Verdict.DONE, change(of(Action.REMOVE, leaving.name.value(), null)).verdict());
     Awaitility.await().atMost(LocalCluster.WAIT_MAX).until(() -> !leaving.faults.isEmpty());
@@ -188,7 +188,7 @@ class MembershipTest {
   }
 
   @Test
-  void aLeaderThatIsRemovedLeadsNoMoreBeforeItGoes() throws Exception {
+  void aLeaderStepsDownBeforeItIsRemoved() throws Exception {
     LocalNode leaving = cluster.leader();
     MemberChange removal = of(Action.REMOVE, leaving.name.value(), null);
     Awaitility.await()
@@ -201,12 +201,12 @@ class MembershipTest {
   }
 
   @Test
-  void aNodeThatLostItsDiskComesBackUnderItsNameAndItsOldDiskIsRefused() throws Exception {
+  void aNodeThatLostItsDiskRejoinsUnderItsNameAndItsOldDiskIsRefused() throws Exception {
     LocalNode lost = follower();
     lost.close();
     Path old = root.resolve("kept");
     Files.move(root.resolve(lost.name.value()), old);
-    // Only waits: it may be asked, but runs no Raft while it counts as a voter.
+    // The node only waits. It responds to probes, but runs no Raft while it counts as a voter.
     LocalNode again = start(lost.name.value(), cluster.leader().member().clusterId());
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
@@ -231,13 +231,13 @@ class MembershipTest {
   }
 
   @Test
-  void aJoiningNodeThatKnowsOnlyItsNamesPastBeginsAnew() throws Exception {
+  void aJoiningNodeWhoseLogPredatesItsRemovalStartsFromScratch() throws Exception {
     LocalNode past = follower();
     requireCommits(cluster.leader());
     past.close();
     assertEquals(Verdict.DONE, change(of(Action.REMOVE, past.name.value(), null)).verdict());
-    // As if it had been admitted, and stopped before the log told it of its removal: the log that
-    // it has names it as a voter.
+    // As if it had been admitted, then stopped before its removal reached its log, so that the log
+    // still lists it as a voter.
     ClusterRecord state = cluster.leader().member().read(View::cluster);
     SortedMap<NodeName, HostPort> rest = new TreeMap<>(cluster.peers);
     rest.remove(past.name);
@@ -247,7 +247,7 @@ class MembershipTest {
     }
     past.start().get(60, TimeUnit.SECONDS);
     assertEquals(-1, past.member().raftState().lastIndex());
-    // The leader's connection to what was there before may have to be made anew.
+    // The leader may have to replace its connection to the previous process.
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
         .until(() -> change(add(past)), result -> result.verdict() != Verdict.NOT_YET);
@@ -258,7 +258,7 @@ class MembershipTest {
   }
 
   @Test
-  void whatWouldLeaveNoMajorityIsRefused() {
+  void aChangeThatWouldLoseTheQuorumIsRefused() {
     LocalNode down = follower();
     down.close();
     LocalNode up =
@@ -273,7 +273,7 @@ class MembershipTest {
   }
 
   @Test
-  void ofTwoChangesOfTheSameConfigurationOneWins() throws Exception {
+  void onlyOneOfTwoChangesToTheSameConfigurationSucceeds() throws Exception {
     LocalNode fourth = join("n4");
     LocalNode fifth = join("n5");
     long index = cluster.leader().member().read(view -> view.cluster().members().index());
@@ -320,7 +320,7 @@ class MembershipTest {
       requireCommits(node);
       requireNoFaults(node);
     }
-    // They find each other again, though the list that they were started with names the dead.
+    // They find each other again, although their configured peer list names only removed nodes.
     others.forEach(LocalNode::close);
     List<CompletableFuture<RaftMember>> starts = others.stream().map(LocalNode::start).toList();
     for (CompletableFuture<RaftMember> start : starts) {
@@ -381,7 +381,7 @@ class MembershipTest {
     return cluster.leader().member().roster().change(change, ASK_MILLIS);
   }
 
-  /** Asks a member that stays. */
+  /** Sends the request to a member that remains in the cluster. */
   private Result changeAnywhere(MemberChange change) {
     return Stream.concat(cluster.nodes.stream(), others.stream())
         .filter(node -> node.isRunning() && !node.name.equals(change.node()))

@@ -135,7 +135,7 @@ class MoveTest {
   }
 
   @Test
-  void aNodeThatWasInterruptedWhileDiscardingItsOldLogGoesOn() throws Exception {
+  void aNodeThatWasInterruptedWhileDiscardingItsOldLogResumes() throws Exception {
     form(3);
     SortedMap<NodeName, HostPort> moved = withNewAddresses(N3);
     cluster.node(3).close();
@@ -190,7 +190,7 @@ class MoveTest {
   }
 
   @Test
-  void aNodeThatCommittedBeforeACrashWaitsForTheOthersAndGoesOn() throws Exception {
+  void aNodeThatCommittedBeforeACrashWaitsForTheOthersAndResumes() throws Exception {
     form(3);
     cluster.close();
     SortedMap<NodeName, HostPort> moved = withNewAddresses(N1, N2, N3);

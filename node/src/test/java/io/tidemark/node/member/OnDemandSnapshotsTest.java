@@ -16,7 +16,7 @@ final class OnDemandSnapshotsTest {
   private final PendingSource source = new PendingSource();
   private final OnDemandSnapshots snapshot = new OnDemandSnapshots(source, nanos::get);
 
-  /** Finishes a snapshot when the test says so. */
+  /** Finishes a snapshot when the test triggers it. */
   private static final class PendingSource implements OnDemandSnapshots.Source {
 
     private CompletableFuture<LogPosition> writing = new CompletableFuture<>();
@@ -49,7 +49,7 @@ final class OnDemandSnapshotsTest {
   }
 
   @Test
-  void whoAsksLearnsWhereItEndsHowLargeItIsAndHowLongItTook() {
+  void theResultReportsTheIndexSizeAndDuration() {
     CompletableFuture<SnapshotResult> take = snapshot.take();
     nanos.addAndGet(12_000_000);
     source.finish(new LogPosition(2, 20));
@@ -57,14 +57,14 @@ final class OnDemandSnapshotsTest {
   }
 
   @Test
-  void withNothingNewTheNewestIsAsGood() {
+  void theLatestSnapshotIsReusedIfNothingChanged() {
     CompletableFuture<SnapshotResult> take = snapshot.take();
     source.finish(new LogPosition(1, 10));
     assertEquals(new SnapshotResult(Verdict.UNCHANGED, 1, 10, 649, 0, ""), take.join());
   }
 
   @Test
-  void aSecondOneIsRefusedUntilTheFirstIsThrough() {
+  void aSecondSnapshotIsRefusedUntilTheFirstFinishes() {
     CompletableFuture<SnapshotResult> first = snapshot.take();
     assertEquals(Verdict.BUSY, snapshot.take().join().verdict());
     source.finish(new LogPosition(2, 20));
@@ -75,7 +75,7 @@ final class OnDemandSnapshotsTest {
   }
 
   @Test
-  void aFailureIsToldAndTheNextOneMayBeTried() {
+  void aFailureIsReportedAndAllowsARetry() {
     CompletableFuture<SnapshotResult> take = snapshot.take();
     source.writing.completeExceptionally(new IOException("No space left on device"));
     assertEquals(SnapshotResult.notTaken(Verdict.FAILED, "No space left on device"), take.join());

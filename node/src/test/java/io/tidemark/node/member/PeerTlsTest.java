@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Members that talk by TLS, or on the way there, over real sockets and files. */
+/** Members that use TLS or are migrating to it, over real sockets and files. */
 @Timeout(180)
 @Tag("slow")
 class PeerTlsTest {
@@ -88,7 +88,7 @@ class PeerTlsTest {
   }
 
   @Test
-  void aRunningClusterGoesToTlsAndBackNodeByNode() throws Exception {
+  void aRunningClusterMigratesToTlsAndBackNodeByNode() throws Exception {
     form(3, PeerTlsMode.OFF);
     for (PeerTlsMode mode :
         new PeerTlsMode[] {
@@ -114,7 +114,7 @@ class PeerTlsTest {
   }
 
   @Test
-  void aNodeThatIsTwoStepsAheadIsNotStarted() throws Exception {
+  void aNodeWhoseModeIsTwoStepsAheadDoesNotStart() throws Exception {
     form(3, PeerTlsMode.OFF);
     LocalNode hasty = cluster.node(1);
     hasty.close();
@@ -131,7 +131,7 @@ class PeerTlsTest {
   }
 
   @Test
-  void aNodeJoinsAClusterThatTakesTlsOnly() throws Exception {
+  void aNodeJoinsAClusterThatRequiresTls() throws Exception {
     form(3, PeerTlsMode.REQUIRED);
     NodeName name = new NodeName("n4");
     Map<NodeName, HostPort> peers = new TreeMap<>(cluster.peers);
@@ -156,7 +156,7 @@ class PeerTlsTest {
 
   @ParameterizedTest
   @EnumSource
-  void whatRatisOffersItsClientsIsClosedInEveryMode(PeerTlsMode mode) throws Exception {
+  void theRatisClientApiIsClosedInEveryMode(PeerTlsMode mode) throws Exception {
     form(1, mode);
     PeerTransport stranger =
         new PeerTransport(authority.issued(mode, new NodeName("n2")), InstantSource.system());

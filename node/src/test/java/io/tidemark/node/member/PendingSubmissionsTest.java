@@ -22,7 +22,7 @@ final class PendingSubmissionsTest {
   private final CompletableFuture<Submission> owed = answers.track(N1, coming, 1_000);
 
   @Test
-  void aLeaderThatIsInSightOrNotReplacedIsWaitedFor() {
+  void aSubmissionWaitsWhileItsLeaderIsReachableOrNotYetReplaced() {
     answers.poll(N1);
     answers.poll(null);
     answers.poll(null);
@@ -33,7 +33,7 @@ final class PendingSubmissionsTest {
   }
 
   @Test
-  void whatAReplacedLeaderMadeOfAnEntryIsUnknown() {
+  void theOutcomeIsUnknownOnceTheLeaderIsReplaced() {
     answers.poll(N2);
     assertFalse(owed.isDone(), "its answer may be on its way");
     answers.poll(N2);
@@ -43,7 +43,7 @@ final class PendingSubmissionsTest {
   }
 
   @Test
-  void whatTakesTooLongIsUnknownThoughItsLeaderIsInSight() {
+  void theOutcomeIsUnknownAfterATimeoutEvenIfTheLeaderIsReachable() {
     ticker.advanceMillis(999);
     answers.poll(N1);
     assertFalse(owed.isDone());
@@ -53,7 +53,7 @@ final class PendingSubmissionsTest {
   }
 
   @Test
-  void whatHangsOnAnAnswerDoesNotHoldUpTheThreadThatLooks() {
+  void callbacksDoNotBlockTheMonitoringThread() {
     CountDownLatch submitted = new CountDownLatch(1);
     CompletableFuture<Void> next =
         owed.thenAccept(
@@ -72,7 +72,7 @@ final class PendingSubmissionsTest {
   }
 
   @Test
-  void onceNobodyLooksAnyMoreWhatIsOwedIsUnknown() {
+  void pendingOutcomesBecomeUnknownOnceMonitoringStops() {
     answers.abandonAll();
     assertInstanceOf(Submission.Unknown.class, owed.join());
   }

@@ -10,7 +10,7 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.store.MemoryStore;
 import java.util.function.Function;
 
-/** A store with a bug: it can't take a certain namespace, on any replica, at any replay. */
+/** A store with a bug: it fails on a certain namespace, on every replica and at every replay. */
 final class PoisonedStore implements Store {
 
   static final NamespaceName POISON = new NamespaceName("poison");

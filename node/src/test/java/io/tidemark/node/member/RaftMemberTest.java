@@ -50,7 +50,7 @@ class RaftMemberTest {
   }
 
   @Test
-  void threeEmptyNodesFormOneClusterThatCommitsFromEach() throws Exception {
+  void threeEmptyNodesFormOneClusterThatAcceptsProposalsOnEach() throws Exception {
     form(3);
     String id = cluster.node(1).member().clusterId();
     for (LocalNode node : cluster.nodes) {
@@ -67,7 +67,7 @@ class RaftMemberTest {
   }
 
   @Test
-  void theOthersGoOnWithoutTheLeaderAndItComesBackFromItsDisk() throws Exception {
+  void theClusterSurvivesLosingItsLeaderWhichRecoversFromItsDisk() throws Exception {
     form(3);
     LocalNode old = cluster.leader();
     long before = old.incarnation().value();
@@ -86,7 +86,7 @@ class RaftMemberTest {
   }
 
   @Test
-  void allStoppedAtOnceComeBackTogether() throws Exception {
+  void theClusterRecoversAfterAllNodesStopTogether() throws Exception {
     form(3);
     String id = cluster.node(1).member().clusterId();
     requireCommits(cluster.node(2));
@@ -116,7 +116,7 @@ class RaftMemberTest {
   }
 
   @Test
-  void everyMemberIsAskedHowItIsAndADeadOneHoldsUpNobody() throws Exception {
+  void statusIsCollectedFromEveryMemberAndADeadOneCausesNoDelay() throws Exception {
     form(3);
     LocalNode down = cluster.leader();
     down.close();
@@ -141,7 +141,7 @@ class RaftMemberTest {
   }
 
   @Test
-  void whoHasAppliedAnEntryIsToldAtOnce() throws Exception {
+  void membersThatAppliedAnEntryAreReportedImmediately() throws Exception {
     form(3);
     LogPosition written = requireCommits(cluster.leader());
     assertEquals(
@@ -152,7 +152,7 @@ class RaftMemberTest {
   }
 
   @Test
-  void aMinorityRefusesOrDoesNotKnowAndSeesNoLeaderBeforeLong() throws Exception {
+  void aMinorityReportsRefusedOrUnknownAndSoonSeesNoLeader() throws Exception {
     form(3);
     LocalNode left = cluster.node(2);
     cluster.node(1).close();
@@ -168,7 +168,7 @@ class RaftMemberTest {
   }
 
   @Test
-  void aLeaderWithoutItsMajorityStepsDownHoweverMuchIsProposedToIt() throws Exception {
+  void aLeaderWithoutAQuorumStepsDownEvenUnderLoad() throws Exception {
     form(3);
     LocalNode leader = cluster.leader();
     for (LocalNode node : cluster.nodes) {
@@ -196,7 +196,7 @@ class RaftMemberTest {
   }
 
   @Test
-  void anyMemberMayHaveLeadershipHandedToTheOneThatItNames() throws Exception {
+  void anyMemberCanTransferLeadershipToANamedVoter() throws Exception {
     form(3);
     for (LocalNode next : cluster.nodes) {
       LocalNode asking = cluster.nodes.get((cluster.nodes.indexOf(next) + 1) % 3);
@@ -218,7 +218,7 @@ class RaftMemberTest {
   }
 
   @Test
-  void aLeaderHandsOverToAVoterThatLives() throws Exception {
+  void aLeaderHandsOverToALiveVoter() throws Exception {
     form(3);
     LocalNode leader = cluster.leader();
     LocalNode down = cluster.nodes.stream().filter(n -> n != leader).findFirst().orElseThrow();
@@ -246,7 +246,7 @@ class RaftMemberTest {
   }
 
   @Test
-  void aSingleNodeFormsAlone() throws Exception {
+  void aSingleNodeFormsACluster() throws Exception {
     form(1);
     requireCommits(cluster.node(1));
     cluster.close();

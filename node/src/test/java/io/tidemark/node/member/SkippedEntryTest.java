@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The way past an entry that halts every replica at every start. */
+/** Skipping an entry that halts every replica at every start. */
 @Timeout(180)
 @Tag("slow")
 class SkippedEntryTest {
@@ -69,11 +69,11 @@ class SkippedEntryTest {
   }
 
   @Test
-  void allMembersTogetherSkipItAndAgreeAfterwards() throws Exception {
+  void allMembersSkipTheEntryTogetherAndAgreeAfterwards() throws Exception {
     LogPosition poisoned = failedAt(cluster.node(1)).orElseThrow();
     cluster.nodes.forEach(node -> assertEquals(Optional.of(poisoned), failedAt(node)));
 
-    // Two of three are a majority, and still wait.
+    // Two of three are a majority, but they still wait.
     cluster.nodes.forEach(node -> node.config = node.config.withSkipEntry(poisoned));
     CompletableFuture<RaftMember> first = cluster.node(1).start();
     CompletableFuture<RaftMember> second = cluster.node(2).start();
@@ -92,7 +92,7 @@ class SkippedEntryTest {
     assertInstanceOf(Submission.Committed.class, put(cluster.leader(), "better").get());
     awaitEqual();
 
-    // Who replays the log later follows without being told, even if it has forgotten.
+    // A node that replays the log later skips the entry too, without the setting or its own record.
     LocalNode later = cluster.node(3);
     later.close();
     Files.delete(later.config.dataDir().resolve("replica").resolve("skips"));
@@ -104,7 +104,7 @@ class SkippedEntryTest {
   }
 
   @Test
-  void whoOfferedToSkipItDoesNotGoBackAndApplyIt() {
+  void aMemberThatOfferedToSkipTheEntryNeverAppliesItLater() {
     LogPosition poisoned = failedAt(cluster.node(1)).orElseThrow();
     LocalNode node = cluster.node(1);
     node.config = node.config.withSkipEntry(poisoned);
@@ -122,7 +122,7 @@ class SkippedEntryTest {
   }
 
   @Test
-  void whoseSnapshotCoversWhatTheMembersSkipIsRefused() throws Exception {
+  void aMemberWhoseSnapshotIncludesTheSkippedEntryIsRefused() throws Exception {
     LogPosition skipped = new LogPosition(1, 77);
     SkippedEntries none = SkippedEntries.open(root.resolve("replica-of-a-newcomer"));
     String cluster = "c";
@@ -184,10 +184,7 @@ class SkippedEntryTest {
             new NamespaceName(name), NamespaceRule.of(Kind.UUID4), Precondition.none()));
   }
 
-  /**
-   * As a supervisor does. Who leads applies the entry first and is gone before the others learn
-   * that it was committed; so they fail one after the other.
-   */
+  /** Restarts nodes as a supervisor would. The leader applies the entry first and halts before the others learn that it was committed, so they fail one after the other. */
   private void restartUntilAllFailed() {
     Map<LocalNode, CompletableFuture<RaftMember>> starts = new HashMap<>();
     Awaitility.await()
@@ -202,7 +199,7 @@ class SkippedEntryTest {
                   node.close();
                   starts.put(node, node.start());
                 } else if (start != null && start.isCompletedExceptionally()) {
-                  // The port of the run before was not free yet.
+                  // The previous run had not released the port yet.
                   starts.put(node, node.start());
                 }
               }

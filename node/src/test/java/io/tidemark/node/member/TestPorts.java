@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Free ports of this machine, below those that the system hands out by itself. */
+/** Free local ports below the ephemeral range. */
 final class TestPorts {
 
   private static final AtomicInteger NEXT =
@@ -19,7 +19,7 @@ final class TestPorts {
       try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
         return probe.getLocalPort();
       } catch (IOException taken) {
-        // The next one.
+        // Try the next port.
       }
     }
   }

@@ -104,7 +104,7 @@ final class NamespaceServiceTest {
     if (answer instanceof Result.Success<T>(T value)) {
       return value;
     }
-    throw new AssertionError("not granted: " + answer);
+    throw new AssertionError("request failed: " + answer);
   }
 
   private static <T> Result<T> run(Supplier<Result<T>> call) {
@@ -132,7 +132,7 @@ final class NamespaceServiceTest {
   }
 
   @Test
-  void aRuleThatAnOlderMemberCouldNotReadIsRefusedBeforeItGetsIntoTheLog() {
+  void aRuleThatAnOlderMemberCouldNotReadIsRefusedBeforeItReachesTheLog() {
     node.log
         .store()
         .writeOnly(
@@ -162,7 +162,7 @@ final class NamespaceServiceTest {
   }
 
   @Test
-  void aChangeIsProposedOnBehalfOfItsCallerAndSaysWhereItIsInForce() {
+  void aChangeIsProposedOnBehalfOfItsCallerAndReportsWhereItIsInForce() {
     Change change = granted(put(RULE, Precondition.none()));
     assertTrue(change.created());
     assertEquals(1, change.namespace().generation());
@@ -175,7 +175,7 @@ final class NamespaceServiceTest {
   }
 
   @Test
-  void membersThatDidNotApplyAChangeMayHoldForAsLongAsAHoldingLasts() {
+  void membersThatDidNotApplyAChangeMayUseOldRangesUntilTheyExpire() {
     granted(put(RULE, Precondition.none()));
     peers.upToDate(FakePeers.N1);
     Change change = granted(delete(Precondition.none()));
@@ -198,7 +198,7 @@ final class NamespaceServiceTest {
   }
 
   @Test
-  void refusalsNameTheFields() {
+  void validationErrorsNameTheFields() {
     NamespaceRule contradicting =
         NamespaceRule.of(new SequenceRule(SequenceMode.RANGE, 10, 0, 5, 1, 1));
     Problem invalid = problem(put(contradicting, Precondition.none()));
@@ -212,7 +212,7 @@ final class NamespaceServiceTest {
   }
 
   @Test
-  void aMarkIsRaisedForwardOnly() {
+  void aHighWaterMarkCanOnlyBeRaised() {
     granted(put(RULE, Precondition.none()));
     assertEquals(new Raised(1, 5_000), granted(raise(5_000)));
     assertEquals(Problem.Code.MARK_NOT_RAISED, problem(raise(5_000)).code());
@@ -221,7 +221,7 @@ final class NamespaceServiceTest {
   }
 
   @Test
-  void aChangeWhoseAnswerWasLostIsRepeatedWithItsNonceAndMadeOnce() {
+  void aChangeWhoseResponseWasLostIsRetriedWithItsNonceAndAppliedOnce() {
     node.log.next(Fate.LOSE_REPLY);
     Change change = granted(put(RULE, new Precondition.Absent()));
     assertTrue(change.created());
@@ -242,7 +242,7 @@ final class NamespaceServiceTest {
   }
 
   @Test
-  void aRepetitionRefusedForWhatItsFirstAttemptMayHaveDoneIsUnknown() {
+  void theOutcomeIsUnknownIfTheFirstAttemptMayHaveCausedTheRetryToBeRefused() {
     granted(put(RULE, Precondition.none()));
     TestingNode other = node.sibling("n2");
     node.log.next(Fate.LOSE_REPLY);
@@ -262,7 +262,7 @@ final class NamespaceServiceTest {
 
   @ParameterizedTest
   @MethodSource
-  void aChangeThatIsRepeatedDoesNotUndoAnotherOperators(Precondition condition) {
+  void aRetriedChangeDoesNotUndoAnotherOperatorsChange(Precondition condition) {
     granted(put(RULE, Precondition.none()));
     TestingNode other = node.sibling("n2");
     node.log.next(Fate.LOSE_REPLY);
@@ -282,18 +282,18 @@ final class NamespaceServiceTest {
     assertEquals(described("theirs"), stored().rule());
   }
 
-  static List<Precondition> aChangeThatIsRepeatedDoesNotUndoAnotherOperators() {
+  static List<Precondition> aRetriedChangeDoesNotUndoAnotherOperatorsChange() {
     return List.of(Precondition.none(), new Precondition.Present());
   }
 
   @Test
-  void aConditionThatSomethingIsThereIsRefusedWhereNothingIs() {
+  void aConditionThatRequiresExistenceFailsForAMissingNamespace() {
     Problem problem = problem(put(RULE, new Precondition.Present()));
     assertEquals(Problem.Code.PRECONDITION_FAILED, problem.code());
   }
 
   @Test
-  void aChangeWithoutAConditionThatAnotherOneOvertakesIsMadeOnTopOfIt() {
+  void anUnconditionalChangeIsAppliedOnTopOfAConcurrentOne() {
     granted(put(RULE, Precondition.none()));
     TestingNode other = node.sibling("n2");
     node.log.next(Fate.HOLD);
@@ -328,7 +328,7 @@ final class NamespaceServiceTest {
   }
 
   @Test
-  void whatIsUndecidedAtTheDeadlineIsUnknownAndWhatNeverLeftIsRefused() {
+  void atTheDeadlineASubmittedChangeIsUnknownAndAnUnsentOneIsRefused() {
     node.log.always(
         () -> {
           node.ticker.advanceMillis(node.limits.changeMillisMax() / 3 + 1);
@@ -363,7 +363,7 @@ final class NamespaceServiceTest {
   }
 
   @Test
-  void anAttemptThatMayHaveTakenEffectIsNotForgottenWhenTheNextIsRefused() {
+  void theOutcomeStaysUnknownIfARetryIsRefusedAfterAnUnknownAttempt() {
     node.log.next(Fate.LOSE_ENTRY);
     node.log.always(
         () -> {
@@ -395,7 +395,7 @@ final class NamespaceServiceTest {
   }
 
   @Test
-  void pagesFollowOneAnotherWithoutGapOrTombstone() {
+  void pagesAreConsecutiveAndContainNoTombstones() {
     List<String> expected = new ArrayList<>(List.of("default"));
     for (int i = 10; i < 35; i++) {
       node.put("ns-" + i, SequenceRule.DEFAULT);
@@ -432,7 +432,7 @@ final class NamespaceServiceTest {
   }
 
   @Test
-  void aReaderOfSomeNamespacesSeesNoOthers() {
+  void aCallerListsOnlyTheNamespacesThatItMayRead() {
     for (String name : List.of("orders-a", "orders-b", "orders-c", "refunds")) {
       node.put(name, SequenceRule.DEFAULT);
     }
@@ -459,14 +459,14 @@ final class NamespaceServiceTest {
   }
 
   @Test
-  void aPageTokenOfSomethingElseIsRefused() {
+  void aForeignPageTokenIsRefused() {
     Result<Page> answer =
         run(() -> desk.list(CONTEXT, 10, Optional.of("No Name!"), Consistency.LOCAL));
     assertEquals(Problem.Code.PAGE_TOKEN_INVALID, problem(answer).code());
   }
 
   @Test
-  void withoutAQuorumOnlyALocalReadIsAnswered() {
+  void withoutAQuorumOnlyALocalReadSucceeds() {
     node.put("orders", SequenceRule.DEFAULT);
     node.log.reads(
         () -> {
@@ -488,7 +488,7 @@ final class NamespaceServiceTest {
     return granted(run(() -> desk.preview(CONTEXT, ORDERS, Optional.of(rule), neverIssued)));
   }
 
-  static List<Arguments> aPreviewWarnsOfWhatACaseBlindColumnConfuses() {
+  static List<Arguments> aPreviewWarnsOfCollisionsInCaseInsensitiveColumns() {
     return List.of(
         arguments(NamespaceRule.of(Kind.KSUID), "ulid"),
         arguments(NamespaceRule.of(Kind.NANOID), "ulid"),
@@ -500,7 +500,7 @@ final class NamespaceServiceTest {
 
   @ParameterizedTest
   @MethodSource
-  void aPreviewWarnsOfWhatACaseBlindColumnConfuses(NamespaceRule rule, String instead) {
+  void aPreviewWarnsOfCollisionsInCaseInsensitiveColumns(NamespaceRule rule, String instead) {
     Preview preview = preview(rule, false);
     assertEquals(10, preview.examples().stream().distinct().count(), preview.toString());
     assertEquals(1, preview.warnings().size(), preview.toString());
@@ -509,7 +509,7 @@ final class NamespaceServiceTest {
   }
 
   @Test
-  void aPreviewWarnsOfWhatLooksLikeACardNumber() {
+  void aPreviewWarnsOfIdsThatLookLikeCardNumbers() {
     for (String template : List.of("{seq:15}{check:luhn}", "{opaque:12}-{check:luhn}")) {
       List<String> warnings = preview(templated(template), false).warnings();
       assertTrue(warnings.toString().contains("card numbers"), template);
@@ -522,7 +522,7 @@ final class NamespaceServiceTest {
 
   @ParameterizedTest
   @EnumSource(value = Kind.class, names = "SEQUENCE", mode = EnumSource.Mode.EXCLUDE)
-  void otherKindsThanSequencesArePreviewedByMadeUpIds(Kind kind) {
+  void kindsOtherThanSequencesArePreviewedWithSampleIds(Kind kind) {
     Preview preview = preview(NamespaceRule.of(kind), false);
     assertEquals(10, preview.examples().stream().distinct().count(), preview.toString());
     assertEquals(Optional.empty(), preview.period());
@@ -530,7 +530,7 @@ final class NamespaceServiceTest {
         kind == Kind.KSUID || kind == Kind.NANOID, !preview.warnings().isEmpty(), kind.toString());
   }
 
-  /** As in a cluster whose operator said that any line can have risen by so much. */
+  /** As in a cluster whose operator declared how far any line can have advanced. */
   private void restore(EpochFloor floor) {
     node.log
         .store()
@@ -558,7 +558,7 @@ final class NamespaceServiceTest {
   }
 
   @Test
-  void afterARestoreAShortSequenceSaysWhyItIsUsedUpAndHowItIssues() {
+  void afterARestoreAShortSequenceExplainsWhyItIsExhaustedAndHowToResume() {
     restore(new EpochFloor(1_000_000, node.clock.millis(), true));
     NamespaceRule vouchers = templated("V{seq:4}");
     Preview before = preview(vouchers, false);
@@ -582,7 +582,7 @@ final class NamespaceServiceTest {
   }
 
   @Test
-  void aClusterThatAnEarlierVersionRestoredCantHeedAWord() {
+  void aClusterRestoredByAnEarlierVersionRejectsTheNeverIssuedFlag() {
     restore(new EpochFloor(1_000_000, node.clock.millis(), false));
     Problem refused =
         problem(run(() -> desk.put(CONTEXT, ORDERS, RULE, Precondition.none(), true)));
@@ -591,7 +591,7 @@ final class NamespaceServiceTest {
   }
 
   @Test
-  void whereNothingWasRestoredAWordIsNotEvenProposed() {
+  void theNeverIssuedFlagIsNotProposedInAClusterThatWasNeverRestored() {
     granted(run(() -> desk.put(CONTEXT, ORDERS, RULE, Precondition.none(), true)));
     assertFalse(node.log.submitted(NamespaceCommand.PutNamespace.class).getFirst().neverIssued());
   }

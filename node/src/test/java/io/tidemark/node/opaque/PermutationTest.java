@@ -25,7 +25,7 @@ class PermutationTest {
 
   @ParameterizedTest
   @CsvSource({"1, 10", "2, 10", "3, 10", "4, 10", "5, 10", "3, 36", "2, 58", "2, 62", "3, 32"})
-  void everyNumberOfASmallDomainHasAnImageOfItsOwn(int width, int radix) {
+  void everyNumberOfASmallDomainMapsToADistinctImage(int width, int radix) {
     Permutation permutation = key("orders").permutation("", radix, width);
     int domain = (int) Math.pow(radix, width);
     BitSet images = new BitSet(domain);
@@ -43,7 +43,7 @@ class PermutationTest {
 
   @ParameterizedTest
   @CsvSource({"10, 10", "18, 10", "8, 32", "12, 36", "10, 62"})
-  void aLargeDomainIsInverted(int width, int radix) {
+  void thePermutationOfALargeDomainIsInvertible(int width, int radix) {
     Permutation permutation = key("orders").permutation("2026-11-22", radix, width);
     long domain = 1;
     for (int i = 0; i < width; i++) {
@@ -68,7 +68,7 @@ class PermutationTest {
     "39383736353433323130, 10, 0123456789, 6124200773",
     "3737373770717273373737, 36, 0123456789abcdefghi, a9tv40mll9kdu509eum"
   })
-  void ff1GivesThePublishedExamples(String tweak, int radix, String plain, String cipher) {
+  void ff1MatchesThePublishedExamples(String tweak, int radix, String plain, String cipher) {
     byte[] key = HexFormat.of().parseHex("2b7e151628aed2a6abf7158809cf4f3c");
     byte[] digits = new byte[plain.length()];
     for (int i = 0; i < digits.length; i++) {
@@ -82,7 +82,7 @@ class PermutationTest {
   }
 
   @Test
-  void otherNamesAndOtherPeriodsArePermutedOtherwise() {
+  void differentNamesAndPeriodsGetDifferentPermutations() {
     long[] one = images(key("orders").permutation("", 10, 6));
     assertArrayEquals(one, images(key("orders").permutation("", 10, 6)));
     assertFalse(Arrays.equals(one, images(key("parcels").permutation("", 10, 6))));
@@ -93,7 +93,7 @@ class PermutationTest {
             images(key("orders").permutation("2026", 10, 3))));
   }
 
-  /** Frozen: with these, IDs may have been printed. */
+  /** These values must never change, because IDs may have been issued with them. */
   @Test
   void thePermutationsNeverChange() {
     assertEquals(FROZEN_FF1, key("orders").permutation("2026-11-22", 10, 8).apply(1));

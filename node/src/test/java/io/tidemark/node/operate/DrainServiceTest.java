@@ -34,7 +34,7 @@ final class DrainServiceTest {
   private final TestingScheduler thread = new TestingScheduler();
   private final DrainService desk = new DrainService(config(), work, node.log, peers, thread);
 
-  /** Work that can be watched. */
+  /** A workload that the test can observe. */
   private final class FakeWork implements DrainService.Work {
     private final List<String> done = new ArrayList<>();
     private boolean open = true;
@@ -111,7 +111,7 @@ final class DrainServiceTest {
   }
 
   @Test
-  void itStopsIssuingPassesLeadershipToTheVoterThatKnowsMostAndComesBack() {
+  void drainingStopsIssuingTransfersLeadershipToTheMostCurrentVoterAndIsReversible() {
     assertEquals(DrainControl.DrainResult.done(""), done(() -> desk.drain(false)));
     assertTrue(desk.isDrained());
     assertEquals(List.of("pause"), work.done);
@@ -129,7 +129,7 @@ final class DrainServiceTest {
   }
 
   @Test
-  void theLastThatServesGoesOffDutyByForceOnly() {
+  void theLastServingNodeIsDrainedOnlyByForce() {
     peers.statuses = List.of(voter(FakePeers.N1, 9, true), voter(FakePeers.N2, 9, false));
     assertEquals(DrainControl.Verdict.LAST_SERVING, done(() -> desk.drain(false)).verdict());
     assertFalse(desk.isDrained());
@@ -142,7 +142,7 @@ final class DrainServiceTest {
   }
 
   @Test
-  void whenTheOtherIsDrainedAtTheSameTimeItStays() {
+  void aNodeKeepsServingIfTheOtherIsDrainedConcurrently() {
     peers.statusesOnce(peers.statuses);
     peers.statuses = List.of(voter(FakePeers.N1, 9, true), voter(FakePeers.N2, 9, false));
     assertEquals(DrainControl.Verdict.LAST_SERVING, done(() -> desk.drain(false)).verdict());
@@ -151,7 +151,7 @@ final class DrainServiceTest {
   }
 
   @Test
-  void electedOffDutyItPassesLeadershipOnAgain() {
+  void aDrainedNodeThatIsElectedTransfersLeadershipAgain() {
     peers.handover = new LeadershipTransfer.Failed("n3 is behind");
     DrainControl.DrainResult drained = done(() -> desk.drain(false));
     assertTrue(drained.detail().contains("n3 is behind"), drained.detail());
@@ -163,7 +163,7 @@ final class DrainServiceTest {
   }
 
   @Test
-  void whatIsNotServingYetIsNotDrainedAndWhatWaitsTooLongIsTold() {
+  void aNodeThatIsNotServingYetIsNotDrainedAndATimeoutIsReported() {
     work.open = false;
     assertEquals(DrainControl.Verdict.NOT_SERVING, done(() -> desk.drain(true)).verdict());
     work.open = true;

@@ -62,7 +62,7 @@ final class OperationsServiceTest {
   }
 
   @Test
-  void aCommitTellsWhereItStandsAndWhatTimeItTook() {
+  void aCommitReportsItsPositionAndDuration() {
     node.log.next(Fate.HOLD);
     var committing = later(() -> desk.commit(CONTEXT));
     await().until(() -> node.log.held() == 1);
@@ -76,7 +76,7 @@ final class OperationsServiceTest {
   }
 
   @Test
-  void whatIsNotCommittedIsRefusedOrUnknown() {
+  void anUncommittedEntryIsReportedAsRefusedOrUnknown() {
     node.log.next(Fate.REFUSE);
     assertEquals(Problem.Effect.REFUSED, problem(commit()).effect());
     node.log.next(Fate.LOSE_ENTRY);
@@ -93,19 +93,19 @@ final class OperationsServiceTest {
   }
 
   @Test
-  void leadershipPassesOnOrItIsSaidWhyNot() {
+  void aLeadershipTransferSucceedsOrReportsWhyNot() {
     Problem failed = problem(transfer(Optional.empty()));
     assertTrue(failed.detail().contains("nobody leads"), failed.detail());
     assertEquals(Problem.Effect.UNKNOWN, failed.effect());
     peers.handover = new LeadershipTransfer.Done(FakePeers.N3);
     if (!(transfer(Optional.empty()) instanceof Result.Success<Transfer>(Transfer done))) {
-      throw new AssertionError("not handed over");
+      throw new AssertionError("leadership was not transferred");
     }
     assertEquals(FakePeers.N3, done.leader());
   }
 
   @Test
-  void aMemberThatAnswersIsDrainedAndAnyOtherIsNamed() {
+  void aReachableMemberIsDrainedAndAnyOtherIsNamedInTheError() {
     peers.statuses =
         List.of(
             member(FakePeers.N2, MemberStatus.Role.VOTER, MemberStatus.State.UP),
@@ -136,7 +136,7 @@ final class OperationsServiceTest {
   }
 
   @Test
-  void aMemberTakesItsSnapshotOrItIsSaidWhyNot() {
+  void aSnapshotSucceedsOrReportsWhyNot() {
     peers.statuses =
         List.of(
             member(FakePeers.N2, MemberStatus.Role.VOTER, MemberStatus.State.UP),
@@ -169,7 +169,7 @@ final class OperationsServiceTest {
   }
 
   @Test
-  void whoCanNotLeadIsRefusedBeforeTheLeaderIsAsked() {
+  void anIneligibleTransferTargetIsRefusedBeforeTheLeaderIsContacted() {
     peers.handover = new LeadershipTransfer.Done(FakePeers.N2);
     peers.statuses =
         List.of(

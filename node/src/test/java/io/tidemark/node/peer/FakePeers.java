@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Three members, of which some have applied whatever they are asked for. */
+/** Three members, some of which report every index as applied. */
 public final class FakePeers implements Peers {
 
   public static final NodeName N1 = new NodeName("n1");
@@ -19,23 +19,23 @@ public final class FakePeers implements Peers {
 
   private volatile List<NodeName> upToDate = List.of(N2, N1, N3);
 
-  /** What becomes of handing over leadership. */
+  /** The result of a leadership transfer. */
   public volatile LeadershipTransfer handover = new LeadershipTransfer.Failed("nobody leads");
 
-  /** What comes of going off duty and back. */
+  /** The result of draining or resuming. */
   public volatile CompletableFuture<DrainControl.DrainResult> duty =
       CompletableFuture.completedFuture(DrainControl.DrainResult.done(""));
 
-  /** What comes of taking a snapshot. */
+  /** The result of taking a snapshot. */
   public volatile CompletableFuture<SnapshotResult> snapshot = new CompletableFuture<>();
 
-  /** Who was to go off duty or come back. */
+  /** The members that were requested to drain or resume. */
   public final List<String> drains = new CopyOnWriteArrayList<>();
 
-  /** Whom leadership was to be handed to. */
+  /** The requested targets of leadership transfers. */
   public final List<Optional<NodeName>> asked = new CopyOnWriteArrayList<>();
 
-  /** What is told of the members. */
+  /** The member statuses to report. */
   public volatile List<MemberStatus> statuses = List.of();
 
   private final Queue<List<MemberStatus>> first = new ConcurrentLinkedQueue<>();
@@ -49,7 +49,7 @@ public final class FakePeers implements Peers {
     upToDate = List.of(members);
   }
 
-  /** What is told of the members the next time, and then no more. */
+  /** The member statuses to report for the next request only. */
   public void statusesOnce(List<MemberStatus> next) {
     first.add(next);
   }

@@ -35,7 +35,7 @@ final class ClockReportsTest {
   private final ClockReports reports = new ClockReports(proposer, clock, LIMITS);
 
   @Test
-  void anIdleNodeReportsItsClockAsOftenAsItShould() {
+  void anIdleNodeReportsItsClockAtTheConfiguredInterval() {
     reporting();
     passToAFullInterval();
     int before = reports();
@@ -49,7 +49,7 @@ final class ClockReportsTest {
   }
 
   @Test
-  void aReportThatWasLostIsRepeated() {
+  void aLostReportIsRetried() {
     reporting();
     passToAFullInterval();
     int before = reports();
@@ -59,7 +59,7 @@ final class ClockReportsTest {
   }
 
   @Test
-  void aNodeThatProposesAnywayReportsNothing() {
+  void aNodeThatIsAlreadyProposingSendsNoReports() {
     reporting();
     pass(1_000);
     int before = reports();
@@ -88,7 +88,7 @@ final class ClockReportsTest {
   }
 
   @Test
-  void aRefusalForWantOfTimeHasTheClockReportedOnceASecond() {
+  void aRefusalDueToStaleTimeTriggersAtMostOneReportASecond() {
     reporting();
     passToAFullInterval();
     pass(3_000);
@@ -103,7 +103,7 @@ final class ClockReportsTest {
   }
 
   @Test
-  void aReportThatARefusalAskedForIsRepeatedIfItWasLost() {
+  void aLostReportThatARefusalTriggeredIsRetried() {
     reporting();
     passToAFullInterval();
     pass(3_000);
@@ -115,7 +115,7 @@ final class ClockReportsTest {
   }
 
   @Test
-  void otherRefusalsAreNoReasonToReport() {
+  void otherRefusalsTriggerNoReport() {
     reporting();
     passToAFullInterval();
     pass(3_000);
@@ -144,7 +144,7 @@ final class ClockReportsTest {
     return log.submitted(IncarnationCommand.ReportClock.class).size();
   }
 
-  /** Lets time pass in steps, on the scheduler and on the clock. */
+  /** Advances the scheduler and the clock in steps. */
   private void pass(long millis) {
     for (long passed = 0; passed < millis; passed += 50) {
       clock.stepMillis(50);
@@ -152,7 +152,7 @@ final class ClockReportsTest {
     }
   }
 
-  /** Just before what comes next. */
+  /** Advances the clock to the next multiple of the report interval. */
   private void passToAFullInterval() {
     long interval = LIMITS.clockReportMillis();
     pass(interval - clock.millis() % interval);

@@ -45,7 +45,7 @@ final class ClockWatchTest {
   }
 
   @Test
-  void aNodeWhoseClockIsHoursOffGivesThatAsTheReasonAndNoOtherDoes() {
+  void onlyANodeWhoseClockIsHoursOffReportsThatAsTheReason() {
     assertEquals(
         "its clock is 5 h 0 min ahead of the other voters'; check its time synchronisation",
         explained(NOW + 5 * HOUR - 2, NOW, NOW + 3));
@@ -58,7 +58,7 @@ final class ClockWatchTest {
   }
 
   @Test
-  void whatElseIsWrongIsStillSaid() {
+  void otherProblemsAreStillReported() {
     var _ = explained(NOW + 5 * HOUR, NOW, NOW);
     assertEquals("", watch.explained(""));
     assertEquals(

@@ -26,7 +26,7 @@ final class ElapsedTimeTest {
   }
 
   @Test
-  void liesBetweenTwoLooksAtTheTimeThatStandsStillInSleep() {
+  void advancesNoFasterThanNanoTime() {
     long before = System.nanoTime();
     long from = time.getAsLong();
     Thread.onSpinWait();
@@ -38,12 +38,12 @@ final class ElapsedTimeTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void countsFromTheStartOfTheMachineSleepIncluded() throws IOException {
+  void countsFromBootIncludingSuspend() throws IOException {
     long before = time.getAsLong();
     long uptime = uptimeNanos();
     long after = time.getAsLong();
 
-    long resolution = 10_000_000; // Of the kernel's text: hundredths of a second, rounded down.
+    long resolution = 10_000_000; // The kernel reports hundredths of a second, rounded down.
     assertTrue(before - resolution <= uptime, uptime + " is before " + before);
     assertTrue(uptime <= after, uptime + " is after " + after);
     assertEquals(1, Long.signum(after));

@@ -46,7 +46,7 @@ public final class IdleCluster implements StateReader {
     return read;
   }
 
-  /** Lets time pass on every node, without a log entry. */
+  /** Advances time on every node, without a log entry. */
   public void passMillis(long millis) {
     ticker.advanceMillis(millis);
     nodes.forEach(node -> node.clock.stepMillis(millis));

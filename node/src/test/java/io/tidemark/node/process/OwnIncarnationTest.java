@@ -19,23 +19,23 @@ class OwnIncarnationTest {
       new OwnIncarnation(new NodeName("n1"), new IncarnationNumber(5), faults::add);
 
   @Test
-  void anotherProcessUnderItsNameHaltsIt() {
+  void anotherProcessRegisteringUnderTheSameNameHaltsThisOne() {
     own.registered(new NodeName("n1"), new IncarnationNumber(6));
 
     assertEquals(Fault.Cause.SUPERSEDED, faults.getFirst().cause());
   }
 
   @Test
-  void itselfAndOtherNodesDoNot() {
+  void itsOwnRegistrationAndThoseOfOtherNodesDoNotHaltIt() {
     own.registered(new NodeName("n1"), new IncarnationNumber(5));
     own.registered(new NodeName("n2"), new IncarnationNumber(6));
 
     assertTrue(faults.isEmpty());
   }
 
-  /** A snapshot that is installed brings the registration without the entry that made it. */
+  /** An installed snapshot contains the registration without the entry that created it. */
   @Test
-  void aStateInWhichAnotherProcessIsCurrentHaltsIt() {
+  void aSnapshotInWhichAnotherProcessIsCurrentHaltsThisOne() {
     own.compareWith(currentIs(5));
     assertTrue(faults.isEmpty());
 

@@ -48,7 +48,7 @@ final class RegistrationTest {
   }
 
   @Test
-  void aRegistrationWhoseAnswerWasLostIsRepeatedAndIsTheSame() {
+  void aRegistrationWhoseResponseWasLostIsRetriedIdempotently() {
     log.next(Fate.LOSE_REPLY, Fate.REFUSE, Fate.LOSE_ENTRY);
     CompletableFuture<IncarnationNumber> registered = registration.start();
     assertFalse(registered.isDone());

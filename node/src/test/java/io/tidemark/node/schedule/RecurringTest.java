@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class RecurringTest {
 
   @Test
-  void aRunThatThrowsIsNotTheLast() throws InterruptedException {
+  void aRunThatThrowsDoesNotCancelLaterRuns() throws InterruptedException {
     CountDownLatch runs = new CountDownLatch(4);
     try (var scheduler = Executors.newSingleThreadScheduledExecutor()) {
       Recurring.run(

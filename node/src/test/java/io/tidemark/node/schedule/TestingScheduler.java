@@ -7,7 +7,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** A scheduler whose time passes only when told; tasks run on the thread that tells it. */
+/** A scheduler whose time moves only when the test advances it. Tasks run on the calling thread. */
 public final class TestingScheduler extends ScheduledThreadPoolExecutor {
 
   private record Task(long atMillis, long order, Runnable work) implements Comparable<Task> {

@@ -41,7 +41,7 @@ final class IdTextTest {
   }
 
   @Test
-  void anIdIsWrittenInPlaceAndMayBeShorterThanItsRoom() {
+  void anIdIsWrittenInPlaceAndMayBeShorterThanItsReservedSpace() {
     text.begin(Shape.JSON_STRINGS);
     for (int i = 0; i < 1_000; i++) {
       int at = text.open(300);
@@ -52,7 +52,7 @@ final class IdTextTest {
   }
 
   @Test
-  void anewMeansEmpty() {
+  void aResetEmptiesTheBuffer() {
     text.begin(Shape.LINES);
     text.add("a");
     text.markRun();
@@ -63,7 +63,7 @@ final class IdTextTest {
   }
 
   @Test
-  void whatIsNotPrintableAsciiIsNoId() {
+  void charactersOutsidePrintableAsciiAreRejected() {
     text.begin(Shape.LINES);
     for (String id : List.of("a b", "a\nb", "\u00e4", "\u007f")) {
       assertThrows(IllegalArgumentException.class, () -> text.add(id));

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** An authority with the files of the nodes that it vouches for, each in a folder of its name. */
+/** A test CA. It keeps each node's files in a directory named after the node. */
 public final class TestingAuthority {
 
   private static final Duration LIFE = Duration.ofDays(2);
@@ -27,30 +27,30 @@ public final class TestingAuthority {
     Files.writeString(file(), PemText.of(authority.certificate()));
   }
 
-  /** Its own certificate. */
+  /** The CA's certificate. */
   public Path file() {
     return directory.resolve("authority.crt");
   }
 
-  /** Its private key. */
+  /** The CA's private key. */
   public String keyText() {
     return PemText.of(authority.key());
   }
 
-  /** What a node is told that has a certificate for a day. */
+  /** Issues a certificate that is valid for a day, and returns the node's TLS settings. */
   public PeerTls issued(PeerTlsMode mode, NodeName node) throws IOException {
     issue(node, Instant.now(), Duration.ofDays(1));
     return told(mode, node);
   }
 
-  /** What a node is told, with the files that it has. */
+  /** Returns a node's TLS settings for its existing files. */
   public PeerTls told(PeerTlsMode mode, NodeName node) {
     Path own = directory.resolve(node.value());
     return new PeerTls(
         mode, new TlsFiles(own.resolve("node.crt"), own.resolve("node.key")), file());
   }
 
-  /** Puts a new certificate and a new key in place. */
+  /** Replaces the certificate and the key. */
   public X509Certificate issue(NodeName node, Instant from, Duration life) throws IOException {
     Path own = Files.createDirectories(directory.resolve(node.value()));
     KeyPair pair = CertificateAuthority.newKey();

@@ -88,7 +88,7 @@ final class TransactionServiceTest {
     if (answer instanceof Result.Success<T>(T value)) {
       return value;
     }
-    throw new AssertionError("not granted: " + answer);
+    throw new AssertionError("request failed: " + answer);
   }
 
   private static Problem.Code code(Supplier<Result<TransactionStatus>> call) {
@@ -119,7 +119,7 @@ final class TransactionServiceTest {
   }
 
   @Test
-  void aLostAnswerChangesNothing() {
+  void aLostResponseChangesNothing() {
     node.log.next(Fate.LOSE_REPLY);
     assertTrue(reserve("a", false).replayed());
     node.log.next(Fate.LOSE_REPLY, Fate.LOSE_ENTRY);
@@ -130,7 +130,7 @@ final class TransactionServiceTest {
   }
 
   @Test
-  void aNodeThatIsBehindTellsNumbersByTheRuleThatTheyWereGivenBy() {
+  void aLaggingNodeFormatsNumbersWithTheRuleThatTheyWereIssuedUnder() {
     AtomicBoolean caughtUp = new AtomicBoolean();
     node.log.reads(
         () -> {
@@ -158,7 +158,7 @@ final class TransactionServiceTest {
   }
 
   @Test
-  void theKeyOfARequestLeadsToTheSameTransaction() {
+  void anIdempotencyKeyReturnsTheSameTransaction() {
     Name key = new Name.ByKey("k-1");
     TransactionStatus first = granted(() -> desk.reserve(CONTEXT, opening(key, true)));
     TransactionStatus again = granted(() -> desk.reserve(CONTEXT, opening(key, true)));
@@ -177,7 +177,7 @@ final class TransactionServiceTest {
   }
 
   @Test
-  void theReportSaysWhatBecameOfEveryNumber() {
+  void theReportAccountsForEveryNumber() {
     reserve("a", true);
     reserve("b", true);
     committed("b");
@@ -195,7 +195,7 @@ final class TransactionServiceTest {
   }
 
   @Test
-  void anEndThatIsNotTheOneAskedForIsAConflict() {
+  void endingATransactionThatAlreadyEndedDifferentlyIsAConflict() {
     reserve("a", false);
     committed("a");
     assertEquals(Problem.Code.TRANSACTION_ENDED, code(() -> desk.annul(CONTEXT, "a", "")));
@@ -205,7 +205,7 @@ final class TransactionServiceTest {
   }
 
   @Test
-  void whatNobodyKnowsIsForgottenOrNeverWas() {
+  void anUnknownTransactionIsReportedAsDeletedOrAsNotFound() {
     assertEquals(
         Problem.Code.TRANSACTION_NOT_FOUND, code(() -> desk.commit(CONTEXT, "never", false)));
     assertEquals(
@@ -218,7 +218,7 @@ final class TransactionServiceTest {
   }
 
   @Test
-  void listsGoOnWhereThePageBeforeEnded() {
+  void listsContinueWhereThePreviousPageEnded() {
     for (String id : List.of("a", "b", "c")) {
       reserve(id, false);
     }

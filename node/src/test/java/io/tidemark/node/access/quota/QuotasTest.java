@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 final class QuotasTest {
 
-  /** What the log gives away of a tenant's days. */
+  /** The shares of a tenant's daily quota that the log has granted. */
   private static final class Days implements DailyQuota.Shares {
     private final long perDay;
     private final AtomicLong millis;
@@ -73,7 +73,7 @@ final class QuotasTest {
     throw new AssertionError("granted: " + answer);
   }
 
-  /** Whatever is given back, on whatever day, and however many nodes there are. */
+  /** Holds for any returned shares, on any day, and with any number of nodes. */
   @Property(tries = 300)
   void aDayIsNeverPassed(@ForAll long seed, @ForAll @IntRange(min = 1, max = 3_000) int perDay) {
     Random random = new Random(seed);
@@ -110,7 +110,7 @@ final class QuotasTest {
   }
 
   @Test
-  void manyWhoWaitTakeFewShares() throws InterruptedException {
+  void manyWaitingRequestsTakeFewShares() throws InterruptedException {
     AtomicLong millis = new AtomicLong();
     Days days = new Days(100_000, millis);
     DailyQuota node = allowance(100_000, millis, days);
@@ -140,7 +140,7 @@ final class QuotasTest {
   }
 
   @Test
-  void aDayThatIsUsedUpIsRefusedFromMemoryUntilItEnds() {
+  void anExhaustedDailyQuotaIsRejectedFromMemoryUntilTheDayEnds() {
     AtomicLong millis = new AtomicLong(DailyQuota.DAY_MILLIS - 30_000);
     Days days = new Days(10, millis);
     DailyQuota node = allowance(10, millis, days);
@@ -159,7 +159,7 @@ final class QuotasTest {
   }
 
   @Test
-  void aDayIsNotCalledUsedUpWhileNobodyCanTell() {
+  void aDailyQuotaIsNotReportedAsExhaustedWhileTheOutcomeIsUnknown() {
     AtomicLong millis = new AtomicLong();
     Days days = new Days(10, millis);
     DailyQuota node = allowance(10, millis, days);
@@ -170,7 +170,7 @@ final class QuotasTest {
   }
 
   @Test
-  void aRequestBeyondASecondsWorthIsServedAndPaidFor() {
+  void aRequestAboveThePerSecondRateIsServedAndCharged() {
     TestingTicker ticker = new TestingTicker();
     RateQuota rate = new RateQuota("key k", 100, ticker);
     assertTrue(isGranted(rate.tryTake(350)));
@@ -185,7 +185,7 @@ final class QuotasTest {
   }
 
   @Test
-  void whatOneLimitRefusesTheOtherKeeps() {
+  void aRequestRejectedByOneLimitDoesNotConsumeTheOther() {
     TestingTicker ticker = new TestingTicker();
     AtomicLong millis = new AtomicLong();
     Days days = new Days(10, millis);

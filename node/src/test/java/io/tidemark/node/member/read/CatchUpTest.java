@@ -17,14 +17,14 @@ class CatchUpTest {
   private final AtomicInteger asked = new AtomicInteger();
 
   @Test
-  void whatIsAppliedIsNotWaitedFor() {
+  void anAppliedIndexNeedsNoWait() {
     CatchUp catchUp = new CatchUp(waits, applied::get, this::silence);
     assertTrue(catchUp.await(5, 1_000).join());
     assertTrue(asked.get() == 0);
   }
 
   @Test
-  void theLeaderIsAskedUntilTheIndexIsApplied() {
+  void theLeaderIsPolledUntilTheIndexIsApplied() {
     CatchUp catchUp =
         new CatchUp(
             waits,
@@ -39,7 +39,7 @@ class CatchUpTest {
   }
 
   @Test
-  void anEntryThatIsAppliedWakesWhoWaitsForItOrForLess() {
+  void anAppliedEntryWakesWaitersForItsIndexOrALowerOne() {
     CatchUp catchUp = new CatchUp(waits, applied::get, this::silence);
     CompletableFuture<Boolean> sixth = catchUp.await(6, 30_000);
     CompletableFuture<Boolean> eighth = catchUp.await(8, 30_000);
@@ -51,7 +51,7 @@ class CatchUpTest {
   }
 
   @Test
-  void aWaitThatTimesOutEndsTheQuestions() {
+  void aTimeoutStopsThePolling() {
     CatchUp catchUp = new CatchUp(waits, applied::get, this::silence);
     assertFalse(catchUp.await(6, 50).join());
     assertFalse(waits.isAnyWaiting());
@@ -60,7 +60,7 @@ class CatchUpTest {
         .pollInterval(Duration.ofMillis(100))
         .atMost(Duration.ofSeconds(30))
         .until(() -> last.getAndSet(asked.get()) == asked.get());
-    // And the next wait begins them again.
+    // The next wait starts polling again.
     int before = asked.get();
     assertFalse(catchUp.await(6, 50).join());
     assertTrue(asked.get() > before);

@@ -25,7 +25,7 @@ class ReadIndexesTest {
   }
 
   @Test
-  void aVoterThatHasNotHeardOfTheTermYetConfirmsToo() {
+  void aVoterThatIsStillAtAnEarlierTermAlsoConfirms() {
     CompletableFuture<Long> index = indexes.confirm(1_000);
     raft.answer("n2", 4);
     assertEquals(70, index.join());
@@ -53,7 +53,7 @@ class ReadIndexesTest {
   }
 
   @Test
-  void theLastAnswerCountsThoughTheOtherVoterFailedBefore() {
+  void theLastResponseCountsEvenIfTheOtherVoterFailedFirst() {
     CompletableFuture<Long> index = indexes.confirm(1_000);
     raft.fail("n2");
     raft.answer("n3", 5);
@@ -67,7 +67,7 @@ class ReadIndexesTest {
   }
 
   @Test
-  void aTermThatPassesMeanwhileConfirmsNothing() {
+  void aTermChangeDuringTheRoundConfirmsNothing() {
     CompletableFuture<Long> index = indexes.confirm(1_000);
     raft.term = 6;
     raft.answer("n2", 5);
@@ -81,7 +81,7 @@ class ReadIndexesTest {
     assertEquals(70, indexes.confirm(1_000).join());
   }
 
-  /** The leader n1 of term 5 with commit index 70, and two voters that answer when told. */
+  /** The leader n1 of term 5 with commit index 70, and two voters whose responses the test controls. */
   private static final class FakeRaft implements ReadIndexes.Raft {
 
     boolean leaderReady = true;

@@ -21,12 +21,12 @@ class RaftStorageFilesTest {
   @TempDir Path root;
 
   @Test
-  void storageIsThereOnlyOnceItWasFormattedWhole() throws IOException {
+  void storageExistsOnlyOnceItIsFullyFormatted() throws IOException {
     Path raft = root.resolve("raft");
     RaftStorageFiles files = new RaftStorageFiles(raft, root.resolve("replica"), ID);
     assertFalse(files.exists());
 
-    // Killed in the middle: the directory is there, its meta file is not or is empty.
+    // Killed while formatting: the directory exists, but its meta file is missing or empty.
     Path current = raft.resolve(ID).resolve("current");
     Files.createDirectories(current);
     assertFalse(files.exists());

@@ -22,7 +22,7 @@ class ConnectionWatchTest {
       new ConnectionWatch(new Peers(), SILENCE_MAX, AGAIN, nanos::get);
 
   @Test
-  void aSilentFollowerIsConnectedToAnewAndAgainAfterAWhile() {
+  void aSilentFollowerIsReconnectedRepeatedly() {
     silent("n2", SILENCE_MAX + 1);
     silent("n3", SILENCE_MAX);
     look(0);
@@ -34,7 +34,7 @@ class ConnectionWatchTest {
   }
 
   @Test
-  void whoStaysSilentIsGivenMoreTimeEachTimeUpToABound() {
+  void theReconnectIntervalBacksOffUpToALimit() {
     silent("n2", 60_000);
     List<Long> pauses = new ArrayList<>();
     look(0);
@@ -59,7 +59,7 @@ class ConnectionWatchTest {
   }
 
   @Test
-  void oneThatAnsweredMeanwhileIsConnectedToAnewAtOnce() {
+  void aResponseResetsTheBackoff() {
     silent("n2", 60_000);
     look(0);
     silent("n2", 10);
@@ -70,7 +70,7 @@ class ConnectionWatchTest {
   }
 
   @Test
-  void whoAsksNobodyKeepsItsConnections() {
+  void aNodeThatSendsNoRequestsKeepsItsConnections() {
     look(0);
     assertEquals(List.of(), reconnected);
   }

@@ -14,7 +14,7 @@ class LeaderWatchTest {
   private final AtomicReference<@Nullable NodeName> leader = new AtomicReference<>();
 
   @Test
-  void aNodeIsLeaderlessFromItsStartAndFromTheFirstLookAfterALoss() {
+  void aNodeIsLeaderlessFromItsStartAndFromTheFirstCheckAfterLosingTheLeader() {
     LeaderWatch watch = new LeaderWatch(leader::get, nanos::get);
     nanos.set(200);
     assertEquals(100, watch.leaderlessSinceNanos());

@@ -16,7 +16,7 @@ class MajorityWatchTest {
   private final MajorityWatch watch = new MajorityWatch(raft, SILENCE_MAX);
 
   @Test
-  void aLeaderThatNobodyAnswersStepsDownAtTheThirdLook() {
+  void aLeaderWithoutResponsesStepsDownAtTheThirdCheck() {
     raft.leadsFor(60_000).silent("n2", 2_001).silent("n3", 9_000);
     look(2);
     assertEquals(0, raft.stepsDown);
@@ -25,14 +25,14 @@ class MajorityWatchTest {
   }
 
   @Test
-  void oneAnswerOfTwoIsAMajority() {
+  void aResponseFromOneOfTwoPeersIsAMajority() {
     raft.leadsFor(60_000).silent("n2", SILENCE_MAX).silent("n3", 90_000);
     look(10);
     assertEquals(0, raft.stepsDown);
   }
 
   @Test
-  void oneWhoWasPausedHearsTheOthersBeforeItJudges() {
+  void aLeaderThatWasPausedWaitsForResponsesBeforeDeciding() {
     raft.leadsFor(60_000).silent("n2", 70_000).silent("n3", 70_000);
     look(2);
     raft.silent("n2", 3);
@@ -43,14 +43,14 @@ class MajorityWatchTest {
   }
 
   @Test
-  void aNewLeaderHasTimeToAsk() {
+  void aNewLeaderGetsTimeToContactItsPeers() {
     raft.leadsFor(SILENCE_MAX).silent("n2", 9_000).silent("n3", 9_000);
     look(10);
     assertEquals(0, raft.stepsDown);
   }
 
   @Test
-  void whoDoesNotLeadHasNothingToGiveUp() {
+  void aFollowerNeverStepsDown() {
     look(10);
     assertEquals(0, raft.stepsDown);
   }
