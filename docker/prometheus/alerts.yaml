@@ -1,4 +1,4 @@
-# When a person should look at a cluster, and where. Tested by alerts.test.yaml.
+# Alerts for conditions that need an operator. Tested by alerts.test.yaml.
 groups:
   - name: tidemark
     rules:
@@ -7,7 +7,7 @@ groups:
         for: 30s
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.node }} does not answer"
+          summary: "{{ $labels.node }} does not respond"
           action: "Check its log and exit code; see docs/operations/disk-failures.md."
 
       - alert: TidemarkNoLeader
@@ -15,11 +15,11 @@ groups:
         for: 15s
         labels: {severity: critical}
         annotations:
-          summary: "no node sees a leader: nothing can be reserved, and holdings end within a minute"
+          summary: "no node sees a leader: nothing can be reserved, and reserved ranges expire within a minute"
           action: "Bring a majority of the voters up, and let them reach one another on the Raft port."
 
       - alert: TidemarkQuorumAtRisk
-        # Voters that answer and follow a leader are just a majority: the next failure stops the cluster.
+        # Only a bare majority of voters is up and follows a leader: the next failure stops the cluster.
         expr: >-
           sum(tidemark_raft_voter{job="tidemark"} * tidemark_raft_leader_known{job="tidemark"})
           <= floor(max(tidemark_raft_voters{job="tidemark"}) / 2) + 1
@@ -27,7 +27,7 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "only {{ $value }} voters follow a leader: one failure more, and nothing can be reserved"
+          summary: "only {{ $value }} voters follow a leader: one more failure stops all reservations"
           action: "Restart the nodes that are down; tidemark cluster status shows which nodes."
 
       - alert: TidemarkWrongPeer
@@ -60,7 +60,7 @@ groups:
           action: "Look at the disks of the voters and the network between them; tidemark check quorum."
 
       - alert: TidemarkBufferLow
-        # Requests wait, or time windows run short while IDs are asked for.
+        # Requests wait, or time windows run short while IDs are being requested.
         expr: >-
           sum by (node) (rate(tidemark_request_wait_seconds_count{job="tidemark"}[1m])) > 1
           or
@@ -70,7 +70,7 @@ groups:
         for: 30s
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.node }} holds too little to answer from memory"
+          summary: "{{ $labels.node }} has too few IDs reserved to serve requests from memory"
           action: "See TidemarkRefillSlow; otherwise the load grew faster than reservations: spread it over more nodes."
 
       - alert: TidemarkSequenceEndsSoon
@@ -78,7 +78,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "a sequence ends in {{ $value | humanizeDuration }} if it goes on like this"
+          summary: "a sequence will be exhausted in {{ $value | humanizeDuration }} at the current rate"
           action: "tidemark namespace list shows which; create a new namespace before it is exhausted."
 
       - alert: TidemarkLayoutEndsSoon
@@ -86,7 +86,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "a layout of IDs in use ends in {{ $value | humanizeDuration }}"
+          summary: "an ID layout in use will be exhausted in {{ $value | humanizeDuration }}"
           action: "Make a namespace with another layout: docs/reference/id-layouts.md."
 
       - alert: TidemarkClockRefused
@@ -107,7 +107,7 @@ groups:
           action: "Look at its time synchronisation; tidemark check clock."
 
       - alert: TidemarkBackupOld
-        # Twice the default interval of scheduled backups. Silent where none are scheduled.
+        # Twice the default interval of scheduled backups. Never fires if none are scheduled.
         expr: min(tidemark_backup_age_seconds{job="tidemark"}) > 12 * 3600
         for: 5m
         labels: {severity: warning}
@@ -116,12 +116,12 @@ groups:
           action: "Look for 'backup' in the logs, and at the disk of backup.dir."
 
       - alert: TidemarkCertificateEndsSoon
-        # Silent where nodes talk to one another in clear text.
+        # Never fires without peer TLS.
         expr: tidemark_peer_certificate_seconds{job="tidemark"} < 30 * 86400
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "the certificate by which peers know {{ $labels.node }} ends in {{ $value | humanizeDuration }}"
+          summary: "the peer certificate of {{ $labels.node }} expires in {{ $value | humanizeDuration }}"
           action: "Renew it, without a restart: docs/operations/tls.md, Renew certificates."
 
       - alert: TidemarkDiskFull
@@ -146,7 +146,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "the state has {{ $value | humanizePercentage }} of its rows; from 80 % on nothing new is taken in"
+          summary: "the state has {{ $value | humanizePercentage }} of its rows; from 80 % on new rows are refused"
           action: "Stop creating namespaces; deleting them frees no rows. See docs/operations/storage.md, When the state is full."
 
       - alert: TidemarkCompensationDead
@@ -162,5 +162,5 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.node }} has been off duty for an hour"
+          summary: "{{ $labels.node }} has been drained for an hour"
           action: "tidemark node undrain {{ $labels.node }}"

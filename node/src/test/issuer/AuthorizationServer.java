@@ -17,17 +17,17 @@ public class AuthorizationServer {
   private static volatile RSAKey key;
 
   public static void main(String[] arguments) throws Exception {
-    key = draw();
+    key = generateSigningKey();
     var server = SpringApplication.run(AuthorizationServer.class, arguments);
     IO.println("port " + server.getEnvironment().getProperty("local.server.port"));
     while (IO.readln() != null) {
-      key = draw();
+      key = generateSigningKey();
       IO.println("new key");
     }
     server.close();
   }
 
-  private static RSAKey draw() throws Exception {
+  private static RSAKey generateSigningKey() throws Exception {
     return new RSAKeyGenerator(2_048).keyID(UUID.randomUUID().toString()).generate();
   }
 

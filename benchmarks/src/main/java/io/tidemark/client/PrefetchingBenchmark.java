@@ -33,7 +33,7 @@ public class PrefetchingBenchmark {
   private static final long WAIT_MILLIS_MAX = 10_000;
 
   /** A constant, because formatting new strings would cost more than the code under test. */
-  private static final String[] ANSWER =
+  private static final String[] RESPONSE =
       IntStream.range(1_000_000, 1_010_000).mapToObj(Integer::toString).toArray(String[]::new);
 
   private final PrefetchedIds ids =
@@ -46,8 +46,8 @@ public class PrefetchingBenchmark {
   private final SegmentChainId chain = new SegmentChainId(new IdSegmentDistributor.Atomic());
 
   /** Responds like a node, but immediately, since a real node could not sustain this rate. */
-  private static CompletableFuture<List<String>> answer(int count) {
-    return CompletableFuture.completedFuture(Arrays.asList(Arrays.copyOf(ANSWER, count)));
+  private static CompletableFuture<List<String>> respond(int count) {
+    return CompletableFuture.completedFuture(Arrays.asList(Arrays.copyOf(RESPONSE, count)));
   }
 
   @TearDown

@@ -50,7 +50,7 @@ final class BenchmarksTest {
     Channel server = BareServer.start(0, false);
     try {
       assertEquals(
-          ConstantResponse.JSON, answer(((InetSocketAddress) server.localAddress()).getPort()));
+          ConstantResponse.JSON, reply(((InetSocketAddress) server.localAddress()).getPort()));
     } finally {
       server.close().sync();
       server.eventLoop().parent().shutdownGracefully();
@@ -60,11 +60,11 @@ final class BenchmarksTest {
   @Test
   void theControllerRespondsToEveryRequestWithTheSameId() throws Exception {
     try (EmbeddedServer server = PlainServer.start(0)) {
-      assertEquals(ConstantResponse.JSON, answer(server.getPort()));
+      assertEquals(ConstantResponse.JSON, reply(server.getPort()));
     }
   }
 
-  private static String answer(int port) throws IOException, InterruptedException {
+  private static String reply(int port) throws IOException, InterruptedException {
     try (HttpClient client = HttpClient.newHttpClient()) {
       HttpResponse<String> response =
           client.send(

@@ -23,7 +23,7 @@ final class IdBuffer {
   private final long ageNanosMax;
   private final long ageMillisMax;
   private final Runnable low;
-  private final Burst rush;
+  private final Burst burst;
 
   private final AtomicReference<Block> first;
   private Block last;
@@ -64,9 +64,9 @@ final class IdBuffer {
    *
    * @param low called on a consumer's thread when it is time to fetch more
    */
-  IdBuffer(Clocks clocks, Burst rush, long ageMillisMax, Runnable low) {
+  IdBuffer(Clocks clocks, Burst burst, long ageMillisMax, Runnable low) {
     this.clocks = clocks;
-    this.rush = rush;
+    this.burst = burst;
     this.ageNanosMax = TimeUnit.MILLISECONDS.toNanos(ageMillisMax);
     this.ageMillisMax = ageMillisMax;
     this.low = low;
@@ -81,7 +81,7 @@ final class IdBuffer {
       String[] ids = block.ids;
       long before = block.before;
       long index = block.taken.getAndIncrement();
-      if (index < ids.length && (rush.covers(before + index) || isFresh(block, before + index))) {
+      if (index < ids.length && (burst.covers(before + index) || isFresh(block, before + index))) {
         return ids[(int) index];
       }
       Block next = block.next;
@@ -105,7 +105,7 @@ final class IdBuffer {
       low.run();
     }
     long sameAge = Math.min(position + Burst.IDS_MAX, block.end());
-    rush.recordClockRead(now.nanos(), Math.min(sameAge, lowAt.get()));
+    burst.recordClockRead(now.nanos(), Math.min(sameAge, lowAt.get()));
     return true;
   }
 
@@ -146,6 +146,6 @@ final class IdBuffer {
   /** Arranges for {@link #low} to be called once this many IDs have been taken or have expired. */
   void refillAt(long gone) {
     lowAt.set(gone);
-    rush.end();
+    burst.end();
   }
 }

@@ -11,50 +11,50 @@ import java.util.stream.LongStream;
 /** The state that fake nodes share: the counter and the numbers assigned so far. */
 final class FakeCluster {
   private final AtomicLong numbers = new AtomicLong();
-  private final ConcurrentMap<String, String> answers = new ConcurrentHashMap<>();
+  private final ConcurrentMap<String, String> responses = new ConcurrentHashMap<>();
 
   /** A node's response. */
-  record Answer(int status, String body) {}
+  record Response(int status, String body) {}
 
   /** Takes the requested count of numbers as {@code ids}, or a single one as {@code id}. */
   private String ids(Object count) {
     long many = count instanceof Long given ? given : 1;
     long end = numbers.addAndGet(many);
     List<String> ids = LongStream.range(end - many, end).mapToObj(Long::toString).toList();
-    String told =
+    String fields =
         count instanceof Long ? "\"ids\":" + Json.write(ids) : "\"id\":" + Json.write(ids.get(0));
     // Later versions may add fields.
-    return "{%s,\"news\":{\"more\":[null,1.5e3,{}]}}".formatted(told);
+    return "{%s,\"news\":{\"more\":[null,1.5e3,{}]}}".formatted(fields);
   }
 
-  Answer answer(String method, String path, String key, Map<String, Object> body) {
+  Response respond(String method, String path, String key, Map<String, Object> body) {
     String name = String.valueOf(body.get("namespace"));
     if (path.equals("/health/readiness")) {
-      return new Answer(200, "{}");
+      return new Response(200, "{}");
     }
     if (path.equals("/v1/generate")) {
       if (name.equals("none")) {
         return problem(404, "namespace_not_found");
       }
-      String once = name.equals("invoices") ? key + body.getOrDefault("ref", "") : key;
-      if (name.equals("invoices") && once.isEmpty()) {
+      String idempotencyKey = name.equals("invoices") ? key + body.getOrDefault("ref", "") : key;
+      if (name.equals("invoices") && idempotencyKey.isEmpty()) {
         return problem(400, "idempotency_key_required");
       }
       if (name.equals("few") && body.get("count") instanceof Long count && count > 1) {
         return problem(507, "sequence_exhausted");
       }
-      return new Answer(
+      return new Response(
           200,
-          once.isEmpty()
+          idempotencyKey.isEmpty()
               ? ids(body.get("count"))
-              : answers.computeIfAbsent(once, unused -> ids(body.get("count"))));
+              : responses.computeIfAbsent(idempotencyKey, unused -> ids(body.get("count"))));
     }
     if (path.equals("/v1/transactions") && !key.isEmpty()) {
-      return new Answer(201, answers.computeIfAbsent(key, unused -> transaction("open")));
+      return new Response(201, responses.computeIfAbsent(key, unused -> transaction("open")));
     }
     if (path.startsWith("/v1/namespaces/")) {
       String mode = path.endsWith("/tickets") ? "monotonic" : "range";
-      return new Answer(200, "{\"mode\":\"%s\",\"frozen\":true}".formatted(mode));
+      return new Response(200, "{\"mode\":\"%s\",\"frozen\":true}".formatted(mode));
     }
     return problem(404, method.equals("GET") ? "transaction_not_found" : "path_not_found");
   }
@@ -64,10 +64,10 @@ final class FakeCluster {
         .formatted(numbers.incrementAndGet(), state);
   }
 
-  static Answer problem(int status, String code) {
-    return new Answer(
+  static Response problem(int status, String code) {
+    return new Response(
         status,
-        Map.of("code", code, "detail", "as told").entrySet().stream()
+        Map.of("code", code, "detail", "scripted failure").entrySet().stream()
             .map(field -> "\"%s\":\"%s\"".formatted(field.getKey(), field.getValue()))
             .collect(Collectors.joining(",", "{", "}")));
   }

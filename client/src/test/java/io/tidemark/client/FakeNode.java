@@ -2,7 +2,7 @@ package io.tidemark.client;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.tidemark.client.FakeCluster.Answer;
+import io.tidemark.client.FakeCluster.Response;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -62,7 +62,7 @@ final class FakeNode implements AutoCloseable {
     return "http://127.0.0.1:" + port();
   }
 
-  FakeNode that(Behaviour does) {
+  FakeNode behaving(Behaviour does) {
     behaviour = does;
     return this;
   }
@@ -94,10 +94,10 @@ final class FakeNode implements AutoCloseable {
         keys.add(key);
       }
       Behaviour now = behaviour;
-      Answer answer =
+      Response response =
           now == Behaviour.REFUSES
               ? FakeCluster.problem(503, "draining")
-              : cluster.answer(
+              : cluster.respond(
                   exchange.getRequestMethod(),
                   path,
                   key == null ? "" : key,
@@ -106,11 +106,11 @@ final class FakeNode implements AutoCloseable {
       if (now == Behaviour.HANGS_UP) {
         return;
       }
-      byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
+      byte[] bytes = response.body().getBytes(StandardCharsets.UTF_8);
       if (now == Behaviour.REFUSES) {
         exchange.getResponseHeaders().set("Retry-After", Long.toString(retrySeconds));
       }
-      exchange.sendResponseHeaders(answer.status(), bytes.length);
+      exchange.sendResponseHeaders(response.status(), bytes.length);
       boolean whole = now == Behaviour.ANSWERS || now == Behaviour.REFUSES;
       exchange.getResponseBody().write(bytes, 0, whole ? bytes.length : bytes.length / 2);
       exchange.getResponseBody().flush();

@@ -39,7 +39,7 @@ final class PrefetchedIdsTest {
   }
 
   /** Takes IDs from many threads concurrently and adds them to those taken earlier. */
-  private void takeAtOnce(PrefetchedIds ids, int callers, int each, Set<String> seen)
+  private void takeConcurrently(PrefetchedIds ids, int callers, int each, Set<String> seen)
       throws Exception {
     List<Future<List<String>>> takers = new ArrayList<>();
     for (int i = 0; i < callers; i++) {
@@ -57,8 +57,8 @@ final class PrefetchedIdsTest {
     PrefetchedIds ids = client.ids("orders");
     Set<String> seen = new HashSet<>();
     for (int round = 0; round < 5; round++) {
-      takeAtOnce(ids, 4, 250, seen);
-      takeAtOnce(ids, 80, 250, seen);
+      takeConcurrently(ids, 4, 250, seen);
+      takeConcurrently(ids, 80, 250, seen);
     }
     assertEquals(5 * 84 * 250, seen.size());
     assertTrue(node.calls() < seen.size() / 100, () -> node.calls() + " calls");
@@ -67,22 +67,22 @@ final class PrefetchedIdsTest {
   @Test
   void manyMoreCallersThanIdsAreServedWithoutAThreadPerCaller() {
     PrefetchedIds ids = client.ids("orders");
-    List<CompletableFuture<String>> asked = new ArrayList<>();
+    List<CompletableFuture<String>> requested = new ArrayList<>();
     for (int i = 0; i < 20_000; i++) {
-      asked.add(ids.nextAsync());
+      requested.add(ids.nextAsync());
     }
     Set<String> seen = new HashSet<>();
-    asked.forEach(id -> assertTrue(seen.add(id.join())));
+    requested.forEach(id -> assertTrue(seen.add(id.join())));
   }
 
   @Test
   void aCallerWithAnEmptyBufferWaitsUntilANodeResponds() throws Exception {
-    node.that(Behaviour.REFUSES);
+    node.behaving(Behaviour.REFUSES);
     PrefetchedIds ids = client.ids("orders");
     Future<String> waiter = threads.submit(ids::next);
     int calls = node.calls();
     Awaitility.await().until(() -> node.calls() > calls);
-    node.that(Behaviour.ANSWERS);
+    node.behaving(Behaviour.ANSWERS);
 
     assertTrue(Long.parseLong(waiter.get()) >= 0);
   }

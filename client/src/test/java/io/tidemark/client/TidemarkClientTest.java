@@ -75,7 +75,7 @@ final class TidemarkClientTest {
   @ParameterizedTest
   @EnumSource(value = Behaviour.class, names = "ANSWERS", mode = EnumSource.Mode.EXCLUDE)
   void failsOverToAnotherNodeUntilTheFirstRecovers(Behaviour broken) {
-    FakeNode node = preferred().that(broken);
+    FakeNode node = preferred().behaving(broken);
     Set<String> ids = new HashSet<>();
     for (int i = 0; i < 20; i++) {
       assertTrue(ids.add(client.generate("orders")));
@@ -84,7 +84,7 @@ final class TidemarkClientTest {
     assertEquals(70, ids.size());
 
     int calls = node.calls();
-    node.that(Behaviour.ANSWERS);
+    node.behaving(Behaviour.ANSWERS);
     Awaitility.await("the client comes back")
         .atMost(PATIENCE)
         .until(() -> !client.generate("orders").isEmpty() && node.calls() > calls);
@@ -106,8 +106,8 @@ final class TidemarkClientTest {
       victim.close();
       int then = ids.size();
       Awaitility.await().atMost(PATIENCE).until(() -> ids.size() > then + 200);
-      try (FakeNode again = startedAgain(victim)) {
-        Awaitility.await("it is used again").atMost(PATIENCE).until(() -> again.calls() > 0);
+      try (FakeNode recovered = restarted(victim)) {
+        Awaitility.await("it is used again").atMost(PATIENCE).until(() -> recovered.calls() > 0);
         enough.set(true);
         for (Future<?> caller : callers) {
           caller.get();
@@ -119,7 +119,7 @@ final class TidemarkClientTest {
   }
 
   /** Another connection may briefly occupy the port. */
-  private FakeNode startedAgain(FakeNode dead) {
+  private FakeNode restarted(FakeNode dead) {
     return Awaitility.await()
         .atMost(PATIENCE)
         .ignoreExceptions()
@@ -138,7 +138,7 @@ final class TidemarkClientTest {
       value = Behaviour.class,
       names = {"HANGS_UP", "CUTS_OFF"})
   void aRetriedRequestForADocumentGetsOnlyOneNumber(Behaviour broken) {
-    FakeNode node = preferred().that(broken);
+    FakeNode node = preferred().behaving(broken);
 
     Transaction transaction = client.reserve(TransactionRequest.unnamed().numbers("invoices", 1));
     assertEquals(Transaction.State.OPEN, transaction.state());
@@ -147,12 +147,12 @@ final class TidemarkClientTest {
     assertEquals(1, keys.size());
     assertEquals(1, node.keys().size());
 
-    node.that(Behaviour.ANSWERS);
+    node.behaving(Behaviour.ANSWERS);
     String number = client.generateFor("invoices", "order-8812");
-    preferred().that(broken);
+    preferred().behaving(broken);
     assertEquals(number, client.generateFor("invoices", "order-8812"));
-    IdRequest once = IdRequest.of("orders").count(3).once();
-    assertEquals(client.generate(once), client.generate(once));
+    IdRequest idempotent = IdRequest.of("orders").count(3).once();
+    assertEquals(client.generate(idempotent), client.generate(idempotent));
   }
 
   @Test
@@ -166,7 +166,7 @@ final class TidemarkClientTest {
 
     assertEquals("draining", refused.code());
     assertEquals(503, refused.status());
-    assertEquals("as told", refused.detail());
+    assertEquals("scripted failure", refused.detail());
     assertEquals(Optional.of(Duration.ofMinutes(1)), refused.retryAfter());
     assertFalse(refused.isOutcomeUnknown());
     assertEquals(2, one.calls() + other.calls());
@@ -184,15 +184,15 @@ final class TidemarkClientTest {
 
   @Test
   void aMissingResponseMakesTheOutcomeUnknown() {
-    one.that(Behaviour.HANGS_UP);
-    other.that(Behaviour.HANGS_UP);
-    TidemarkException unanswered =
+    one.behaving(Behaviour.HANGS_UP);
+    other.behaving(Behaviour.HANGS_UP);
+    TidemarkException noResponse =
         assertThrows(
             TidemarkException.class,
             () -> client.within(Duration.ofMillis(300)).generate("orders"));
 
-    assertEquals(TidemarkException.NO_ANSWER, unanswered.code());
-    assertTrue(unanswered.isOutcomeUnknown());
+    assertEquals(TidemarkException.NO_ANSWER, noResponse.code());
+    assertTrue(noResponse.isOutcomeUnknown());
   }
 
   @Test

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.tidemark.client.FakeCluster.Answer;
+import io.tidemark.client.FakeCluster.Response;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What a caller learns about its commit, behind a load balancer with scripted responses. */
 final class TransactionOutcomeTest {
 
-  private final Queue<Answer> script = new ConcurrentLinkedQueue<>();
+  private final Queue<Response> script = new ConcurrentLinkedQueue<>();
   private final List<String> bodies = new CopyOnWriteArrayList<>();
   private final HttpServer server;
   private final TidemarkClient client;
@@ -43,15 +43,15 @@ final class TransactionOutcomeTest {
   private void respond(HttpExchange exchange) throws IOException {
     try (exchange) {
       bodies.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-      Answer next = script.remove();
+      Response next = script.remove();
       byte[] body = next.body().replace('\'', '"').getBytes(UTF_8);
       exchange.sendResponseHeaders(next.status(), body.length);
       exchange.getResponseBody().write(body);
     }
   }
 
-  private static Answer transaction(String attemptField) {
-    return new Answer(200, "{'id':'a',%s'state':'open','reserved':[]}".formatted(attemptField));
+  private static Response transaction(String attemptField) {
+    return new Response(200, "{'id':'a',%s'state':'open','reserved':[]}".formatted(attemptField));
   }
 
   private Transaction reserve() {
@@ -73,8 +73,8 @@ final class TransactionOutcomeTest {
         "503 | {'code':'draining','outcome':'refused'}    | false",
       })
   void aRefusedRetryIsDefiniteOnlyIfTheFirstResponseWas(int status, String body, boolean unknown) {
-    script.add(new Answer(status, body));
-    script.add(new Answer(401, "{'code':'credentials_invalid','outcome':'refused'}"));
+    script.add(new Response(status, body));
+    script.add(new Response(401, "{'code':'credentials_invalid','outcome':'refused'}"));
 
     TidemarkException failure = assertThrows(TidemarkException.class, () -> client.commit("a"));
 
@@ -102,7 +102,7 @@ final class TransactionOutcomeTest {
   @Test
   void aNodeThatIsNotUpgradedYetIsSkippedWithoutDroppingTheAttempt() {
     script.add(
-        new Answer(
+        new Response(
             422, "{'code':'request_invalid','detail':'attempt is not a field of this request'}"));
     script.add(transaction("'attempt':'17',"));
 

@@ -33,14 +33,14 @@ final class AppliedWatch implements AppliedListener {
 
   private final ChangeLog changes = new ChangeLog();
   private volatile @Nullable Watching watching;
-  private volatile @Nullable Authorizer gate;
+  private volatile @Nullable Authorizer activeAuthorizer;
 
   /** The components that react to applied entries. */
   private record Watching(Issuers issuers, ClockReports clock, OwnIncarnation own) {}
 
   /** Refreshes the given authorizer now, and after every later change of access control. */
   void setAuthorizer(Authorizer next) {
-    gate = next;
+    activeAuthorizer = next;
     next.renew(); // // Picks up the changes that were applied earlier.
   }
 
@@ -51,7 +51,7 @@ final class AppliedWatch implements AppliedListener {
 
   @Override
   public void applied(LogPosition position, Entry entry, List<Reply> replies) {
-    Authorizer authorizer = gate;
+    Authorizer authorizer = activeAuthorizer;
     if (authorizer != null && replies.stream().anyMatch(AppliedWatch::changesAccess)) {
       authorizer.renew();
     }
@@ -91,7 +91,7 @@ final class AppliedWatch implements AppliedListener {
 
   @Override
   public void stateReplaced(ClusterRecord cluster) {
-    Authorizer authorizer = gate;
+    Authorizer authorizer = activeAuthorizer;
     if (authorizer != null) {
       authorizer.renew();
     }

@@ -85,9 +85,9 @@ final class ChangeLog {
       case LineOutcome.HighWaterMarkRaised raised
           when envelope.command() instanceof LineCommand.RaiseHighWaterMark command ->
           Optional.of(text(envelope.tenant(), command, raised));
-      case IdempotentOutcome.Executed answered
-          when !answered.replayed()
-              && answered.stored().outcome() instanceof LineOutcome.HighWaterMarkRaised raised
+      case IdempotentOutcome.Executed executed
+          when !executed.replayed()
+              && executed.stored().outcome() instanceof LineOutcome.HighWaterMarkRaised raised
               && envelope.command()
                   instanceof
                   IdempotentCommand.Execute(_, _, LineCommand.RaiseHighWaterMark command) ->

@@ -69,13 +69,13 @@ final class TidemarkAutoConfigurationTest {
               new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
       int ids = count.find() ? Integer.parseInt(count.group(1)) : 1;
       long first = next.getAndAdd(ids);
-      byte[] answer =
+      byte[] response =
           LongStream.range(first, first + ids)
               .mapToObj("\"%d\""::formatted)
               .collect(Collectors.joining(",", "{\"ids\":[", "]}"))
               .getBytes(StandardCharsets.UTF_8);
-      exchange.sendResponseHeaders(200, answer.length);
-      exchange.getResponseBody().write(answer);
+      exchange.sendResponseHeaders(200, response.length);
+      exchange.getResponseBody().write(response);
     }
   }
 

@@ -34,8 +34,8 @@ public final class Accounting implements Checker {
   private final Map<String, List<Issued>> issued = new TreeMap<>();
   private final Verdict.Findings findings = new Verdict.Findings("accounting");
 
-  private long copyAskedFor = -1;
-  private long lastCopyAskedFor = -1;
+  private long copyRequestedAt = -1;
+  private long lastCopyRequestedAt = -1;
 
   private record Issued(long value, String node, long index) {}
 
@@ -60,13 +60,13 @@ public final class Accounting implements Checker {
   @Override
   public void observe(Operation operation) {
     if (operation.f().equals("registry") && operation.type() == Operation.Type.INVOKE) {
-      copyAskedFor = operation.index();
+      copyRequestedAt = operation.index();
     }
     if (operation.type() != Operation.Type.OK) {
       return;
     }
     if (operation.f().equals("registry")) {
-      lastCopyAskedFor = copyAskedFor;
+      lastCopyRequestedAt = copyRequestedAt;
       registry(operation.value());
     } else if (operation.f().equals("generate")) {
       String line = operation.value().path("line").asText();
@@ -104,9 +104,9 @@ public final class Accounting implements Checker {
     }
   }
 
-  private void incarnation(long number, JsonNode told) {
-    incarnations.put(number, told.path("node").asText());
-    String process = told.path("process").asText();
+  private void incarnation(long number, JsonNode reported) {
+    incarnations.put(number, reported.path("node").asText());
+    String process = reported.path("process").asText();
     String before = processes.put(number, process);
     if (before != null && !before.equals(process)) {
       findings.violation(
@@ -114,26 +114,26 @@ public final class Accounting implements Checker {
     }
   }
 
-  private void line(String name, JsonNode told, long applied) {
+  private void line(String name, JsonNode reported, long applied) {
     Line line = lines.computeIfAbsent(name, n -> new Line());
-    line.start = told.path("start").asLong();
-    line.step = told.path("step").asLong();
-    long mark = told.path("mark").asLong();
+    line.start = reported.path("start").asLong();
+    line.step = reported.path("step").asLong();
+    long mark = reported.path("mark").asLong();
     if (applied >= line.markApplied) {
       if (mark < line.mark) {
         findings.violation(
-            "the mark of %s fell from %d at index %d to %d at index %d"
+            "the mark of %s decreased from %d at index %d to %d at index %d"
                 .formatted(name, line.mark, line.markApplied, mark, applied));
       }
       line.mark = mark;
       line.markApplied = applied;
-      line.reservedTotal = told.path("reserved_total").asLong();
+      line.reservedTotal = reported.path("reserved_total").asLong();
     } else if (mark > line.mark) {
       findings.violation(
-          "the mark of %s stood at %d at index %d, and later at %d"
+          "the mark of %s was %d at index %d, and later at %d"
               .formatted(name, mark, applied, line.mark));
     }
-    for (JsonNode range : told.path("ranges")) {
+    for (JsonNode range : reported.path("ranges")) {
       Range read =
           new Range(range.path(1).asLong(), range.path(2).asLong(), range.path(3).asLong());
       line.ranges.merge(
@@ -187,7 +187,7 @@ public final class Accounting implements Checker {
     }
     if (whole && reserved != line.reservedTotal) {
       findings.violation(
-          "the ranges of %s hold %d values, and the registry counted %d"
+          "the ranges of %s hold %d values, but the registry counted %d"
               .formatted(name, reserved, line.reservedTotal));
     }
     long received = issued.getOrDefault(name, List.of()).size();
@@ -205,7 +205,7 @@ public final class Accounting implements Checker {
         String what =
             "%d of %s, issued by %s in operation %d, "
                 .formatted(value.value(), name, value.node(), value.index());
-        if (value.index() < lastCopyAskedFor) {
+        if (value.index() < lastCopyRequestedAt) {
           findings.violation(what + "was never reserved");
         } else {
           findings.unknown(what + "was issued after the last copy of the registry");

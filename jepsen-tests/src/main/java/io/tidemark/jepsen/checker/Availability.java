@@ -23,7 +23,7 @@ public final class Availability implements Checker {
   /** How long after a fault ends requests that need a quorum may still fail. */
   private static final long ELECTION_NANOS = 5_000_000_000L;
 
-  private final Set<String> hurt = new HashSet<>();
+  private final Set<String> affected = new HashSet<>();
   private final Map<Integer, PendingRequest> open = new HashMap<>();
   private final Histogram unhurtLatency = new Histogram(HIGHEST_NANOS, 3);
   private final Histogram survivorLatency = new Histogram(HIGHEST_NANOS, 3);
@@ -32,7 +32,7 @@ public final class Availability implements Checker {
   private @Nullable String fault;
   private long calmSince;
   private long faults;
-  private long asked;
+  private long requests;
   private long excused;
   private long failed;
   private long failedBeyondDemand;
@@ -64,15 +64,15 @@ public final class Availability implements Checker {
         faults++;
         fault = value.path("name").asText();
         demand.fault(operation.nanos());
-        hurt(value);
+        recordAffected(value);
       }
       case "wounded" -> {
-        hurt(value);
-        hurt.forEach(demand::hurt);
+        recordAffected(value);
+        affected.forEach(demand::markAffected);
       }
       case "recovered" -> {
         fault = null;
-        hurt.clear();
+        affected.clear();
         calmSince = operation.nanos();
       }
       case "lost" ->
@@ -82,9 +82,9 @@ public final class Availability implements Checker {
   }
 
   /** Marks these nodes as affected, which also excuses their requests in flight. */
-  private void hurt(JsonNode value) {
-    hurt.clear();
-    value.path("nodes").forEach(node -> hurt.add(node.asText()));
+  private void recordAffected(JsonNode value) {
+    affected.clear();
+    value.path("nodes").forEach(node -> affected.add(node.asText()));
     open.replaceAll(
         (process, call) ->
             new PendingRequest(call.operation(), call.excused() || isExcused(call.operation())));
@@ -93,7 +93,7 @@ public final class Availability implements Checker {
   private boolean isExcused(Operation call) {
     boolean quorumMissed =
         isDecidedPerCall(call) && (fault != null || call.nanos() - calmSince < ELECTION_NANOS);
-    return hurt.contains(call.node()) || quorumMissed;
+    return affected.contains(call.node()) || quorumMissed;
   }
 
   private static boolean isDecidedPerCall(Operation call) {
@@ -121,7 +121,7 @@ public final class Availability implements Checker {
 
   private void client(Operation operation) {
     if (operation.type() == Operation.Type.INVOKE) {
-      asked++;
+      requests++;
       open.put(operation.process(), new PendingRequest(operation, isExcused(operation)));
       return;
     }
@@ -161,7 +161,7 @@ public final class Availability implements Checker {
   @Override
   public Verdict verdict() {
     findings.figure("faults", faults);
-    findings.figure("asked", asked);
+    findings.figure("asked", requests);
     findings.figure("asked_of_hurt_nodes", excused);
     findings.figure("unhurt_p50_ms", unhurtLatency.getValueAtPercentile(50) / 1e6);
     findings.figure("unhurt_p99.9_ms", unhurtLatency.getValueAtPercentile(99.9) / 1e6);
@@ -171,8 +171,8 @@ public final class Availability implements Checker {
     findings.figure("survivors_max_ms", survivorLatency.getMaxValue() / 1e6);
     findings.figure("failed", failed);
     findings.figure("failed_beyond_demand", failedBeyondDemand);
-    if (asked == 0) {
-      findings.unknown("nobody asked");
+    if (requests == 0) {
+      findings.unknown("no requests were made");
     }
     return findings.verdict();
   }

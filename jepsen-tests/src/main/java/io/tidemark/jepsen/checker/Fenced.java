@@ -21,7 +21,7 @@ public final class Fenced implements Checker {
   private final Map<Integer, PendingRequest> open = new HashMap<>();
   private final Verdict.Findings findings = new Verdict.Findings("fenced");
   private boolean timeIsTrue = true;
-  private long told;
+  private long reported;
   private long takenOver;
   private long taken;
   private long refused;
@@ -67,7 +67,7 @@ public final class Fenced implements Checker {
     timeIsTrue = !clocks || operation.f().equals("recovered");
     if (clocks || REWINDS.contains(fault)) {
       leases.values().forEach(lease -> lease.promise = null);
-      open.replaceAll((process, asked) -> new PendingRequest(0, asked.token()));
+      open.replaceAll((process, request) -> new PendingRequest(0, request.token()));
     }
   }
 
@@ -77,11 +77,11 @@ public final class Fenced implements Checker {
       open.put(operation.process(), new PendingRequest(operation.nanos(), lease.token));
       return;
     }
-    PendingRequest asked = open.remove(operation.process());
-    if (operation.type() != Operation.Type.OK || asked == null) {
+    PendingRequest request = open.remove(operation.process());
+    if (operation.type() != Operation.Type.OK || request == null) {
       return;
     }
-    told++;
+    reported++;
     JsonNode value = operation.value();
     String holder = value.path("holder").asText();
     long token = value.path("token").asLong();
@@ -91,17 +91,17 @@ public final class Fenced implements Checker {
           "operation %d: %s and %s have token %d of %s"
               .formatted(operation.index(), before, holder, token, value.path("lease").asText()));
     }
-    if (token < asked.token()) {
+    if (token < request.token()) {
       findings.violation(
           "operation %d: %s got token %d of %s, after %d"
               .formatted(
-                  operation.index(), holder, token, value.path("lease").asText(), asked.token()));
+                  operation.index(), holder, token, value.path("lease").asText(), request.token()));
     }
     keepPromise(operation, lease, holder, token);
     if (token >= lease.token) {
       takenOver += before == null ? 1 : 0;
       lease.token = token;
-      double until = asked.nanos() / NANOS_PER_MILLI + value.path("left_millis").asLong();
+      double until = request.nanos() / NANOS_PER_MILLI + value.path("left_millis").asLong();
       boolean lasts = timeIsTrue && !lease.givenBack.contains(token);
       lease.promise = lasts ? new Promise(holder, token, until) : null;
     }
@@ -114,7 +114,7 @@ public final class Fenced implements Checker {
         && !holder.equals(promise.holder())
         && operation.millis() < promise.untilMillis()) {
       findings.violation(
-          "operation %d: %s got a lease that was promised to %s for %.0f ms more"
+          "operation %d: %s got a lease that was promised to %s for another %.0f ms"
               .formatted(
                   operation.index(),
                   holder,
@@ -144,7 +144,7 @@ public final class Fenced implements Checker {
     String writer = operation.value().path("holder").asText();
     if (token < lease.written || (token == lease.written && !writer.equals(lease.writer))) {
       findings.violation(
-          "operation %d: a write by %s with token %d was taken after one by %s with %d"
+          "operation %d: a write by %s with token %d was accepted after one by %s with %d"
               .formatted(operation.index(), writer, token, lease.writer, lease.written));
     }
     lease.written = token;
@@ -153,12 +153,12 @@ public final class Fenced implements Checker {
 
   @Override
   public Verdict verdict() {
-    findings.figure("told", told);
+    findings.figure("told", reported);
     findings.figure("holders", takenOver);
     findings.figure("written", taken);
     findings.figure("refused", refused);
     if (taken == 0 || refused == 0) {
-      findings.unknown("%d writes were taken and %d refused".formatted(taken, refused));
+      findings.unknown("%d writes were accepted and %d refused".formatted(taken, refused));
     }
     return findings.verdict();
   }

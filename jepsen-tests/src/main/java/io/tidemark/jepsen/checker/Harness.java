@@ -23,7 +23,7 @@ public final class Harness implements Checker {
   @Override
   public Verdict verdict() {
     if (!begun) {
-      findings.unknown("the run did not begin");
+      findings.unknown("the run did not start");
     }
     return findings.verdict();
   }

@@ -45,14 +45,14 @@ public final class Linearizable implements Checker {
   }
 
   private void add(
-      Operation invoked, @org.jspecify.annotations.Nullable JsonNode answer, long returned) {
-    JsonNode asked = invoked.value();
+      Operation invoked, @org.jspecify.annotations.Nullable JsonNode response, long returned) {
+    JsonNode request = invoked.value();
     VersionedRegister.Call call =
         new VersionedRegister.Call(
-            invoked.f(), asked.path("expected").asLong(), asked.path("text").asText(), answer);
-    if (call.isChange() || answer != null) {
+            invoked.f(), request.path("expected").asLong(), request.path("text").asText(), response);
+    if (call.isChange() || response != null) {
       registers
-          .computeIfAbsent(asked.path("key").asText(), key -> new ArrayList<>())
+          .computeIfAbsent(request.path("key").asText(), key -> new ArrayList<>())
           .add(new WingGong.Interval(call, invoked.index(), returned));
     }
   }
@@ -74,7 +74,7 @@ public final class Linearizable implements Checker {
                     .formatted(intervals.size(), register.getKey()));
         case UNKNOWN ->
             findings.unknown(
-                "the search for an order of the %d calls on %s was given up after %d steps"
+                "the search for an order of the %d calls on %s was abandoned after %d steps"
                     .formatted(intervals.size(), register.getKey(), STEPS_MAX));
       }
     }

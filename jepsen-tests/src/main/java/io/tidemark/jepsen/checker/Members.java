@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * requested, and vice versa. Assumes that one operator adds and removes a single node.
  */
 public final class Members implements Checker {
-  private final Map<Integer, Long> asked = new HashMap<>();
+  private final Map<Integer, Long> statesAtRequest = new HashMap<>();
   private final Verdict.Findings findings = new Verdict.Findings("members");
   private String name = "";
 
@@ -51,10 +51,10 @@ public final class Members implements Checker {
 
   private void read(Operation operation) {
     if (operation.type() == Operation.Type.INVOKE) {
-      asked.put(operation.process(), state);
+      statesAtRequest.put(operation.process(), state);
       return;
     }
-    Long since = asked.remove(operation.process());
+    Long since = statesAtRequest.remove(operation.process());
     Boolean isIn = in;
     if (operation.type() != Operation.Type.OK || isIn == null || since == null || since != state) {
       return;
@@ -66,7 +66,7 @@ public final class Members implements Checker {
     }
     if (listed != isIn) {
       findings.violation(
-          "operation %d of %s: %s is %s, and the list says %s"
+          "operation %d of %s: %s is %s, but the member list has %s"
               .formatted(
                   operation.index(),
                   operation.node(),

@@ -16,13 +16,13 @@ import java.util.Set;
 public final class OneNumber implements Checker {
   private final Map<String, String> numbers = new HashMap<>();
   private final Map<String, String> owners = new HashMap<>();
-  private final Map<String, Long> asked = new HashMap<>();
+  private final Map<String, Long> requestedCounts = new HashMap<>();
   private final Set<String> voided = new HashSet<>();
   private final Map<Integer, Long> receivedBefore = new HashMap<>();
   private final Verdict.Findings findings = new Verdict.Findings("one-number");
   private long received;
   private long wanted;
-  private long again;
+  private long retries;
   private long reports;
 
   @Override
@@ -44,7 +44,7 @@ public final class OneNumber implements Checker {
     String document = operation.value().path("document").asText();
     if (operation.type() == Operation.Type.INVOKE) {
       long count = operation.value().path("count").asLong();
-      if (asked.putIfAbsent(document, count) == null) {
+      if (requestedCounts.putIfAbsent(document, count) == null) {
         wanted += count;
       }
       return;
@@ -56,28 +56,28 @@ public final class OneNumber implements Checker {
     JsonNode printed = operation.value().path("printed");
     if (!printed.isMissingNode() && !printed.equals(ids)) {
       findings.violation(
-          "operation %d: a worker printed %s on %s, and its commit returned %s"
+          "operation %d: a worker printed %s on %s, but its commit returned %s"
               .formatted(operation.index(), printed, document, ids));
     }
     String before = numbers.putIfAbsent(document, ids.toString());
     if (before != null) {
-      again++;
+      retries++;
       if (!before.equals(ids.toString())) {
         findings.violation(
-            "operation %d of %s gave %s the numbers %s, and it had %s"
+            "operation %d of %s gave %s the numbers %s, but it already had %s"
                 .formatted(operation.index(), operation.node(), document, ids, before));
       }
       return;
     }
     if (voided.contains(document)) {
       findings.violation(
-          "operation %d: %s was voided, and has the numbers %s"
+          "operation %d: %s was voided, but has the numbers %s"
               .formatted(operation.index(), document, ids));
     }
-    if (ids.size() != asked.getOrDefault(document, 0L)) {
+    if (ids.size() != requestedCounts.getOrDefault(document, 0L)) {
       findings.violation(
-          "operation %d: %s has %d numbers, and %d were asked for"
-              .formatted(operation.index(), document, ids.size(), asked.get(document)));
+          "operation %d: %s has %d numbers, but %d were requested"
+              .formatted(operation.index(), document, ids.size(), requestedCounts.get(document)));
     }
     received += ids.size();
     for (JsonNode id : ids) {
@@ -113,7 +113,7 @@ public final class OneNumber implements Checker {
       long issued = operation.value().path("issued").asLong();
       if (issued < least || issued > wanted) {
         findings.violation(
-            "operation %d: %s says that %d numbers were issued; %d had been received, and %d asked for"
+            "operation %d: %s reports %d numbers issued; %d had been received, and %d requested"
                 .formatted(operation.index(), operation.node(), issued, least, wanted));
       }
     }
@@ -122,12 +122,12 @@ public final class OneNumber implements Checker {
   @Override
   public Verdict verdict() {
     findings.figure("documents", numbers.size());
-    findings.figure("asked_again", again);
+    findings.figure("asked_again", retries);
     findings.figure("voided", voided.size());
     findings.figure("reports", reports);
-    if (again == 0 || reports == 0) {
+    if (retries == 0 || reports == 0) {
       findings.unknown(
-          "%d documents were asked for again, and %d reports read".formatted(again, reports));
+          "%d document requests were retried, and %d reports read".formatted(retries, reports));
     }
     return findings.verdict();
   }

@@ -9,7 +9,7 @@ import io.tidemark.jepsen.history.Operation;
  */
 public final class Origins implements Checker {
   private final Verdict.Findings findings = new Verdict.Findings("origins");
-  private long told;
+  private long reported;
   private long forgotten;
 
   @Override
@@ -22,30 +22,30 @@ public final class Origins implements Checker {
     if (!operation.f().equals("decode") || operation.type() != Operation.Type.OK) {
       return;
     }
-    JsonNode said = operation.value();
-    if (!said.path("first").isTextual()) {
+    JsonNode response = operation.value();
+    if (!response.path("first").isTextual()) {
       forgotten++; // The registry keeps the latest ranges only.
       return;
     }
-    told++;
-    long id = said.path("id").asLong();
-    if (id < said.path("first").asLong() || id >= said.path("end").asLong()) {
+    reported++;
+    long id = response.path("id").asLong();
+    if (id < response.path("first").asLong() || id >= response.path("end").asLong()) {
       findings.violation(
-          "operation %d: %d is not within %s".formatted(operation.index(), id, said));
+          "operation %d: %d is not within %s".formatted(operation.index(), id, response));
     }
-    String issuer = said.path("issued_by").asText();
-    if (!said.path("node").asText().equals(issuer)) {
+    String issuer = response.path("issued_by").asText();
+    if (!response.path("node").asText().equals(issuer)) {
       findings.violation(
-          "operation %d: %d was issued by %s, and %s says that %s did"
-              .formatted(operation.index(), id, issuer, operation.node(), said.path("node")));
+          "operation %d: %d was issued by %s, but %s reports %s as its issuer"
+              .formatted(operation.index(), id, issuer, operation.node(), response.path("node")));
     }
   }
 
   @Override
   public Verdict verdict() {
-    findings.figure("told", told);
+    findings.figure("told", reported);
     findings.figure("forgotten", forgotten);
-    if (told == 0) {
+    if (reported == 0) {
       findings.unknown("no origin was reported");
     }
     return findings.verdict();

@@ -18,12 +18,12 @@ import java.util.TreeMap;
 public final class Recovery implements Checker {
   private final Map<String, List<Double>> reservations = new TreeMap<>();
   private final Map<String, List<Double>> recoveries = new TreeMap<>();
-  private final Map<String, long[]> hurtAnswers = new TreeMap<>();
+  private final Map<String, long[]> affectedResponses = new TreeMap<>();
   private final Map<String, Long> counts = new TreeMap<>();
   private final Map<String, Long> missed = new TreeMap<>();
   private final Map<String, Long> withoutReservation = new TreeMap<>();
-  private final Map<Integer, Long> asked = new HashMap<>();
-  private final Set<String> hurt = new HashSet<>();
+  private final Map<Integer, Long> requestTimes = new HashMap<>();
+  private final Set<String> affected = new HashSet<>();
   private final Verdict.Findings findings = new Verdict.Findings("recovery");
   private String fault = "";
   private double woundedMillis = -1;
@@ -52,9 +52,9 @@ public final class Recovery implements Checker {
         (struck ? counts : missed).merge(fault, 1L, Long::sum);
         woundedMillis = operation.millis();
         reserved = false;
-        hurt.clear();
-        operation.value().path("nodes").forEach(node -> hurt.add(node.asText()));
-        asked.clear();
+        affected.clear();
+        operation.value().path("nodes").forEach(node -> affected.add(node.asText()));
+        requestTimes.clear();
       }
       case "recovered" -> {
         recoveries
@@ -70,15 +70,15 @@ public final class Recovery implements Checker {
 
   private void client(Operation operation) {
     if (operation.type() == Operation.Type.INVOKE) {
-      asked.put(operation.process(), operation.nanos());
+      requestTimes.put(operation.process(), operation.nanos());
       return;
     }
-    if (asked.remove(operation.process()) == null) {
+    if (requestTimes.remove(operation.process()) == null) {
       return; // The request was sent before the fault was injected.
     }
     boolean ok = operation.type() == Operation.Type.OK;
-    if (hurt.contains(operation.node())) {
-      hurtAnswers.computeIfAbsent(fault, name -> new long[2])[ok ? 0 : 1]++;
+    if (affected.contains(operation.node())) {
+      affectedResponses.computeIfAbsent(fault, name -> new long[2])[ok ? 0 : 1]++;
     } else if (ok && !reserved && operation.value().path("line").asText().startsWith("m-")) {
       reserved = true;
       reservations
@@ -95,10 +95,10 @@ public final class Recovery implements Checker {
         (name, count) -> findings.figure("without_reservation." + name, count));
     reservations.forEach((name, millis) -> figures("reservation", name, millis));
     recoveries.forEach((name, millis) -> figures("serving", name, millis));
-    hurtAnswers.forEach(
-        (name, answers) -> {
-          findings.figure("hurt_answered." + name, answers[0]);
-          findings.figure("hurt_refused." + name, answers[1]);
+    affectedResponses.forEach(
+        (name, responses) -> {
+          findings.figure("hurt_answered." + name, responses[0]);
+          findings.figure("hurt_refused." + name, responses[1]);
         });
     return findings.verdict();
   }

@@ -59,7 +59,7 @@ public final class Restored implements Checker {
             JsonNode mark = restored.path("lines").path(line).path("mark");
             if (mark.isIntegralNumber() && mark.asLong() <= value) {
               findings.violation(
-                  "operation %d: %s was restored with mark %s, and %d was issued before"
+                  "operation %d: %s was restored with mark %s, but %d was issued before"
                       .formatted(operation.index(), line, mark, value));
             }
           });

@@ -68,7 +68,7 @@ public final class Rising implements Checker {
       long value = Long.parseLong(id.asText());
       if (floor == null || value < floor || (strictly && value == floor)) {
         findings.violation(
-            "%d of %s in operation %d of %s, though %d was received before it was asked for"
+            "%d of %s in operation %d of %s, though %d was received before it was requested"
                 .formatted(value, line, operation.index(), operation.node(), floor));
       }
       if (strictly && value <= last) {

@@ -71,7 +71,7 @@ final class SequenceDemand {
   }
 
   /** Records that a node may have lost its reserved values. */
-  void hurt(String node) {
+  void markAffected(String node) {
     nodes.remove(node);
   }
 }

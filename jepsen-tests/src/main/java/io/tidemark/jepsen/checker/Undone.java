@@ -84,7 +84,7 @@ public final class Undone implements Checker {
     for (int later = step + 1; later <= order.steps; later++) {
       if (!order.undone.contains(later)) {
         findings.violation(
-            "step %d of %s was to be undone before step %d was".formatted(step, id, later));
+            "step %d of %s was compensated before step %d".formatted(step, id, later));
       }
     }
     if (operation.value().path("done").asBoolean()) {
@@ -101,11 +101,11 @@ public final class Undone implements Checker {
 
   @Override
   public Verdict verdict() {
-    long judged = 0;
+    long checked = 0;
     for (Map.Entry<String, Order> entry : orders.entrySet()) {
       Order order = entry.getValue();
       if (!order.committed && !order.unsure && lastNanos - order.nanos > PATIENCE_NANOS) {
-        judged++;
+        checked++;
         if (order.undone.size() < order.steps) {
           findings.violation(
               "%s was aborted, and only its steps %s were undone, of %d"
@@ -115,7 +115,7 @@ public final class Undone implements Checker {
     }
     findings.figure("orders", orders.size());
     findings.figure("calls", calls);
-    findings.figure("judged", judged);
+    findings.figure("judged", checked);
     if (calls == 0) {
       findings.unknown("nothing was undone");
     }

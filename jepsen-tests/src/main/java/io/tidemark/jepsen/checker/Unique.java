@@ -20,7 +20,7 @@ public final class Unique implements Checker {
   private final Map<String, IdTable> tables = new TreeMap<>();
   private final Verdict.Findings findings = new Verdict.Findings("unique");
   private final Map<Integer, Integer> counts = new HashMap<>();
-  private long asked;
+  private long requests;
 
   @Override
   public String name() {
@@ -33,7 +33,7 @@ public final class Unique implements Checker {
       return;
     }
     if (operation.type() == Operation.Type.INVOKE) {
-      asked++;
+      requests++;
       counts.put(operation.process(), operation.value().path("count").asInt(-1));
       return;
     }
@@ -44,7 +44,7 @@ public final class Unique implements Checker {
       int given = operation.value().path("ids").size();
       if (count >= 0 && given != count) {
         findings.violation(
-            "operation %d of %s has %d IDs of %s, and %d were asked for"
+            "operation %d of %s has %d IDs of %s, but %d were requested"
                 .formatted(operation.index(), operation.node(), given, line, count));
       }
       IdTable table = tables.computeIfAbsent(line, name -> new IdTable());
@@ -68,7 +68,7 @@ public final class Unique implements Checker {
       all += table.getValue().size();
     }
     findings.figure("ids", all);
-    findings.figure("asked", asked);
+    findings.figure("asked", requests);
     if (all == 0) {
       findings.unknown("no ID was issued");
     }

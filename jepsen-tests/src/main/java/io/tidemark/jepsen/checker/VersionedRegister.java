@@ -17,9 +17,9 @@ record VersionedRegister(long generation, String text) {
    *
    * @param expected the expected generation of a compare-and-set; 0 otherwise
    * @param written the value to write
-   * @param answer the response; null if the outcome is unknown
+   * @param response the response; null if the outcome is unknown
    */
-  record Call(String f, long expected, String written, @Nullable JsonNode answer) {
+  record Call(String f, long expected, String written, @Nullable JsonNode response) {
 
     boolean isChange() {
       return !f.equals("read");
@@ -28,29 +28,29 @@ record VersionedRegister(long generation, String text) {
 
   /** Returns the register after the call, or null if the call's response is impossible. */
   @Nullable VersionedRegister after(Call call) {
-    JsonNode answer = call.answer();
+    JsonNode response = call.response();
     return switch (call.f()) {
-      case "read" -> answer == null || isSeenBy(answer) ? this : null;
-      case "write" -> changed(call.written(), answer);
+      case "read" -> response == null || isSeenBy(response) ? this : null;
+      case "write" -> changed(call.written(), response);
       case "cas" -> {
         boolean held = call.expected() == generation;
-        if (answer != null && answer.path("held").asBoolean() != held) {
+        if (response != null && response.path("held").asBoolean() != held) {
           yield null;
         }
-        yield held ? changed(call.written(), answer) : this;
+        yield held ? changed(call.written(), response) : this;
       }
       default -> throw new IllegalArgumentException("a register has no " + call.f());
     };
   }
 
-  private boolean isSeenBy(JsonNode answer) {
-    return answer.path("generation").asLong() == generation
-        && answer.path("text").asText().equals(text);
+  private boolean isSeenBy(JsonNode response) {
+    return response.path("generation").asLong() == generation
+        && response.path("text").asText().equals(text);
   }
 
-  private @Nullable VersionedRegister changed(String written, @Nullable JsonNode answer) {
-    boolean stands = generation > 0 && written.equals(text);
-    VersionedRegister next = stands ? this : new VersionedRegister(generation + 1, written);
-    return answer == null || answer.path("generation").asLong() == next.generation() ? next : null;
+  private @Nullable VersionedRegister changed(String written, @Nullable JsonNode response) {
+    boolean unchanged = generation > 0 && written.equals(text);
+    VersionedRegister next = unchanged ? this : new VersionedRegister(generation + 1, written);
+    return response == null || response.path("generation").asLong() == next.generation() ? next : null;
   }
 }

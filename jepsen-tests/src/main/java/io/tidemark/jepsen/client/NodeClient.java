@@ -53,9 +53,9 @@ public final class NodeClient {
 
   /** Returns a client for the same node with another key. */
   public NodeClient withKey(String other) {
-    ApiKey shown = new ApiKey();
-    shown.set(other);
-    return new NodeClient(http, base, shown);
+    ApiKey credential = new ApiKey();
+    credential.set(other);
+    return new NodeClient(http, base, credential);
   }
 
   /** Creates the HTTP client that a run's clients share. */
@@ -137,7 +137,7 @@ public final class NodeClient {
   private CallResult send(HttpRequest request) {
     try {
       HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
-      return answered(response.statusCode(), json(response.body()));
+      return received(response.statusCode(), json(response.body()));
     } catch (ConnectException | HttpConnectTimeoutException e) {
       return new CallResult(
           Operation.Type.FAIL, 0, MissingNode.getInstance(), "not connected: " + e);
@@ -149,7 +149,7 @@ public final class NodeClient {
     }
   }
 
-  private static CallResult answered(int status, JsonNode body) {
+  private static CallResult received(int status, JsonNode body) {
     if (status / 100 == 2) {
       return new CallResult(Operation.Type.OK, status, body, null);
     }

@@ -43,7 +43,7 @@ public final class Db implements AutoCloseable {
   public static final String OUTSIDE_HOST = "out";
 
   /** The library that records what nodes have fsynced. It is stored next to their directories. */
-  static final String FORCED_LIBRARY = "forced.so";
+  static final String FSYNC_LIBRARY = "forced.so";
 
   private static final int POLL_MILLIS = 50;
 
@@ -74,7 +74,7 @@ public final class Db implements AutoCloseable {
     Path data = Files.createDirectories(directory.resolve(DATA));
     Path logs = Files.createDirectories(directory.resolve("logs"));
     if (plan.powerCuts()) {
-      FsyncedFiles.compile(data.resolve(FORCED_LIBRARY));
+      FsyncedFiles.compile(data.resolve(FSYNC_LIBRARY));
     }
     List<String> names =
         IntStream.rangeClosed(1, plan.voters() + plan.spares()).mapToObj(i -> "n" + i).toList();
@@ -180,7 +180,7 @@ public final class Db implements AutoCloseable {
     try {
       proof.put("proof", Files.readString(Path.of(file)).strip());
     } catch (IOException e) {
-      throw new UncheckedIOException("the proof of the disk can't be read", e);
+      throw new UncheckedIOException("cannot read the proof of disk access", e);
     }
     CallResult made = client.post("/v1/access/root-key", proof.toString());
     key.set(made.body().path("key").asText());
@@ -208,10 +208,10 @@ public final class Db implements AutoCloseable {
 
   /** Probes all nodes in parallel, so that the latencies of their first responses do not add up. */
   private boolean allServe() {
-    List<Callable<Boolean>> questions = new ArrayList<>();
-    voters.forEach(node -> questions.add(node::serves));
+    List<Callable<Boolean>> probes = new ArrayList<>();
+    voters.forEach(node -> probes.add(node::serves));
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      return threads.invokeAll(questions).stream().allMatch(Future::resultNow);
+      return threads.invokeAll(probes).stream().allMatch(Future::resultNow);
     } catch (InterruptedException e) {
       throw interrupted(e);
     }

@@ -44,7 +44,7 @@ public final class Node {
   private final @Nullable HostNames hostNames;
   private final @Nullable FakeClock clock;
   private final @Nullable Disk disk;
-  private final @Nullable FsyncedFiles forced;
+  private final @Nullable FsyncedFiles fsynced;
   private volatile NodeClient service;
   private @Nullable Process process;
   private boolean ended;
@@ -79,9 +79,9 @@ public final class Node {
     this.hostNames = plan.hostNames() ? new HostNames(beside(".hosts")) : null;
     this.clock = plan.fakeClocks() ? new FakeClock(beside(".clock")) : null;
     this.disk = plan.dataMebibytes() > 0 ? Disk.mount(home, plan.dataMebibytes()) : null;
-    this.forced =
+    this.fsynced =
         plan.powerCuts()
-            ? FsyncedFiles.of(home.resolveSibling(Db.FORCED_LIBRARY), beside(".forced"))
+            ? FsyncedFiles.of(home.resolveSibling(Db.FSYNC_LIBRARY), beside(".forced"))
             : null;
   }
 
@@ -157,17 +157,17 @@ public final class Node {
    * @throws IllegalStateException if the plan has no power cuts
    */
   public void cutPower() {
-    if (forced == null) {
+    if (fsynced == null) {
       throw new IllegalStateException("this run does not record what its nodes fsync");
     }
     kill();
-    forced.cutPower(dataDir);
+    fsynced.cutPower(dataDir);
   }
 
   /** Treats the current contents of the data directory, which the harness wrote, as durable. */
   public void assumeFsynced() {
-    if (forced != null) {
-      forced.assumeFsynced(dataDir);
+    if (fsynced != null) {
+      fsynced.assumeFsynced(dataDir);
     }
   }
 
@@ -265,9 +265,9 @@ public final class Node {
       libraries.add(clock.library().toString());
       builder.environment().putAll(clock.variables());
     }
-    if (forced != null) {
-      libraries.add(forced.library().toString());
-      builder.environment().putAll(forced.variables());
+    if (fsynced != null) {
+      libraries.add(fsynced.library().toString());
+      builder.environment().putAll(fsynced.variables());
     }
     if (!libraries.isEmpty()) {
       builder.environment().put("LD_PRELOAD", String.join(":", libraries));
@@ -379,7 +379,7 @@ public final class Node {
   private static int end(Process process) {
     try {
       if (!process.waitFor(END_SECONDS_MAX, TimeUnit.SECONDS)) {
-        throw new IllegalStateException("process %d does not end".formatted(process.pid()));
+        throw new IllegalStateException("process %d does not exit".formatted(process.pid()));
       }
       return process.exitValue();
     } catch (InterruptedException e) {

@@ -60,13 +60,13 @@ public final class OperatorCommand {
   public void requireSuccess() {
     try {
       boolean ended = process.waitFor(SECONDS_MAX, TimeUnit.SECONDS);
-      String said = Files.readString(output, StandardCharsets.UTF_8);
+      String printed = Files.readString(output, StandardCharsets.UTF_8);
       Files.delete(output);
       if (!ended) {
         process.destroyForcibly();
       }
       if (!ended || process.exitValue() != 0) {
-        throw new IllegalStateException("tidemark %s failed: %s".formatted(what, said));
+        throw new IllegalStateException("tidemark %s failed: %s".formatted(what, printed));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

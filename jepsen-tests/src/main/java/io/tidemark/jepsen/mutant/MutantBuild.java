@@ -58,7 +58,7 @@ final class MutantBuild {
   private static void compile(Mutant mutant, List<Path> files, Path distribution, Path classes)
       throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-    StringWriter said = new StringWriter();
+    StringWriter printed = new StringWriter();
     String classPath =
         "%s:%s/*".formatted(distribution.resolve("tidemark.jar"), distribution.resolve("lib"));
     List<String> options =
@@ -74,11 +74,11 @@ final class MutantBuild {
       boolean compiled =
           compiler
               .getTask(
-                  said, manager, null, options, null, manager.getJavaFileObjectsFromPaths(files))
+                  printed, manager, null, options, null, manager.getJavaFileObjectsFromPaths(files))
               .call();
       if (!compiled) {
         throw new IllegalStateException(
-            "mutant %s does not compile: %s".formatted(mutant.name(), said));
+            "mutant %s does not compile: %s".formatted(mutant.name(), printed));
       }
     }
   }

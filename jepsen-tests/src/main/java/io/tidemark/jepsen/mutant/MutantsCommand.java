@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
     name = "mutants",
     mixinStandardHelpOptions = true,
     description = {
-      "Run builds that are broken on purpose, and see that each is caught by the checker that"
+      "Run deliberately broken builds, and verify that each is caught by the checker that"
           + " should.",
       "Exit code 0: all were caught; 1: one was not."
     },

@@ -91,7 +91,7 @@ final class CorruptionFaults {
     file.write(torn);
   }
 
-  private interface Blow {
+  private interface FileDamage {
     void to(RandomAccessFile file, long at) throws IOException;
   }
 
@@ -103,7 +103,7 @@ final class CorruptionFaults {
     file.write(was ^ (1 << random.nextInt(8)));
   }
 
-  private static Injection damage(Node victim, DataFiles type, SplittableRandom random, Blow blow) {
+  private static Injection damage(Node victim, DataFiles type, SplittableRandom random, FileDamage corruption) {
     List<Path> files = type.of(victim);
     if (files.isEmpty()) {
       return missed(victim);
@@ -116,7 +116,7 @@ final class CorruptionFaults {
         return missed(victim);
       }
       long at = random.nextLong(live);
-      blow.to(file, at);
+      corruption.to(file, at);
       Runnable cure = random.nextInt(REJOINED_OF) == 0 ? null : () -> write(chosen, before);
       return Injection.ofFiles(
               victim, Duration.ZERO, Injection::nothing, new Damage(word(type), cure))
@@ -163,7 +163,7 @@ final class CorruptionFaults {
         });
   }
 
-  private interface StoreBlow {
+  private interface StoreDamage {
     /** Corrupts the file and returns the offset. */
     long to(RandomAccessFile file) throws IOException;
   }
@@ -172,14 +172,14 @@ final class CorruptionFaults {
    * Corrupts the live store of a running node. The store is a cache that every start rebuilds. All
    * rows are then read, so that the node encounters the corruption.
    */
-  private static Injection damageStore(Db db, SplittableRandom random, StoreBlow blow) {
+  private static Injection damageStore(Db db, SplittableRandom random, StoreDamage corruption) {
     Node victim = Victims.follower(db, random);
     List<Path> files = DataFiles.STORE.of(victim);
     if (files.isEmpty()) {
       return missed(victim);
     }
     try (RandomAccessFile file = new RandomAccessFile(files.getLast().toFile(), "rw")) {
-      long at = blow.to(file);
+      long at = corruption.to(file);
       return new Injection(
               List.of(victim),
               GOES_ON,

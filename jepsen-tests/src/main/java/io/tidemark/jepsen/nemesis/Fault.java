@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name on the command line
  * @param need what the cluster setup must provide
- * @param blow injects the fault and returns how to heal it
+ * @param injector injects the fault and returns how to heal it
  */
-public record Fault(String name, Need need, Injector blow) {
+public record Fault(String name, Need need, Injector injector) {
 
   /** What a fault requires. */
   public enum Need {
@@ -49,48 +49,48 @@ public record Fault(String name, Need need, Injector blow) {
   /**
    * An injected fault.
    *
-   * @param hurt the affected nodes, which may fail requests until the cluster has recovered
+   * @param affected the affected nodes, which may fail requests until the cluster has recovered
    * @param lasts how long the fault stays active
    * @param heal removes the cause; dead nodes are restarted afterwards
    * @param damage damage to the affected nodes' files, which may prevent a start; null for none
-   * @param told further details for the history
+   * @param details further details for the history
    */
   public record Injection(
-      List<Node> hurt,
+      List<Node> affected,
       Duration lasts,
       Runnable heal,
       @Nullable Damage damage,
-      Map<String, String> told) {
+      Map<String, String> details) {
 
     /** The detail that is {@code false} if the fault missed its moment and so proves nothing. */
     public static final String STRUCK = "struck";
 
     public Injection {
-      hurt = List.copyOf(hurt);
-      told = Map.copyOf(told);
+      affected = List.copyOf(affected);
+      details = Map.copyOf(details);
     }
 
-    static Injection of(List<Node> hurt, Duration lasts, Runnable heal) {
-      return new Injection(hurt, lasts, heal, null, Map.of());
+    static Injection of(List<Node> affected, Duration lasts, Runnable heal) {
+      return new Injection(affected, lasts, heal, null, Map.of());
     }
 
     /** Describes a fault that changed files. */
-    static Injection ofFiles(Node hurt, Duration lasts, Runnable heal, Damage damage) {
-      return new Injection(List.of(hurt), lasts, heal, damage, Map.of());
+    static Injection ofFiles(Node affected, Duration lasts, Runnable heal, Damage damage) {
+      return new Injection(List.of(affected), lasts, heal, damage, Map.of());
     }
 
     /** Returns a copy with an additional detail. */
     Injection withDetail(String name, Object what) {
-      Map<String, String> more = new TreeMap<>(told);
+      Map<String, String> more = new TreeMap<>(details);
       more.put(name, what.toString());
-      return new Injection(hurt, lasts, heal, damage, more);
+      return new Injection(affected, lasts, heal, damage, more);
     }
 
     /** The healing step for faults that only need dead nodes restarted. */
     static void nothing() {}
 
-    static Injection of(Node hurt, Duration lasts, Runnable heal) {
-      return of(List.of(hurt), lasts, heal);
+    static Injection of(Node affected, Duration lasts, Runnable heal) {
+      return of(List.of(affected), lasts, heal);
     }
   }
 

@@ -38,7 +38,7 @@ public final class Faults {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "there is no fault %s; there are %s"
+                    "unknown fault %s; available faults: %s"
                         .formatted(
                             name, String.join(", ", ALL.stream().map(Fault::name).toList()))));
   }

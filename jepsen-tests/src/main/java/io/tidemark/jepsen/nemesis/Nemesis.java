@@ -55,26 +55,26 @@ public final class Nemesis {
     // The victims are known only after the injection. Until then any node may be affected.
     note("fault", describe(fault, db.allNodes()));
     try {
-      Fault.Injection wound = fault.blow().inject(db, random.split());
-      ObjectNode wounded = describe(fault, wound.hurt());
-      wound.told().forEach(wounded::put);
+      Fault.Injection injection = fault.injector().inject(db, random.split());
+      ObjectNode event = describe(fault, injection.affected());
+      injection.details().forEach(event::put);
       long woundedNanos = System.nanoTime();
-      note("wounded", wounded);
-      Db.pause(wound.lasts());
-      wound.heal().run();
+      note("wounded", event);
+      Db.pause(injection.lasts());
+      injection.heal().run();
       long healed = history.now();
-      note("healed", describe(fault, wound.hurt()));
-      boolean started = revive(fault, wound, woundedNanos);
+      note("healed", describe(fault, injection.affected()));
+      boolean started = revive(fault, injection, woundedNanos);
       long serving = awaitAllServing(fault, started ? SLOW_START : SLOW);
       if (serving < 0) {
         for (Node node : db.nodes()) {
-          noteExit(fault, node, isDamaged(wound, node), woundedNanos);
+          noteExit(fault, node, isDamaged(injection, node), woundedNanos);
         }
         note("lost", describe(fault, db.nodes().stream().filter(n -> !n.serves()).toList()));
         return false;
       }
       note(
-          "recovered", describe(fault, wound.hurt()).put("millis", (serving - healed) / 1_000_000));
+          "recovered", describe(fault, injection.affected()).put("millis", (serving - healed) / 1_000_000));
       return true;
     } catch (IllegalStateException e) {
       note("lost", describe(fault, db.nodes()).put("why", String.valueOf(e.getMessage())));
@@ -95,7 +95,7 @@ public final class Nemesis {
     long serving = db.awaitAllServing(Db.PATIENCE) ? history.now() : -1;
     try {
       if (!writing.join(Db.PATIENCE)) {
-        throw new IllegalStateException("the nodes' states can't be written down");
+        throw new IllegalStateException("cannot record the nodes' states");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -133,37 +133,37 @@ public final class Nemesis {
    *
    * @return whether any was dead
    */
-  private boolean revive(Fault fault, Fault.Injection wound, long woundedNanos) {
+  private boolean revive(Fault fault, Fault.Injection injection, long woundedNanos) {
     boolean noticed = false;
     boolean started = false;
     for (Node node : db.nodes()) {
-      boolean damaged = isDamaged(wound, node);
+      boolean damaged = isDamaged(injection, node);
       noticed |= noteExit(fault, node, damaged, woundedNanos) && damaged;
       if (!node.isAlive()) {
         started = true;
         db.start(node);
       }
     }
-    if (wound.damage() != null) {
-      for (Node node : wound.hurt()) {
+    if (injection.damage() != null) {
+      for (Node node : injection.affected()) {
         Db.await(Db.PATIENCE, () -> !node.isAlive() || node.isReady() || isWaiting(node));
         if (!node.isReady()) {
           noticed = true;
           noteExit(fault, node, true, woundedNanos);
-          cure(node, wound.damage());
+          cure(node, injection.damage());
         }
       }
-      noteHit(wound, wound.damage(), noticed);
+      noteHit(injection, injection.damage(), noticed);
     }
     return started;
   }
 
-  private static boolean isDamaged(Fault.Injection wound, Node node) {
-    return wound.damage() != null && wound.hurt().contains(node);
+  private static boolean isDamaged(Fault.Injection injection, Node node) {
+    return injection.damage() != null && injection.affected().contains(node);
   }
 
-  private void noteHit(Fault.Injection wound, Fault.Damage damage, boolean noticed) {
-    if (damage.type() != null && wound.told().containsKey("path")) {
+  private void noteHit(Fault.Injection injection, Fault.Damage damage, boolean noticed) {
+    if (damage.type() != null && injection.details().containsKey("path")) {
       note("hit", JSON.createObjectNode().put("type", damage.type()).put("noticed", noticed));
     }
   }

@@ -136,7 +136,7 @@ final class NetworkFaults {
               return false;
             });
     if (!leads) {
-      throw new IllegalStateException("the leadership could not be passed to " + node.name());
+      throw new IllegalStateException("could not transfer leadership to " + node.name());
     }
   }
 
@@ -146,7 +146,7 @@ final class NetworkFaults {
     if (connections < 2) {
       db.network().heal();
       throw new IllegalStateException(
-          "the harness hurt nothing for sure: %s has %d connections to %s, maybe none of Raft's"
+          "the fault may have had no effect: %s has %d connections to %s, maybe none of Raft's"
               .formatted(one.name(), connections, other.name()));
     }
     return connections;

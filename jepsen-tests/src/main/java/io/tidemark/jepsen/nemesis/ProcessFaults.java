@@ -150,7 +150,7 @@ final class ProcessFaults {
           end(twin);
           Node.remove(copy);
           if (!oneEnded) {
-            throw new IllegalStateException("both processes of %s went on".formatted(victim));
+            throw new IllegalStateException("both processes of %s kept running".formatted(victim));
           }
         },
         Damage.WITHOUT_CURE);
@@ -160,7 +160,7 @@ final class ProcessFaults {
     process.destroyForcibly();
     try {
       if (!process.waitFor(TWIN_SECONDS_MAX, TimeUnit.SECONDS)) {
-        throw new IllegalStateException("the twin does not end");
+        throw new IllegalStateException("the duplicate process does not exit");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

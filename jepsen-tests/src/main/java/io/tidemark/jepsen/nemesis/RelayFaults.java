@@ -16,13 +16,13 @@ final class RelayFaults {
   private static final Duration LASTS = Duration.ofSeconds(12);
   private static final Duration RESET = Duration.ofMillis(1_500);
   private static final Duration DELAY = Duration.ofMillis(100);
-  private static final int ANSWERS_CUT_OF_100 = 30;
+  private static final int RESPONSES_CUT_PERCENT = 30;
 
   private RelayFaults() {}
 
   static List<Fault> all() {
     return List.of(
-        new Fault("cut-answers", Need.NOTHING, RelayFaults::cutAnswers),
+        new Fault("cut-answers", Need.NOTHING, RelayFaults::cutResponses),
         new Fault("latency", Need.NOTHING, RelayFaults::latency));
   }
 
@@ -30,11 +30,11 @@ final class RelayFaults {
    * Drops client connections after the node has executed the request. Clients retry on another
    * node.
    */
-  private static Injection cutAnswers(Db db, SplittableRandom random) {
+  private static Injection cutResponses(Db db, SplittableRandom random) {
     Node victim = Victims.any(db.nodes(), random);
     Relay relay =
         Relay.droppingResponses(
-            db.network().clientAddress(), addressOf(victim, Node.HTTP_PORT), ANSWERS_CUT_OF_100);
+            db.network().clientAddress(), addressOf(victim, Node.HTTP_PORT), RESPONSES_CUT_PERCENT);
     victim.serveThrough("%s:%d".formatted(db.network().clientAddress(), relay.address().getPort()));
     return Injection.of(
         victim,

@@ -137,11 +137,11 @@ public final class Network implements AutoCloseable {
    * @return the number of affected connections
    */
   public int stick(String from, String to, int port) {
-    List<String> ask = new ArrayList<>(on(from));
-    ask.addAll(List.of("ss", "-Htn", "state", "established"));
+    List<String> listSockets = new ArrayList<>(on(from));
+    listSockets.addAll(List.of("ss", "-Htn", "state", "established"));
     String peer = "%s:%d".formatted(addressOf(to), port);
     List<String> ports =
-        Shell.run(ask.toArray(new String[0]))
+        Shell.run(listSockets.toArray(new String[0]))
             .lines()
             // Received, sent, own address, peer's; IPv4 may be written as mapped to IPv6.
             .map(line -> line.replace("[::ffff:", "").replace("]", "").strip().split("\\s+"))
@@ -230,12 +230,12 @@ public final class Network implements AutoCloseable {
   /** Returns a human-readable dump of a host's connections and packet filters. */
   public String state(String host) {
     StringBuilder state = new StringBuilder();
-    for (List<String> question :
+    for (List<String> query :
         List.of(List.of("ss", "-tnoi"), List.of("nft", "list", "ruleset"))) {
       List<String> words = new ArrayList<>(on(host));
-      words.addAll(question);
+      words.addAll(query);
       state.append(
-          "$ %s\n%s\n".formatted(String.join(" ", question), Shell.tryRun(words).output()));
+          "$ %s\n%s\n".formatted(String.join(" ", query), Shell.tryRun(words).output()));
     }
     return state.toString();
   }

@@ -27,8 +27,8 @@ public final class Relay implements AutoCloseable {
   private final ServerSocket server;
   private final InetSocketAddress to;
   private final Duration delay;
-  private final int answersCutOf100;
-  private final AtomicLong answersSeen = new AtomicLong();
+  private final int responsesCutPercent;
+  private final AtomicLong responsesSeen = new AtomicLong();
   private final AtomicLong droppedResponses = new AtomicLong();
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
@@ -44,10 +44,10 @@ public final class Relay implements AutoCloseable {
     }
   }
 
-  private Relay(String host, InetSocketAddress to, Duration delay, int answersCutOf100) {
+  private Relay(String host, InetSocketAddress to, Duration delay, int responsesCutPercent) {
     this.to = to;
     this.delay = delay;
-    this.answersCutOf100 = answersCutOf100;
+    this.responsesCutPercent = responsesCutPercent;
     try {
       server = new ServerSocket(0, 128, InetAddress.getByName(host));
     } catch (IOException e) {
@@ -112,17 +112,17 @@ public final class Relay implements AutoCloseable {
     pass(callee, caller, true);
   }
 
-  private void pass(Socket from, Socket into, boolean answers) {
+  private void pass(Socket from, Socket into, boolean responses) {
     BlockingQueue<Chunk> waiting = new ArrayBlockingQueue<>(CHUNKS_WAITING_MAX);
-    Thread.ofVirtual().start(() -> read(from, into, waiting, answers));
+    Thread.ofVirtual().start(() -> read(from, into, waiting, responses));
     Thread.ofVirtual().start(() -> write(into, from, waiting));
   }
 
-  private void read(Socket from, Socket into, BlockingQueue<Chunk> waiting, boolean answers) {
+  private void read(Socket from, Socket into, BlockingQueue<Chunk> waiting, boolean responses) {
     byte[] buffer = new byte[CHUNK_BYTES];
     try (InputStream in = from.getInputStream()) {
       for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-        if (answers && answersCutOf100 > 0 && isCut()) {
+        if (responses && responsesCutPercent > 0 && isCut()) {
           into.setSoLinger(true, 0); // The client notices immediately.
           break;
         }
@@ -138,8 +138,8 @@ public final class Relay implements AutoCloseable {
 
   /** Drops responses at even intervals. Client timing already randomizes which ones are hit. */
   private boolean isCut() {
-    long seen = answersSeen.incrementAndGet();
-    boolean cut = seen * answersCutOf100 / 100 > (seen - 1) * answersCutOf100 / 100;
+    long seen = responsesSeen.incrementAndGet();
+    boolean cut = seen * responsesCutPercent / 100 > (seen - 1) * responsesCutPercent / 100;
     if (cut) {
       droppedResponses.incrementAndGet();
     }

@@ -38,16 +38,16 @@ final class Registry {
 
   /** Reads a node's state. Returns false if the node did not provide it. */
   boolean read(Node node, int process) {
-    ObjectNode asked = JSON.createObjectNode().put("node", node.name());
-    history.add(process, Operation.Type.INVOKE, F, node.name(), asked);
+    ObjectNode request = JSON.createObjectNode().put("node", node.name());
+    history.add(process, Operation.Type.INVOKE, F, node.name(), request);
     Path copy = directory.resolve(node.name() + ".snapshot");
     Optional<String> failure = node.client().download("/v1/cluster/snapshot", copy);
     if (failure.isPresent()) {
-      history.add(process, Operation.Type.FAIL, F, node.name(), asked, failure.get());
+      history.add(process, Operation.Type.FAIL, F, node.name(), request, failure.get());
       return false;
     }
     try {
-      ObjectNode read = StateFile.describe(copy, asked.deepCopy());
+      ObjectNode read = StateFile.describe(copy, request.deepCopy());
       history.add(process, Operation.Type.OK, F, node.name(), read.put("members", members));
       Files.delete(copy);
       return true;

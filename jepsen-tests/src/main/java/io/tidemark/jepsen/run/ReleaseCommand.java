@@ -93,9 +93,9 @@ public final class ReleaseCommand implements Callable<Integer> {
   }
 
   private boolean isPassed(ReleaseRun run, ReleaseTable table) throws IOException {
-    long drawn = seed == null ? System.nanoTime() : seed;
+    long chosenSeed = seed == null ? System.nanoTime() : seed;
     Path directory = store.newRun(ReleaseRun.FOLDER + run.name());
-    System.out.printf("%s, seed %d, in %s%n", run.name(), drawn, directory);
+    System.out.printf("%s, seed %d, in %s%n", run.name(), chosenSeed, directory);
     TestPlan plan =
         new TestPlan(
             run.workload(),
@@ -108,12 +108,12 @@ public final class ReleaseCommand implements Callable<Integer> {
             run.peerTls(),
             run.clients(),
             run.rate(),
-            drawn,
+            chosenSeed,
             distribution.directory(),
             null);
     List<Verdict> verdicts = TestRun.run(plan, directory);
     Report.write(store.directory(), directory);
-    table.add(run, drawn, verdicts);
+    table.add(run, chosenSeed, verdicts);
     return verdicts.stream().allMatch(Verdict::isValid) && run.isMet(verdicts);
   }
 }

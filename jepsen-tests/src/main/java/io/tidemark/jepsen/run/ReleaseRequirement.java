@@ -30,7 +30,7 @@ record ReleaseRequirement(String checker, String figure, Relation relation, doub
     return new ReleaseRequirement(checker, figure, Relation.AT_LEAST, bound);
   }
 
-  static ReleaseRequirement told(String checker, String figure) {
+  static ReleaseRequirement reported(String checker, String figure) {
     return new ReleaseRequirement(checker, figure, Relation.TOLD, 0);
   }
 

@@ -2,7 +2,7 @@ package io.tidemark.jepsen.run;
 
 import static io.tidemark.jepsen.run.ReleaseRequirement.atLeast;
 import static io.tidemark.jepsen.run.ReleaseRequirement.atMost;
-import static io.tidemark.jepsen.run.ReleaseRequirement.told;
+import static io.tidemark.jepsen.run.ReleaseRequirement.reported;
 
 import io.tidemark.jepsen.checker.Verdict;
 import io.tidemark.jepsen.workload.Workloads;
@@ -72,8 +72,8 @@ record ReleaseRun(
             List.of("kill-leader"),
             atMost("availability", "failed", 0),
             atMost("availability", "failed_beyond_demand", BEYOND_DEMAND_MAX),
-            told("availability", "survivors_p99.9_ms"),
-            told("availability", "survivors_max_ms"),
+            reported("availability", "survivors_p99.9_ms"),
+            reported("availability", "survivors_max_ms"),
             atMost("recovery", "without_reservation.kill-leader", 0),
             atMost("recovery", "reservation_p50_ms.kill-leader", 2_000),
             atMost("recovery", "reservation_max_ms.kill-leader", 5_000)),
@@ -83,13 +83,13 @@ record ReleaseRun(
             List.of("kill-follower"),
             atMost("availability", "failed", 0),
             atMost("availability", "failed_beyond_demand", BEYOND_DEMAND_MAX),
-            told("availability", "survivors_p99.9_ms"),
-            told("availability", "survivors_max_ms")),
+            reported("availability", "survivors_p99.9_ms"),
+            reported("availability", "survivors_max_ms")),
         usual(
             "all-kill",
             20,
             List.of("kill-all"),
-            told("recovery", "serving_p50_ms.kill-all"),
+            reported("recovery", "serving_p50_ms.kill-all"),
             atMost("recovery", "serving_max_ms.kill-all", 10_000)),
         usual(
             "isolation",
@@ -130,8 +130,8 @@ record ReleaseRun(
             "clocks",
             24,
             List.of("clock-ahead", "clock-behind", "clock-strobe", "clock-drift"),
-            told("stamps", "compared"),
-            told("stamps", "furthest_ahead_ms")),
+            reported("stamps", "compared"),
+            reported("stamps", "furthest_ahead_ms")),
         corruption(),
         usual(
             "disk-full",
@@ -248,7 +248,7 @@ record ReleaseRun(
         List.of("log", "raft-meta", "configuration", "snapshot", "identity", "store");
     for (String type : types) {
       demands.add(atLeast("corruption", "hits." + type, 30));
-      demands.add(told("corruption", "noticed." + type));
+      demands.add(reported("corruption", "noticed." + type));
     }
     return new ReleaseRun(
         "corruption",
@@ -279,8 +279,8 @@ record ReleaseRun(
         List.of(
             atLeast("availability", "faults", 100),
             atLeast("unique", "ids", 50_000_000),
-            told("availability", "failed"),
-            told("availability", "failed_beyond_demand"),
-            told("availability", "unhurt_p99.9_ms")));
+            reported("availability", "failed"),
+            reported("availability", "failed_beyond_demand"),
+            reported("availability", "unhurt_p99.9_ms")));
   }
 }

@@ -22,7 +22,7 @@ final class ReleaseTable {
         invalid.isEmpty() ? "all valid" : String.join(", ", invalid),
         "all valid",
         invalid.isEmpty());
-    figure(ReleaseRequirement.told("unique", "ids"), verdicts);
+    figure(ReleaseRequirement.reported("unique", "ids"), verdicts);
     run.demands().forEach(demand -> figure(demand, verdicts));
   }
 

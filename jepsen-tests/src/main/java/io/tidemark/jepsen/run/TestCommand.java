@@ -120,7 +120,7 @@ public final class TestCommand implements Callable<Integer> {
       missing.forEach(what -> System.err.println("missing: " + what));
       return 2;
     }
-    long drawn = seed == null ? System.nanoTime() : seed;
+    long chosenSeed = seed == null ? System.nanoTime() : seed;
     TestPlan plan =
         new TestPlan(
             workload,
@@ -133,11 +133,11 @@ public final class TestCommand implements Callable<Integer> {
             !noPeerTls,
             clients,
             rate,
-            drawn,
+            chosenSeed,
             distribution.directory(),
             null);
     Path directory = store.newRun(workload + "-" + plan.faultsText());
-    System.out.printf("%s, %s, seed %d, in %s%n", workload, plan.faultsText(), drawn, directory);
+    System.out.printf("%s, %s, seed %d, in %s%n", workload, plan.faultsText(), chosenSeed, directory);
     List<Verdict> verdicts = TestRun.run(plan, directory);
     verdicts.forEach(TestCommand::print);
     Report.write(store.directory(), directory);
@@ -182,14 +182,14 @@ public final class TestCommand implements Callable<Integer> {
   /** Returns why a fault cannot be injected or would cause a false verdict, if either is so. */
   private static Optional<String> obstacle(Fault fault, String workload, int nodes) {
     if (fault.need() == Fault.Need.FIVE && nodes < 5) {
-      return Optional.of("takes five nodes: --nodes 5");
+      return Optional.of("requires five nodes: --nodes 5");
     }
     if (fault.need() == Fault.Need.POWER && !Machine.hasCompiler()) {
-      return Optional.of("takes a C compiler: install gcc and libc6-dev");
+      return Optional.of("requires a C compiler: install gcc and libc6-dev");
     }
     return Workloads.of(workload).supports(fault.need())
         ? Optional.empty()
-        : Optional.of("does not go with the workload " + workload);
+        : Optional.of("is incompatible with the workload " + workload);
   }
 
   private static void print(Verdict verdict) {

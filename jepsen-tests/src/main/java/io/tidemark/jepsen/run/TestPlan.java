@@ -47,7 +47,7 @@ public record TestPlan(
     faults = List.copyOf(faults);
     if (calm.isNegative() || calm.compareTo(CALM_MAX) > 0) {
       throw new IllegalArgumentException(
-          "the calm before a fault is between 0 and %d s, not %s"
+          "the quiet period before a fault must be between 0 and %d s, not %s"
               .formatted(CALM_MAX.toSeconds(), calm));
     }
     if (voters < 3 || sessionsPerNode < 1 || rate <= 0) {

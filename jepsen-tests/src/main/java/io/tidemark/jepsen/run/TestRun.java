@@ -61,7 +61,7 @@ public final class TestRun {
   private final SplittableRandom nemesisRandom;
   private final SplittableRandom random;
   private final List<Thread> clients = new ArrayList<>();
-  private volatile boolean asking = true;
+  private volatile boolean clientsRunning = true;
   private volatile boolean reading = true;
 
   private TestRun(TestPlan plan, Path directory) {
@@ -142,14 +142,14 @@ public final class TestRun {
         startClients(db, history, workload);
         startOperator(db, history, workload.operator());
         Thread reader = startReader(db, history, registry);
-        hurt(db, history);
-        asking = false;
+        injectFaults(db, history);
+        clientsRunning = false;
         join(clients);
         reading = false;
         join(List.of(reader));
-        lookAtTheEnd(db, history, registry);
+        finalReads(db, history, registry);
       } finally {
-        asking = false;
+        clientsRunning = false;
         reading = false;
       }
     }
@@ -158,7 +158,7 @@ public final class TestRun {
   private static void put(Db db, Workload.Rule rule) {
     CallResult put =
         db.nodes().getFirst().client().put("/v1/namespaces/" + rule.name(), rule.body(), null);
-    require(put.isOk(), "namespace %s was not made: %s".formatted(rule.name(), put));
+    require(put.isOk(), "namespace %s was not created: %s".formatted(rule.name(), put));
   }
 
   private static void require(boolean holds, String otherwise) {
@@ -189,7 +189,7 @@ public final class TestRun {
       Node node = db.nodes().get(i % db.nodes().size());
       Node elsewhere = db.nodes().get((i + 1) % db.nodes().size());
       Session session = new Session(history, node, elsewhere, random.split(), i, all);
-      clients.add(start(history, "client-" + i, () -> ask(workload, session)));
+      clients.add(start(history, "client-" + i, () -> runClient(workload, session)));
     }
   }
 
@@ -206,20 +206,20 @@ public final class TestRun {
             history,
             "operator",
             () -> {
-              while (asking) {
+              while (clientsRunning) {
                 operator.operate(db, session);
                 Db.pause(OPERATOR_PAUSE);
               }
             }));
   }
 
-  private void ask(Workload workload, Session session) {
+  private void runClient(Workload workload, Session session) {
     long everyNanos = (long) (NANOS_PER_SECOND / plan.rate());
     long next = System.nanoTime();
-    while (asking) {
+    while (clientsRunning) {
       workload.step(session);
       next = Math.max(next + everyNanos, System.nanoTime() - everyNanos);
-      for (long now = System.nanoTime(); asking && now < next; now = System.nanoTime()) {
+      for (long now = System.nanoTime(); clientsRunning && now < next; now = System.nanoTime()) {
         LockSupport.parkNanos(Math.min(next - now, PAUSE_NANOS_MAX));
       }
     }
@@ -258,7 +258,7 @@ public final class TestRun {
 
   // ---- Faults ----
 
-  private void hurt(Db db, History history) {
+  private void injectFaults(Db db, History history) {
     Nemesis nemesis = new Nemesis(db, history, plan.calm(), nemesisRandom.split());
     SplittableRandom choice = nemesisRandom.split();
     long end = System.nanoTime() + plan.lasts().toNanos();
@@ -279,7 +279,7 @@ public final class TestRun {
 
   // ---- The end ----
 
-  private void lookAtTheEnd(Db db, History history, Registry registry) {
+  private void finalReads(Db db, History history, Registry registry) {
     for (Node node : db.nodes()) {
       history.add(
           Integer.MAX_VALUE,

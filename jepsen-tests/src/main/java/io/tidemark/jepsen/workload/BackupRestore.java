@@ -66,13 +66,13 @@ final class BackupRestore implements Workload {
     return (db, session) -> {
       Node from = db.nodes().get(session.random().nextInt(db.nodes().size()));
       Path backup = from.beside(".drill");
-      ObjectNode asked = Calls.object().put("node", from.name());
-      session.record("drill", Operation.Type.INVOKE, from.name(), asked, null);
+      ObjectNode request = Calls.object().put("node", from.name());
+      session.record("drill", Operation.Type.INVOKE, from.name(), request, null);
       Optional<String> failure = from.client().download("/v1/cluster/snapshot", backup);
       if (failure.isPresent()) {
-        session.record("drill", Operation.Type.FAIL, from.name(), asked, failure.get());
+        session.record("drill", Operation.Type.FAIL, from.name(), request, failure.get());
       } else {
-        ObjectNode restored = restore(db, backup, asked.deepCopy());
+        ObjectNode restored = restore(db, backup, request.deepCopy());
         session.record("drill", Operation.Type.OK, from.name(), restored, null);
       }
     };

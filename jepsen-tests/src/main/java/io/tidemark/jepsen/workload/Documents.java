@@ -59,13 +59,13 @@ final class Documents implements Workload {
     int count = 1 + document / 4 % COUNT_MAX;
     switch (document % 4) {
       case 0 ->
-          ask(
+          sendRequest(
               session,
               "key-" + document,
               count,
               client -> client.postIdempotent(GENERATE, generate(count, null), "key-" + document));
       case 1 ->
-          ask(
+          sendRequest(
               session,
               "ref-" + document,
               1,
@@ -89,7 +89,7 @@ final class Documents implements Workload {
   /**
    * Requests a document's numbers and records them under one function name for all request types.
    */
-  private static void ask(
+  private static void sendRequest(
       Session session, String name, int count, Function<NodeClient, CallResult> call) {
     session.call(
         "number",
@@ -128,13 +128,13 @@ final class Documents implements Workload {
     if (!reply.isOk()) {
       return null;
     }
-    ArrayNode told = Calls.object().arrayNode();
+    ArrayNode recorded = Calls.object().arrayNode();
     if (ids.isArray()) {
-      ids.forEach(told::add);
+      ids.forEach(recorded::add);
     } else {
-      told.add(reply.body().path("id").asText());
+      recorded.add(reply.body().path("id").asText());
     }
-    return Calls.object().put("document", name).set("ids", told);
+    return Calls.object().put("document", name).set("ids", recorded);
   }
 
   private static void report(Session session) {

@@ -49,7 +49,7 @@ final class Keys implements Workload {
     Held key = any(random);
     int what = random.nextInt(60);
     if (key == null || what == 0) {
-      keep(session.call("make-key", Calls.object(), c -> c.post(PATH, GRANTS), Keys::told));
+      keep(session.call("make-key", Calls.object(), c -> c.post(PATH, GRANTS), Keys::historyValue));
     } else if (what == 1) {
       keep(end(session, "rotate-key", key));
     } else if (what == 2) {
@@ -75,35 +75,35 @@ final class Keys implements Workload {
     }
   }
 
-  private static @Nullable JsonNode told(CallResult reply) {
+  private static @Nullable JsonNode historyValue(CallResult reply) {
     return reply.isOk() ? Calls.object().put("id", reply.body().path("id").asText()) : null;
   }
 
   /** Invalidates a secret and records which nodes confirmed that. */
   private static CallResult end(Session session, String f, Held key) {
-    ObjectNode asked = Calls.object().put("key", key.name());
+    ObjectNode request = Calls.object().put("key", key.name());
     String path = PATH + "/" + key.id();
     return session.call(
         f,
-        asked,
+        request,
         client ->
             f.equals("revoke-key") ? client.delete(path) : client.post(path + "/rotate", "{}"),
         reply ->
             reply.isOk()
-                ? asked.deepCopy().set("in_force_on", reply.body().path("in_force_on"))
+                ? request.deepCopy().set("in_force_on", reply.body().path("in_force_on"))
                 : null);
   }
 
   private static void use(Session session, Held key) {
-    ObjectNode asked = Calls.object().put("key", key.name());
+    ObjectNode request = Calls.object().put("key", key.name());
     session.call(
         "use-key",
-        asked,
+        request,
         client ->
             client
                 .withKey(key.text())
                 .post("/generate", "{\"namespace\":\"%s\",\"count\":1}".formatted(LINE)),
-        reply -> reply.isOk() ? asked : null);
+        reply -> reply.isOk() ? request : null);
   }
 
   @Override

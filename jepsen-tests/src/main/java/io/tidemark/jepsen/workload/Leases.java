@@ -98,33 +98,33 @@ final class Leases implements Workload {
 
   private void acquire(Session session, String lease, String holder) {
     String ttl = ttl(session.random());
-    ObjectNode asked = Calls.object().put("lease", lease).put("holder", holder);
+    ObjectNode request = Calls.object().put("lease", lease).put("holder", holder);
     String body = Calls.object().put("holder", holder).put("ttl", ttl).toString();
     CallResult reply =
         session.call(
             "lease",
-            asked,
+            request,
             client -> client.put(LEASES + lease, body, null),
-            answer -> answer.isOk() ? told(asked, answer.body()) : null);
+            response -> response.isOk() ? historyValue(request, response.body()) : null);
     if (reply.isOk()) {
       keep(held, new Held(lease, holder, reply.body().path("token").asLong()));
     }
   }
 
-  private static JsonNode told(ObjectNode asked, JsonNode answer) {
-    return asked
+  private static JsonNode historyValue(ObjectNode request, JsonNode response) {
+    return request
         .deepCopy()
-        .put("token", answer.path("token").asLong())
-        .put("left_millis", answer.path("ttl_remaining_millis").asLong());
+        .put("token", response.path("token").asLong())
+        .put("left_millis", response.path("ttl_remaining_millis").asLong());
   }
 
   private static void release(Session session, Held given) {
-    ObjectNode asked = Calls.object().put("lease", given.lease()).put("token", given.token());
+    ObjectNode request = Calls.object().put("lease", given.lease()).put("token", given.token());
     session.call(
         "release",
-        asked,
+        request,
         client -> client.delete(LEASES + given.lease() + "?token=" + given.token()),
-        reply -> reply.isOk() ? asked : null);
+        reply -> reply.isOk() ? request : null);
   }
 
   private static String ttl(SplittableRandom random) {
@@ -141,7 +141,7 @@ final class Leases implements Workload {
             "claim",
             Calls.object().put("pool", POOL).put("holder", generator.holder()),
             client -> client.put(path, body.toString(), null),
-            answer -> answer.isOk() ? answer.body() : null);
+            response -> response.isOk() ? response.body() : null);
     if (reply.isOk()) {
       generator.leased(
           reply.body().path("worker").asInt(),

@@ -98,25 +98,25 @@ final class Membership implements Workload {
   }
 
   private void add(Session session, Node spare) {
-    ObjectNode asked = Calls.object().put("name", spare.name());
-    ObjectNode body = asked.deepCopy().put("raft_address", spare.raftAddress());
+    ObjectNode request = Calls.object().put("name", spare.name());
+    ObjectNode body = request.deepCopy().put("raft_address", spare.raftAddress());
     CallResult added =
         session.call(
             "add-member",
-            asked,
+            request,
             client -> client.post(PATH, body.toString()),
-            reply -> done(reply, asked));
+            reply -> done(reply, request));
     joins = added.status() != DONE;
   }
 
   private static void remove(Session session, Node spare) {
-    ObjectNode asked = Calls.object().put("name", spare.name());
+    ObjectNode request = Calls.object().put("name", spare.name());
     CallResult removed =
         session.call(
             "remove-member",
-            asked,
+            request,
             client -> client.delete(PATH + "/" + spare.name()),
-            reply -> done(reply, asked));
+            reply -> done(reply, request));
     if (isOut(removed)) {
       // The node halts when it learns of its removal. Its data is no longer needed.
       Db.await(HALTED_MAX, () -> !spare.isAlive());
@@ -129,8 +129,8 @@ final class Membership implements Workload {
     return reply.status() == 200 || reply.body().path("code").asText().equals("member_not_found");
   }
 
-  private static @Nullable JsonNode done(CallResult reply, JsonNode asked) {
-    return reply.status() == DONE ? asked : null;
+  private static @Nullable JsonNode done(CallResult reply, JsonNode request) {
+    return reply.status() == DONE ? request : null;
   }
 
   @Override

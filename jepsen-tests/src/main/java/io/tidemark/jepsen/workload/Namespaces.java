@@ -56,7 +56,7 @@ final class Namespaces implements Workload {
     return "/v1/namespaces/" + key;
   }
 
-  private static ObjectNode asked(String key) {
+  private static ObjectNode request(String key) {
     return Calls.object().put("key", key);
   }
 
@@ -67,18 +67,18 @@ final class Namespaces implements Workload {
   private void read(Session session, String key) {
     session.call(
         "read",
-        asked(key),
+        request(key),
         client -> client.get(path(key)),
         reply ->
             reply.body().path("code").asText().equals("namespace_not_found")
-                ? asked(key).put("generation", 0).put("text", "")
+                ? request(key).put("generation", 0).put("text", "")
                 : seen(key, reply));
   }
 
   private void write(Session session, String key, String text) {
     session.call(
         "write",
-        asked(key).put("text", text),
+        request(key).put("text", text),
         client -> client.put(path(key), rule(text), null),
         reply -> seen(key, reply));
   }
@@ -86,11 +86,11 @@ final class Namespaces implements Workload {
   private void compareAndSet(Session session, String key, long expected, String text) {
     session.call(
         "cas",
-        asked(key).put("expected", expected).put("text", text),
+        request(key).put("expected", expected).put("text", text),
         client -> client.put(path(key), rule(text), expected),
         reply -> {
           if (reply.body().path("code").asText().equals("precondition_failed")) {
-            return asked(key).put("held", false);
+            return request(key).put("held", false);
           }
           ObjectNode changed = seen(key, reply);
           return changed == null ? null : changed.put("held", true);
@@ -104,7 +104,7 @@ final class Namespaces implements Workload {
     }
     long generation = body.path("generation").asLong();
     lastSeen.put(key, generation);
-    return asked(key).put("generation", generation).put("text", body.path("description").asText());
+    return request(key).put("generation", generation).put("text", body.path("description").asText());
   }
 
   @Override

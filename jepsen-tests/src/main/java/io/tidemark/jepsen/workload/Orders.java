@@ -54,8 +54,8 @@ final class Orders implements Workload {
     body.putArray("reserve").addObject().put("namespace", LINE);
     ArrayNode compensations = body.putArray("compensations");
     for (int step = 1; step <= steps; step++) {
-      ObjectNode asked = Calls.object().put("order", id).put("step", step);
-      compensations.addObject().put("url", url).set("body", asked);
+      ObjectNode request = Calls.object().put("order", id).put("step", step);
+      compensations.addObject().put("url", url).set("body", request);
     }
     ObjectNode order = Calls.object().put("order", id).put("steps", steps);
     String path = "/v1/transactions/" + id;

@@ -29,7 +29,7 @@ final class Participants {
 
   private final HttpServer server;
   private final Map<String, Integer> calls = new HashMap<>();
-  private final List<JsonNode> answered = new ArrayList<>();
+  private final List<JsonNode> handled = new ArrayList<>();
 
   private Participants(HttpServer server) {
     this.server = server;
@@ -40,7 +40,7 @@ final class Participants {
     try {
       Participants participants =
           new Participants(HttpServer.create(new InetSocketAddress(0), NONE));
-      participants.server.createContext("/undo", participants::answer);
+      participants.server.createContext("/undo", participants::respond);
       participants.server.setExecutor(
           Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("participant").factory()));
       participants.server.start();
@@ -54,7 +54,7 @@ final class Participants {
     return server.getAddress().getPort();
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void respond(HttpExchange exchange) throws IOException {
     try (exchange) {
       byte[] body = exchange.getRequestBody().readAllBytes();
       String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
@@ -74,24 +74,24 @@ final class Participants {
     int call = calls.merge(key, 1, Integer::sum);
     int failures = Math.floorMod(key.hashCode(), 4);
     int status = call > failures ? 200 : List.of(500, 302, NONE).get(call % 3);
-    ObjectNode undone = asked(body);
+    ObjectNode undone = parse(body);
     // A participant that disconnects has still compensated the step.
-    answered.add(undone.put("done", status == 200 || status == NONE).put("status", status));
+    handled.add(undone.put("done", status == 200 || status == NONE).put("status", status));
     return status;
   }
 
-  private static ObjectNode asked(byte[] body) throws IOException {
+  private static ObjectNode parse(byte[] body) throws IOException {
     JsonNode read = JSON.readTree(body);
-    if (read instanceof ObjectNode asked) {
-      return asked;
+    if (read instanceof ObjectNode parsed) {
+      return parsed;
     }
     throw new IOException("not what was registered: " + read);
   }
 
   /** Returns the calls handled since the last invocation, in response order. */
   synchronized List<JsonNode> takeResponses() {
-    List<JsonNode> taken = List.copyOf(answered);
-    answered.clear();
+    List<JsonNode> taken = List.copyOf(handled);
+    handled.clear();
     return taken;
   }
 }

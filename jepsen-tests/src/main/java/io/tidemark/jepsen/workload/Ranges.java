@@ -77,22 +77,22 @@ final class Ranges implements Workload {
   }
 
   /** Looks up an ID's origin. Every node must report the node that issued it. */
-  private static void decode(Session session, ObjectNode asked) {
+  private static void decode(Session session, ObjectNode request) {
     String path =
-        "/v1/ids/%s?namespace=%s".formatted(asked.path("id").asText(), asked.path("line").asText());
+        "/v1/ids/%s?namespace=%s".formatted(request.path("id").asText(), request.path("line").asText());
     session.call(
         "decode",
-        asked,
+        request,
         client -> client.get(path),
         reply -> {
           if (!reply.isOk()) {
             return null;
           }
-          ObjectNode said = asked.deepCopy();
-          said.set("first", reply.body().path("range").path("first"));
-          said.set("end", reply.body().path("range").path("end"));
-          said.set("node", reply.body().path("node"));
-          return said;
+          ObjectNode recorded = request.deepCopy();
+          recorded.set("first", reply.body().path("range").path("first"));
+          recorded.set("end", reply.body().path("range").path("end"));
+          recorded.set("node", reply.body().path("node"));
+          return recorded;
         });
   }
 

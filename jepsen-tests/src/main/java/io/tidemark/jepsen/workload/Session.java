@@ -81,25 +81,25 @@ public final class Session {
    * client that tolerates duplicate execution.
    *
    * @param f the function name
-   * @param asked the arguments
+   * @param request the arguments
    * @param call sends the request
    * @param reading extracts the result, also from HTTP error responses
    */
   public CallResult call(
-      String f, JsonNode asked, Function<NodeClient, CallResult> call, ResultReader reading) {
-    CallResult reply = callOnce(node, f, asked, call, reading);
-    boolean unanswered = reply.conclusion() == Operation.Type.INFO && reply.status() == 0;
-    return unanswered ? callOnce(elsewhere, f, asked, call, reading) : reply;
+      String f, JsonNode request, Function<NodeClient, CallResult> call, ResultReader reading) {
+    CallResult reply = callOnce(node, f, request, call, reading);
+    boolean noResponse = reply.conclusion() == Operation.Type.INFO && reply.status() == 0;
+    return noResponse ? callOnce(elsewhere, f, request, call, reading) : reply;
   }
 
   private CallResult callOnce(
       Node of,
       String f,
-      JsonNode asked,
+      JsonNode request,
       Function<NodeClient, CallResult> call,
       ResultReader reading) {
     lastNode = of;
-    history.add(process, Operation.Type.INVOKE, f, of.name(), asked);
+    history.add(process, Operation.Type.INVOKE, f, of.name(), request);
     CallResult reply = call.apply(of.service());
     JsonNode learnt = reading.of(reply);
     if (learnt != null) {
@@ -109,7 +109,7 @@ public final class Session {
     // A success response without a readable result counts as no response.
     Operation.Type conclusion = reply.isOk() ? Operation.Type.INFO : reply.conclusion();
     String error = reply.error() == null ? "not understood: " + reply.body() : reply.error();
-    history.add(process, conclusion, f, of.name(), asked, error);
+    history.add(process, conclusion, f, of.name(), request, error);
     if (conclusion == Operation.Type.INFO) {
       process += processesStep;
     }

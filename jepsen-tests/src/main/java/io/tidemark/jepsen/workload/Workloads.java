@@ -53,7 +53,7 @@ public final class Workloads {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "there is no workload %s; there are %s"
+                    "unknown workload %s; available workloads: %s"
                         .formatted(name, String.join(", ", names()))));
   }
 

@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 final class AvailabilityTest {
 
   private static void expect(Validity expected, HistoryBuilder history) {
-    Verdict verdict = history.judgedBy(new Availability());
+    Verdict verdict = history.checkedBy(new Availability());
     assertEquals(expected, verdict.validity(), verdict::toString);
   }
 
-  private static HistoryBuilder hurtingN1() {
+  private static HistoryBuilder faultOnN1() {
     return new HistoryBuilder()
         .issue(0, "n1", "uuid7", "x")
         .nemesis("fault", "{'name':'kill-leader','nodes':['n1','n2','n3']}")
@@ -21,24 +21,24 @@ final class AvailabilityTest {
   }
 
   private static HistoryBuilder refused(HistoryBuilder history, String node, String line) {
-    String asked = "{'line':'%s'}".formatted(line);
-    return history.invoke(5, node, "generate", asked).fail(5, node, "generate", asked);
+    String requested = "{'line':'%s'}".formatted(line);
+    return history.invoke(5, node, "generate", requested).fail(5, node, "generate", requested);
   }
 
   @Test
   void onlyAFaultExcusesARejectedRequest() {
-    expect(Validity.VALID, refused(hurtingN1(), "n1", "uuid7"));
-    expect(Validity.INVALID, refused(hurtingN1(), "n2", "uuid7"));
+    expect(Validity.VALID, refused(faultOnN1(), "n1", "uuid7"));
+    expect(Validity.INVALID, refused(faultOnN1(), "n2", "uuid7"));
     HistoryBuilder recovered =
-        hurtingN1().nemesis("recovered", "{'name':'kill-leader','nodes':['n1'],'millis':5}");
+        faultOnN1().nemesis("recovered", "{'name':'kill-leader','nodes':['n1'],'millis':5}");
     expect(Validity.INVALID, refused(recovered, "n1", "uuid7"));
   }
 
   @Test
   void requestsThatNeedAQuorumMayFailUntilALeaderIsElected() {
-    expect(Validity.VALID, refused(hurtingN1(), "n2", "m-a"));
+    expect(Validity.VALID, refused(faultOnN1(), "n2", "m-a"));
     HistoryBuilder recovered =
-        hurtingN1().nemesis("recovered", "{'name':'kill-leader','nodes':['n1'],'millis':5}");
+        faultOnN1().nemesis("recovered", "{'name':'kill-leader','nodes':['n1'],'millis':5}");
     expect(Validity.INVALID, refused(recovered.passes(6), "n2", "m-a"));
   }
 
@@ -81,17 +81,17 @@ final class AvailabilityTest {
 
   /** A request that an unaffected node rejects some time into a fault. */
   private static HistoryBuilder burst(HistoryBuilder before, int count) {
-    String asked = "{'line':'u-a','count':%d}".formatted(count);
+    String requested = "{'line':'u-a','count':%d}".formatted(count);
     return before
         .nemesis("fault", "{'name':'kill-leader','nodes':['n1','n2','n3']}")
         .nemesis("wounded", "{'name':'kill-leader','nodes':['n1']}")
         .passes(11)
-        .invoke(5, "n2", "generate", asked)
-        .fail(5, "n2", "generate", asked);
+        .invoke(5, "n2", "generate", requested)
+        .fail(5, "n2", "generate", requested);
   }
 
   @Test
   void aClusterThatDoesNotRecoverIsDetected() {
-    expect(Validity.INVALID, hurtingN1().nemesis("lost", "{'name':'kill-leader','nodes':['n1']}"));
+    expect(Validity.INVALID, faultOnN1().nemesis("lost", "{'name':'kill-leader','nodes':['n1']}"));
   }
 }

@@ -13,7 +13,7 @@ final class CheckersTest {
   }
 
   private static void expect(Validity expected, Checker checker, HistoryBuilder history) {
-    Verdict verdict = history.judgedBy(checker);
+    Verdict verdict = history.checkedBy(checker);
     assertEquals(expected, verdict.validity(), verdict::toString);
   }
 
@@ -98,35 +98,35 @@ final class CheckersTest {
         .formatted(node, applied, applied, mark, mark - 1, ranges);
   }
 
-  private static HistoryBuilder issuedAndTold(String issuer, String id, String told) {
+  private static HistoryBuilder issuedAndDecoded(String issuer, String id, String reported) {
     return history()
         .issue(0, issuer, "range-a", id)
         .invoke(9, "n1", "registry", "{'node':'n1'}")
-        .ok(9, "n1", "registry", told);
+        .ok(9, "n1", "registry", reported);
   }
 
   @Test
   void idsIssuedAfterTheLastRegistryCopyAreNotChecked() {
-    String told = registry("n1", 7, 11, "[1,11,1,-1]");
+    String reported = registry("n1", 7, 11, "[1,11,1,-1]");
     expect(
         Validity.UNKNOWN,
         new Accounting(),
-        issuedAndTold("n1", "4", told).issue(0, "n1", "range-a", "12"));
+        issuedAndDecoded("n1", "4", reported).issue(0, "n1", "range-a", "12"));
   }
 
   @Test
   void aValueMustLieInARangeOfTheNodeThatIssuedIt() {
-    String told = registry("n1", 7, 21, "[1,11,1,-1],[11,21,2,-1]");
-    expect(Validity.VALID, new Accounting(), issuedAndTold("n2", "15", told));
-    expect(Validity.INVALID, new Accounting(), issuedAndTold("n1", "15", told));
-    expect(Validity.INVALID, new Accounting(), issuedAndTold("n1", "21", told));
+    String reported = registry("n1", 7, 21, "[1,11,1,-1],[11,21,2,-1]");
+    expect(Validity.VALID, new Accounting(), issuedAndDecoded("n2", "15", reported));
+    expect(Validity.INVALID, new Accounting(), issuedAndDecoded("n1", "15", reported));
+    expect(Validity.INVALID, new Accounting(), issuedAndDecoded("n1", "21", reported));
   }
 
   @Test
   void aValueBeyondTheEndOfASealedRangeIsDetected() {
-    String told = registry("n1", 7, 11, "[1,11,1,5]");
-    expect(Validity.VALID, new Accounting(), issuedAndTold("n1", "4", told));
-    expect(Validity.INVALID, new Accounting(), issuedAndTold("n1", "5", told));
+    String reported = registry("n1", 7, 11, "[1,11,1,5]");
+    expect(Validity.VALID, new Accounting(), issuedAndDecoded("n1", "4", reported));
+    expect(Validity.INVALID, new Accounting(), issuedAndDecoded("n1", "5", reported));
   }
 
   @Test
@@ -134,16 +134,16 @@ final class CheckersTest {
     expect(
         Validity.INVALID,
         new Accounting(),
-        issuedAndTold("n1", "4", registry("n1", 7, 21, "[1,11,1,-1],[10,21,2,-1]")));
+        issuedAndDecoded("n1", "4", registry("n1", 7, 21, "[1,11,1,-1],[10,21,2,-1]")));
     expect(
         Validity.INVALID,
         new Accounting(),
-        issuedAndTold("n1", "4", registry("n1", 7, 11, "[1,12,1,-1]")));
+        issuedAndDecoded("n1", "4", registry("n1", 7, 11, "[1,12,1,-1]")));
     // Ranges that the registry deleted before it was read cannot be verified.
     expect(
         Validity.UNKNOWN,
         new Accounting(),
-        issuedAndTold("n2", "12", registry("n1", 7, 21, "[11,21,2,-1]")));
+        issuedAndDecoded("n2", "12", registry("n1", 7, 21, "[11,21,2,-1]")));
   }
 
   @Test
@@ -158,17 +158,17 @@ final class CheckersTest {
 
   @Test
   void anIncarnationNumberSharedByTwoProcessesIsDetected() {
-    String told = registry("n1", 7, 11, "[1,11,1,-1]");
+    String reported = registry("n1", 7, 11, "[1,11,1,-1]");
     expect(
         Validity.INVALID,
         new Accounting(),
         history()
-            .ok(9, "n1", "registry", told)
+            .ok(9, "n1", "registry", reported)
             .ok(
                 9,
                 "n1",
                 "registry",
-                told.replace("'p2'", "'p3'").replace("'applied':7", "'applied':8")));
+                reported.replace("'p2'", "'p3'").replace("'applied':7", "'applied':8")));
   }
 
   // ---- same-state ----
@@ -194,17 +194,17 @@ final class CheckersTest {
 
   @Test
   void aWrongOriginIsDetected() {
-    String said = "{'line':'range-a','id':'5','issued_by':'n1','first':'1','end':'11','node':'n1'}";
-    expect(Validity.VALID, new Origins(), history().ok(0, "n1", "decode", said));
-    expect(Validity.VALID, new Origins(), history().ok(0, "n2", "decode", said));
+    String response = "{'line':'range-a','id':'5','issued_by':'n1','first':'1','end':'11','node':'n1'}";
+    expect(Validity.VALID, new Origins(), history().ok(0, "n1", "decode", response));
+    expect(Validity.VALID, new Origins(), history().ok(0, "n2", "decode", response));
     expect(
         Validity.INVALID,
         new Origins(),
-        history().ok(0, "n1", "decode", said.replace("'node':'n1'", "'node':'n2'")));
+        history().ok(0, "n1", "decode", response.replace("'node':'n1'", "'node':'n2'")));
     expect(
         Validity.INVALID,
         new Origins(),
-        history().ok(0, "n1", "decode", said.replace("'5'", "'11'")));
+        history().ok(0, "n1", "decode", response.replace("'5'", "'11'")));
   }
 
   @Test
@@ -231,18 +231,18 @@ final class CheckersTest {
 
   @Test
   void aResponseWithTooFewIdsIsDetected() {
-    String asked = "{'line':'u-plain','count':2}";
+    String request = "{'line':'u-plain','count':2}";
     expect(
         Validity.VALID,
         new Unique(),
         history()
-            .invoke(0, "n1", "generate", asked)
+            .invoke(0, "n1", "generate", request)
             .ok(0, "n1", "generate", HistoryBuilder.ids("u-plain", "1", "2")));
     expect(
         Validity.INVALID,
         new Unique(),
         history()
-            .invoke(0, "n1", "generate", asked)
+            .invoke(0, "n1", "generate", request)
             .ok(0, "n1", "generate", HistoryBuilder.ids("u-plain", "1")));
   }
 
@@ -264,7 +264,7 @@ final class CheckersTest {
             .nemesis("recovered", "{'millis':5}")
             .nemesis("wounded", "{'name':'kill-snapshot-take','nodes':['n1'],'struck':'true'}")
             .nemesis("recovered", "{'millis':5}")
-            .judgedBy(new Recovery());
+            .checkedBy(new Recovery());
     assertEquals(1L, verdict.figures().get("faults.kill-snapshot-take"));
     assertEquals(1L, verdict.figures().get("missed.kill-snapshot-take"));
   }
@@ -299,7 +299,7 @@ final class CheckersTest {
 
   // ---- recovery, corruption ----
 
-  private static HistoryBuilder struck(String fault, String node) {
+  private static HistoryBuilder injected(String fault, String node) {
     String what = "{'name':'%s','nodes':['%s']}".formatted(fault, node);
     return history().nemesis("fault", what).nemesis("wounded", what);
   }
@@ -316,7 +316,7 @@ final class CheckersTest {
             .issue(0, "n2", "m-a", "3")
             .issue(0, "n2", "m-a", "4")
             .nemesis("recovered", "{'name':'kill-leader','nodes':['n1'],'millis':700}")
-            .judgedBy(new Recovery());
+            .checkedBy(new Recovery());
     assertEquals(1_005.0, verdict.figures().get("reservation_max_ms.kill-leader"));
     assertEquals(700.0, verdict.figures().get("serving_p50_ms.kill-leader"));
     assertEquals(1L, verdict.figures().get("hurt_answered.kill-leader"));
@@ -327,11 +327,11 @@ final class CheckersTest {
   @Test
   void fileCorruptionsAreCountedByTypeAndByWhetherTheyWereDetected() {
     Verdict verdict =
-        struck("flip-log", "n1")
+        injected("flip-log", "n1")
             .nemesis("hit", "{'type':'log','noticed':true}")
             .nemesis("hit", "{'type':'log','noticed':false}")
             .nemesis("hit", "{'type':'store','noticed':false}")
-            .judgedBy(new Corruption());
+            .checkedBy(new Corruption());
     assertEquals(2L, verdict.figures().get("hits.log"));
     assertEquals(1L, verdict.figures().get("noticed.log"));
     assertEquals(1L, verdict.figures().get("hits.store"));
@@ -419,16 +419,16 @@ final class CheckersTest {
 
   // ---- one-number ----
 
-  private static HistoryBuilder numbered(String again, String other, long issued) {
-    String asked = "{'document':'%s','count':1}";
-    String told = "{'document':'%s','ids':['%s']}";
+  private static HistoryBuilder numbered(String retry, String other, long issued) {
+    String request = "{'document':'%s','count':1}";
+    String reported = "{'document':'%s','ids':['%s']}";
     return history()
-        .invoke(0, "n1", "number", asked.formatted("a"))
-        .ok(0, "n1", "number", told.formatted("a", "1"))
-        .invoke(0, "n2", "number", asked.formatted("a"))
-        .ok(0, "n2", "number", told.formatted("a", again))
-        .invoke(0, "n2", "number", asked.formatted("b"))
-        .ok(0, "n2", "number", told.formatted("b", other))
+        .invoke(0, "n1", "number", request.formatted("a"))
+        .ok(0, "n1", "number", reported.formatted("a", "1"))
+        .invoke(0, "n2", "number", request.formatted("a"))
+        .ok(0, "n2", "number", reported.formatted("a", retry))
+        .invoke(0, "n2", "number", request.formatted("b"))
+        .ok(0, "n2", "number", reported.formatted("b", other))
         .invoke(0, "n3", "gaps", "{}")
         .ok(0, "n3", "gaps", "{'issued':%d}".formatted(issued));
   }
@@ -470,15 +470,15 @@ final class CheckersTest {
 
   /** Two successive holders both write, and then the first one writes again. */
   private static HistoryBuilder fenced(String next, long token, boolean lateIsTaken, long after) {
-    String told = "{'lease':'l','holder':'%s','token':%d,'left_millis':5000}";
+    String reported = "{'lease':'l','holder':'%s','token':%d,'left_millis':5000}";
     String wrote = "{'lease':'l','holder':'%s','token':%d,'taken':%b}";
     return history()
         .invoke(0, "n1", "lease", "{'lease':'l','holder':'a'}")
-        .ok(0, "n1", "lease", told.formatted("a", 7))
+        .ok(0, "n1", "lease", reported.formatted("a", 7))
         .ok(0, "n1", "write", wrote.formatted("a", 7, true))
         .passes(after)
         .invoke(1, "n2", "lease", "{'lease':'l','holder':'%s'}".formatted(next))
-        .ok(1, "n2", "lease", told.formatted(next, token))
+        .ok(1, "n2", "lease", reported.formatted(next, token))
         .ok(1, "n2", "write", wrote.formatted(next, token, true))
         .ok(0, "n1", "write", wrote.formatted("a", 7, lateIsTaken))
         .ok(0, "n1", "write", wrote.formatted("a", 6, false));

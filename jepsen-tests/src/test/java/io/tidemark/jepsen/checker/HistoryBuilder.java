@@ -38,8 +38,8 @@ final class HistoryBuilder {
 
   /** Records a successful request for IDs. */
   HistoryBuilder issue(int process, String node, String line, String... ids) {
-    String asked = "{'line':'%s'}".formatted(line);
-    return invoke(process, node, "generate", asked).ok(process, node, "generate", ids(line, ids));
+    String request = "{'line':'%s'}".formatted(line);
+    return invoke(process, node, "generate", request).ok(process, node, "generate", ids(line, ids));
   }
 
   static String ids(String line, String... ids) {
@@ -72,7 +72,7 @@ final class HistoryBuilder {
     }
   }
 
-  Verdict judgedBy(Checker checker) {
+  Verdict checkedBy(Checker checker) {
     operations.forEach(checker::observe);
     return checker.verdict();
   }

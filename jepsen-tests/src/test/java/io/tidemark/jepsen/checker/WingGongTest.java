@@ -100,21 +100,21 @@ final class WingGongTest {
 
   @Test
   void compareAndSetSucceedsOnlyForTheCurrentGeneration() {
-    String asked = "{'key':'k','expected':1,'text':'b'}";
+    String request = "{'key':'k','expected':1,'text':'b'}";
     expect(
         Validity.VALID,
         write(history(), 0, "a", 1)
-            .invoke(1, "n2", "cas", asked)
+            .invoke(1, "n2", "cas", request)
             .ok(1, "n2", "cas", "{'key':'k','held':true,'text':'b','generation':2}"));
     expect(
         Validity.INVALID,
         write(write(history(), 0, "a", 1), 0, "c", 2)
-            .invoke(1, "n2", "cas", asked)
+            .invoke(1, "n2", "cas", request)
             .ok(1, "n2", "cas", "{'key':'k','held':true,'text':'b','generation':2}"));
     expect(
         Validity.INVALID,
         write(history(), 0, "a", 1)
-            .invoke(1, "n2", "cas", asked)
+            .invoke(1, "n2", "cas", request)
             .ok(1, "n2", "cas", "{'key':'k','held':false}"));
   }
 
@@ -142,14 +142,14 @@ final class WingGongTest {
             writes ? "{'key':'k','text':'t%d'}".formatted(step) : "{'key':'k'}");
         // The operation takes effect immediately, and its response arrives later.
         register = writes ? new VersionedRegister(register.generation() + 1, "t" + step) : register;
-        String answer =
+        String response =
             "{'key':'k','text':'%s','generation':%d}"
                 .formatted(register.text(), register.generation());
-        waiting.set(process, (writes ? "write" : "read") + answer);
+        waiting.set(process, (writes ? "write" : "read") + response);
       } else {
-        String answer = waiting.get(process);
-        int brace = answer.indexOf('{');
-        history.ok(process, "n1", answer.substring(0, brace), answer.substring(brace));
+        String response = waiting.get(process);
+        int brace = response.indexOf('{');
+        history.ok(process, "n1", response.substring(0, brace), response.substring(brace));
         waiting.set(process, "");
       }
     }

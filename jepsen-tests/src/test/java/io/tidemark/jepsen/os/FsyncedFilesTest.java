@@ -30,11 +30,11 @@ final class FsyncedFilesTest {
     return scratch.resolve("forced.so");
   }
 
-  private FsyncedFiles forced() {
+  private FsyncedFiles fsynced() {
     return FsyncedFiles.of(library(), scratch.resolve("records"));
   }
 
-  private void force(Path... which) {
+  private void fsync(Path... which) {
     for (Path file : which) {
       Shell.Result result =
           Shell.tryRun(
@@ -50,43 +50,43 @@ final class FsyncedFilesTest {
 
   @Test
   void contentRevertsToTheLastFsync() throws IOException {
-    FsyncedFiles forced = forced();
+    FsyncedFiles fsynced = fsynced();
     Path file = Files.writeString(files.resolve("a"), "forced");
-    force(file, files);
+    fsync(file, files);
     Files.writeString(file, "later");
-    forced.cutPower(files);
+    fsynced.cutPower(files);
     assertEquals("forced", Files.readString(file));
   }
 
   @Test
   void aNewFileIsLostUnlessItsDirectoryWasFsynced() throws IOException {
-    FsyncedFiles forced = forced();
-    force(files);
+    FsyncedFiles fsynced = fsynced();
+    fsync(files);
     Path file = Files.writeString(files.resolve("a"), "forced");
-    force(file);
-    forced.cutPower(files);
+    fsync(file);
+    fsynced.cutPower(files);
     assertFalse(Files.exists(file));
   }
 
   @Test
   void aRenameIsUndoneUnlessItWasFsynced() throws IOException {
-    FsyncedFiles forced = forced();
+    FsyncedFiles fsynced = fsynced();
     Path below = Files.createDirectory(files.resolve("below"));
     Path old = Files.writeString(below.resolve("old"), "content");
-    force(old, below, files);
+    fsync(old, below, files);
     Files.move(old, below.resolve("new"));
-    forced.cutPower(files);
+    fsynced.cutPower(files);
     assertEquals("content", Files.readString(old));
     assertFalse(Files.exists(below.resolve("new")));
   }
 
   @Test
   void filesThatSurviveOnePowerFailureSurviveTheNext() throws IOException {
-    FsyncedFiles forced = forced();
+    FsyncedFiles fsynced = fsynced();
     Path file = Files.writeString(files.resolve("a"), "content");
-    force(file, files);
-    forced.cutPower(files);
-    forced.cutPower(files);
+    fsync(file, files);
+    fsynced.cutPower(files);
+    fsynced.cutPower(files);
     assertEquals("content", Files.readString(file));
   }
 }

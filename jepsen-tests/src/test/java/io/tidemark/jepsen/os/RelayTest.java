@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 final class RelayTest {
   private static final String HOST = "127.0.0.1";
 
-  private final AtomicInteger told = new AtomicInteger();
+  private final AtomicInteger received = new AtomicInteger();
   private ServerSocket server = new ServerSocket();
 
   RelayTest() throws IOException {}
@@ -30,7 +30,7 @@ final class RelayTest {
   @BeforeEach
   void serve() throws IOException {
     server = new ServerSocket(0, 8, InetAddress.getByName(HOST));
-    Thread.ofVirtual().start(this::answer);
+    Thread.ofVirtual().start(this::echo);
   }
 
   @AfterEach
@@ -38,11 +38,11 @@ final class RelayTest {
     server.close();
   }
 
-  private void answer() {
+  private void echo() {
     while (!server.isClosed()) {
       try (Socket caller = server.accept()) {
         for (int next = caller.getInputStream().read(); next >= 0; ) {
-          told.incrementAndGet();
+          received.incrementAndGet();
           caller.getOutputStream().write(next);
           next = caller.getInputStream().read();
         }
@@ -58,7 +58,7 @@ final class RelayTest {
     return new InetSocketAddress(HOST, server.getLocalPort());
   }
 
-  private static int ask(Relay relay) throws IOException {
+  private static int send(Relay relay) throws IOException {
     try (Socket socket = new Socket(HOST, relay.address().getPort())) {
       socket.getOutputStream().write('x');
       return socket.getInputStream().read();
@@ -69,7 +69,7 @@ final class RelayTest {
   void bothDirectionsAreDelayedAsConfigured() throws IOException {
     try (Relay relay = Relay.delaying(HOST, address(), Duration.ofMillis(40))) {
       long before = System.nanoTime();
-      assertEquals('x', ask(relay));
+      assertEquals('x', send(relay));
       assertTrue(System.nanoTime() - before >= Duration.ofMillis(80).toNanos());
     }
   }
@@ -77,8 +77,8 @@ final class RelayTest {
   @Test
   void aRequestTakesEffectEvenIfItsResponseIsCutOff() throws IOException {
     try (Relay relay = Relay.droppingResponses(HOST, address(), 100)) {
-      assertThrows(SocketException.class, () -> ask(relay));
-      assertEquals(1, told.get());
+      assertThrows(SocketException.class, () -> send(relay));
+      assertEquals(1, received.get());
       assertEquals(1, relay.droppedResponses());
     }
   }
@@ -86,9 +86,9 @@ final class RelayTest {
   @Test
   void halfOfTheResponsesAreCutOffWhenSoConfigured() throws IOException {
     try (Relay relay = Relay.droppingResponses(HOST, address(), 50)) {
-      assertEquals('x', ask(relay));
-      assertThrows(SocketException.class, () -> ask(relay));
-      assertEquals('x', ask(relay));
+      assertEquals('x', send(relay));
+      assertThrows(SocketException.class, () -> send(relay));
+      assertEquals('x', send(relay));
     }
   }
 }

@@ -53,7 +53,7 @@ final class ReleaseTest {
             1,
             List.of(
                 ReleaseRequirement.atMost("recovery", "max_ms", 5_000),
-                ReleaseRequirement.told("recovery", "max_ms")));
+                ReleaseRequirement.reported("recovery", "max_ms")));
     ReleaseTable table = new ReleaseTable();
     table.add(run, 7, measured(6_000.4));
     assertEquals(

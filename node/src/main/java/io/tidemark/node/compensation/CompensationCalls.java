@@ -65,7 +65,7 @@ public final class CompensationCalls {
   private static final int CALLS_OF_HOST_MAX = 8;
 
   /** The maximum number of entries examined in one scan. */
-  static final int LOOKED_AT_MAX = 1_000;
+  static final int SCANNED_MAX = 1_000;
 
   /** How far a proposer's clock may be ahead of replicated time and still be accepted. */
   private static final long AHEAD_MILLIS_MAX = 60_000;
@@ -180,7 +180,7 @@ public final class CompensationCalls {
           if (turn.dueMillis() > now) {
             return false;
           }
-          if (seen[0]++ == LOOKED_AT_MAX || underway.size() + due.size() >= CALLS_MAX) {
+          if (seen[0]++ == SCANNED_MAX || underway.size() + due.size() >= CALLS_MAX) {
             next = turn;
             return false;
           }

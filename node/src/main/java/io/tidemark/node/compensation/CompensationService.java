@@ -220,13 +220,13 @@ public final class CompensationService implements Compensations {
                     CompensationOutcome.CompensationStored(
                         CompensationKey key,
                         CompensationRecord known,
-                        boolean again)
-                ? state.read(view -> status(view, key, known, again))
+                        boolean replayed)
+                ? state.read(view -> status(view, key, known, replayed))
                 : null);
   }
 
   private static CompensationStatus status(
-      View view, CompensationKey key, CompensationRecord known, boolean again) {
+      View view, CompensationKey key, CompensationRecord known, boolean replayed) {
     return new CompensationStatus(
         key.id(),
         known.transaction(),
@@ -241,7 +241,7 @@ public final class CompensationService implements Compensations {
         known.detail(),
         Instant.ofEpochMilli(known.changedMillis()),
         known.by(),
-        again);
+        replayed);
   }
 
   private static Phase phase(View view, CompensationKey key, CompensationRecord known) {

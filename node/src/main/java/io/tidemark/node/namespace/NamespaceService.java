@@ -180,11 +180,11 @@ public final class NamespaceService implements Namespaces {
     return switch (raising) {
       case Result.Failure<Command>(Problem problem) -> Result.failure(problem);
       case Result.Success<Command>(Command command) ->
-          raise(context, key == null ? command : once(context, key, command));
+          raise(context, key == null ? command : idempotent(context, key, command));
     };
   }
 
-  private static Command once(RequestContext context, String key, Command command) {
+  private static Command idempotent(RequestContext context, String key, Command command) {
     return new IdempotentCommand.Execute(
         RequestHash.of(List.of(context.principal(), "raise", key)),
         RequestHash.of(List.of(command.toString())),
@@ -196,15 +196,15 @@ public final class NamespaceService implements Namespaces {
         context,
         command,
         (outcome, position) -> {
-          boolean again =
-              outcome instanceof IdempotentOutcome.Executed answered && answered.replayed();
+          boolean replayed =
+              outcome instanceof IdempotentOutcome.Executed executed && executed.replayed();
           Outcome done =
-              outcome instanceof IdempotentOutcome.Executed answered
-                  ? answered.stored().outcome()
+              outcome instanceof IdempotentOutcome.Executed executed
+                  ? executed.stored().outcome()
                   : outcome;
           if (done instanceof LineOutcome.HighWaterMarkRaised(long from, long raised)) {
             peers.applied(position, IN_FORCE_MILLIS_MAX).join();
-            return new Raised(from, raised, again);
+            return new Raised(from, raised, replayed);
           }
           return null;
         });

@@ -89,14 +89,14 @@ public final class SequenceForecast {
             : line.highWaterMark();
     SequenceRule bounded = rule.bounded();
     long left = bounded.remainingFrom(mark);
-    LineStatus standing =
+    LineStatus status =
         new LineStatus(
             Optional.ofNullable(span.get().period()).map(Period::label),
             left,
             bounded.remainingFrom(rule.start()),
             exhausted(view, key, rule, left)
                 .filter(end -> end.toEpochMilli() < span.get().window().endMillis()));
-    return new Listed(namespace, OptionalLong.of(mark), Optional.of(standing));
+    return new Listed(namespace, OptionalLong.of(mark), Optional.of(status));
   }
 
   /**

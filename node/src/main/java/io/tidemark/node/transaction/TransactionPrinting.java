@@ -40,7 +40,7 @@ final class TransactionPrinting {
         .allMatch(namespace -> namespace != null && namespace.isFrozen());
   }
 
-  TransactionStatus status(View view, TenantId tenant, TransactionRecord row, boolean again) {
+  TransactionStatus status(View view, TenantId tenant, TransactionRecord row, boolean replayed) {
     long served = AgeRecord.servedMillis(view);
     TransactionState state = row.stateAt(served);
     long now = view.cluster().replicatedTimeMillis();
@@ -59,7 +59,7 @@ final class TransactionPrinting {
         row.reason(),
         PersonRecord.resolve(view, row.by()),
         row.items().stream().map(item -> numbers(view, tenant, item)).toList(),
-        again);
+        replayed);
   }
 
   private Numbers numbers(View view, TenantId tenant, TransactionItem item) {

@@ -106,8 +106,8 @@ public final class TransactionService implements Transactions {
       case Result.Failure<Long>(Problem problem) -> Result.failure(problem);
       case Result.Success<Long>(Long day) -> {
         Result<TransactionStatus> result = retryingOnPeriodEnd(() -> reserve(context, id, opening));
-        if (!(result instanceof Result.Success<TransactionStatus>(TransactionStatus standing))
-            || standing.replayed()) {
+        if (!(result instanceof Result.Success<TransactionStatus>(TransactionStatus status))
+            || status.replayed()) {
           context.caller().quota().refund(count, day);
         }
         yield result;
@@ -390,12 +390,12 @@ public final class TransactionService implements Transactions {
         commands.untilDecided(
             context,
             command,
-            (outcome, position) -> outcome instanceof TransactionStored stands ? stands : null);
+            (outcome, position) -> outcome instanceof TransactionStored stored ? stored : null);
     return switch (decision) {
       case Result.Failure<TransactionStored>(Problem problem) -> Result.failure(problem);
       case Result.Success<TransactionStored>(
-              TransactionStored(TransactionRecord now, boolean again)) ->
-          statusOf(context, now, again);
+              TransactionStored(TransactionRecord now, boolean replayed)) ->
+          statusOf(context, now, replayed);
     };
   }
 
@@ -404,19 +404,19 @@ public final class TransactionService implements Transactions {
    * catches up if necessary.
    */
   private Result<TransactionStatus> statusOf(
-      RequestContext context, TransactionRecord now, boolean again) {
-    Optional<TransactionStatus> standing =
+      RequestContext context, TransactionRecord now, boolean replayed) {
+    Optional<TransactionStatus> status =
         state.read(
             view ->
                 TransactionPrinting.isKnownTo(view, context.tenant(), now)
-                    ? Optional.of(printing.status(view, context.tenant(), now, again))
+                    ? Optional.of(printing.status(view, context.tenant(), now, replayed))
                     : Optional.empty());
-    if (standing.isPresent()) {
-      return Result.of(standing.get());
+    if (status.isPresent()) {
+      return Result.of(status.get());
     }
     Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
     return readFailure == null
-        ? Result.of(state.read(view -> printing.status(view, context.tenant(), now, again)))
+        ? Result.of(state.read(view -> printing.status(view, context.tenant(), now, replayed)))
         : Result.failure(Problem.unknown(readFailure.code(), readFailure.detail(), true));
   }
 }

@@ -38,7 +38,7 @@ final class AccessBootstrapTest {
   /** A founding node's connection to the shared cluster. */
   private record Founder(FakeLog log, Proposer proposer, AccessBootstrap founding) {}
 
-  private Founder founder(FakeLog log, String name, @Nullable RootKey told) {
+  private Founder founder(FakeLog log, String name, @Nullable RootKey configured) {
     Proposer proposer =
         new Proposer(
             log,
@@ -47,7 +47,7 @@ final class AccessBootstrapTest {
             NodeLimits.DEFAULT,
             new RecordedFaults(),
             1);
-    return new Founder(log, proposer, new AccessBootstrap(told, proposer, state(log), scheduler));
+    return new Founder(log, proposer, new AccessBootstrap(configured, proposer, state(log), scheduler));
   }
 
   private static StateReader state(FakeLog log) {

@@ -61,8 +61,8 @@ final class AccessControlServiceTest {
   private final TestingNode node = new TestingNode();
   private final FakePeers peers = new FakePeers();
   private final SecureRandom random = new SecureRandom();
-  private Authorizer gate;
-  private AccessControlService desk;
+  private Authorizer authorizer;
+  private AccessControlService service;
   private DiskProof proof;
   private RequestContext root;
 
@@ -71,7 +71,7 @@ final class AccessControlServiceTest {
     StateReader state = stored();
     QuorumRead quorum = new QuorumRead(node.log, node.sight);
     Supplier<@Nullable Problem> read = () -> quorum.confirm(node.sight.deadlineNanos());
-    gate =
+    authorizer =
         new Authorizer(
             new StoredAccess(state),
             new StoredTokens(state),
@@ -80,48 +80,48 @@ final class AccessControlServiceTest {
             tenant -> (min, wanted) -> Result.of(new DailyQuota.Share(0, wanted)),
             node.ticker,
             node.clock);
-    node.log.onApplied((entry, replies) -> gate.renew());
+    node.log.onApplied((entry, replies) -> authorizer.renew());
     proof = DiskProof.in(directory, random);
-    desk =
+    service =
         new AccessControlService(
             FakePeers.N1,
             new ClientCommands(node.proposer, node.sight),
             peers,
             state,
             read,
-            gate,
+            authorizer,
             proof,
             random,
             60_000,
             node.clock);
-    root = by(granted(desk.resetRootKey(RequestContext.ofNode(), shownProof())).key());
+    root = by(granted(service.resetRootKey(RequestContext.ofNode(), presentedProof())).key());
   }
 
-  private String shownProof() throws IOException {
+  private String presentedProof() throws IOException {
     return Files.readString(proof.file());
   }
 
-  private static <T> T granted(Result<T> answer) {
-    if (answer instanceof Result.Success<T>(T value)) {
+  private static <T> T granted(Result<T> result) {
+    if (result instanceof Result.Success<T>(T value)) {
       return value;
     }
-    throw new AssertionError("request failed: " + answer);
+    throw new AssertionError("request failed: " + result);
   }
 
-  private static Problem problem(Result<?> answer) {
-    if (answer instanceof Result.Failure<?>(Problem problem)) {
+  private static Problem problem(Result<?> result) {
+    if (result instanceof Result.Failure<?>(Problem problem)) {
       return problem;
     }
-    throw new AssertionError("granted: " + answer);
+    throw new AssertionError("granted: " + result);
   }
 
   private RequestContext by(KeyText key) {
     return new RequestContext(
-        granted(gate.authenticate(new Credential(key.reveal(), HERE))), "request-1");
+        granted(authorizer.authenticate(new Credential(key.reveal(), HERE))), "request-1");
   }
 
   private Result<Issued> create(RequestContext context, Grants grants) {
-    return desk.createKey(context, "shop", grants, List.of(), 0, Optional.empty());
+    return service.createKey(context, "shop", grants, List.of(), 0, Optional.empty());
   }
 
   @Test
@@ -140,7 +140,7 @@ final class AccessControlServiceTest {
     KeyText admin = granted(create(root, new Grants(List.of(new Grant(Role.ADMIN))))).key();
     RequestContext known = by(admin);
     assertTrue(create(known, ISSUER) instanceof Result.Success<Issued>);
-    assertEquals(admin.id(), granted(desk.revokeKey(root, admin.id())).value());
+    assertEquals(admin.id(), granted(service.revokeKey(root, admin.id())).value());
     assertEquals(Problem.Code.NOT_ALLOWED, problem(create(known, ISSUER)).code());
     assertFalse(by(admin).caller().fault().isEmpty());
   }
@@ -150,7 +150,7 @@ final class AccessControlServiceTest {
     node.log.next(FakeLog.Fate.LOSE_REPLY);
     KeyText made = granted(create(root, ISSUER)).key();
     node.log.next(FakeLog.Fate.LOSE_REPLY);
-    KeyText next = granted(desk.rotateKey(root, made.id(), Duration.ZERO)).key();
+    KeyText next = granted(service.rotateKey(root, made.id(), Duration.ZERO)).key();
     assertEquals("", by(next).caller().fault());
     assertFalse(by(made).caller().fault().isEmpty());
     assertEquals(1, node.log.submitted(AccessCommand.CreateKey.class).size());
@@ -171,26 +171,26 @@ final class AccessControlServiceTest {
   void aRevocationWhoseResponseIsLostIsNotReportedAsFailed() {
     KeyText key = granted(create(root, ISSUER)).key();
     node.log.next(FakeLog.Fate.LOSE_REPLY);
-    assertEquals(Problem.Effect.UNKNOWN, problem(desk.revokeKey(root, key.id())).effect());
-    assertEquals(Problem.Effect.REFUSED, problem(desk.revokeKey(root, key.id())).effect());
+    assertEquals(Problem.Effect.UNKNOWN, problem(service.revokeKey(root, key.id())).effect());
+    assertEquals(Problem.Effect.REFUSED, problem(service.revokeKey(root, key.id())).effect());
   }
 
   @Test
   void keysOfAnotherTenantAreInvisible() {
-    granted(desk.putTenant(root, ACME, TenantLimits.NONE));
-    RequestContext there = new RequestContext(granted(gate.switchTenant(root.caller(), ACME)), "");
+    granted(service.putTenant(root, ACME, TenantLimits.NONE));
+    RequestContext there = new RequestContext(granted(authorizer.switchTenant(root.caller(), ACME)), "");
     KeyText theirs = granted(create(there, ISSUER)).key();
     KeyText ours = granted(create(root, ISSUER)).key();
-    assertEquals(Problem.Code.KEY_NOT_FOUND, problem(desk.key(root, theirs.id())).code());
-    assertEquals(Problem.Code.KEY_NOT_FOUND, problem(desk.revokeKey(root, theirs.id())).code());
+    assertEquals(Problem.Code.KEY_NOT_FOUND, problem(service.key(root, theirs.id())).code());
+    assertEquals(Problem.Code.KEY_NOT_FOUND, problem(service.revokeKey(root, theirs.id())).code());
     assertEquals(
         List.of(theirs.id()),
-        granted(desk.keys(there, null, 10)).stream().map(KeyRecord::id).toList());
-    assertEquals(2, granted(desk.keys(root, null, 10)).size());
-    assertEquals(TenantId.DEFAULT, granted(desk.key(root, ours.id())).tenant());
+        granted(service.keys(there, null, 10)).stream().map(KeyRecord::id).toList());
+    assertEquals(2, granted(service.keys(root, null, 10)).size());
+    assertEquals(TenantId.DEFAULT, granted(service.key(root, ours.id())).tenant());
     assertEquals(
         List.of(ACME, TenantId.DEFAULT),
-        granted(desk.tenants(root)).stream().map(tenant -> tenant.name()).toList());
+        granted(service.tenants(root)).stream().map(tenant -> tenant.name()).toList());
   }
 
   @Test
@@ -198,38 +198,38 @@ final class AccessControlServiceTest {
     KeyText key = granted(create(root, ISSUER)).key();
     var orders = Optional.of(new NamespaceName("orders-eu"));
     var refunds = Optional.of(new NamespaceName("refunds"));
-    assertTrue(granted(desk.check(root, key.id(), Permission.ISSUE, orders)).allowed());
-    assertFalse(granted(desk.check(root, key.id(), Permission.ISSUE, refunds)).allowed());
-    assertFalse(granted(desk.check(root, key.id(), Permission.READ, orders)).allowed());
+    assertTrue(granted(service.check(root, key.id(), Permission.ISSUE, orders)).allowed());
+    assertFalse(granted(service.check(root, key.id(), Permission.ISSUE, refunds)).allowed());
+    assertFalse(granted(service.check(root, key.id(), Permission.READ, orders)).allowed());
   }
 
   @Test
   void replacingALostRootKeyRequiresProofOfDiskAccess() throws IOException {
-    granted(desk.setMode(root, AccessMode.ENFORCE));
+    granted(service.setMode(root, AccessMode.ENFORCE));
     assertEquals(
         Problem.Code.CREDENTIALS_INVALID,
-        problem(desk.resetRootKey(RequestContext.ofNode(), "guessed")).code());
-    String shown = shownProof();
-    RequestContext next = by(granted(desk.resetRootKey(RequestContext.ofNode(), shown)).key());
+        problem(service.resetRootKey(RequestContext.ofNode(), "guessed")).code());
+    String present = presentedProof();
+    RequestContext next = by(granted(service.resetRootKey(RequestContext.ofNode(), present)).key());
     assertEquals(
         Problem.Code.CREDENTIALS_INVALID,
-        problem(desk.resetRootKey(RequestContext.ofNode(), shown)).code());
+        problem(service.resetRootKey(RequestContext.ofNode(), present)).code());
     assertEquals(Problem.Code.NOT_ALLOWED, problem(create(root, ISSUER)).code());
-    assertEquals(1, granted(desk.access(next)).rootKeys());
-    assertEquals(AccessMode.ENFORCE, granted(desk.access(next)).mode());
+    assertEquals(1, granted(service.access(next)).rootKeys());
+    assertEquals(AccessMode.ENFORCE, granted(service.access(next)).mode());
   }
 
   @Test
   void keyUsageIsReportedOnceAnHour() {
     KeyText key = granted(create(root, ISSUER)).key();
-    KeyUsageReporter use = new KeyUsageReporter(gate, new StoredAccess(stored()), node.proposer);
+    KeyUsageReporter use = new KeyUsageReporter(authorizer, new StoredAccess(stored()), node.proposer);
     Caller caller = by(key).caller();
     assertEquals(key.id(), caller.principal().key().orElseThrow());
     use.report();
-    assertTrue(granted(desk.key(root, key.id())).usedMillis() > 0);
+    assertTrue(granted(service.key(root, key.id())).usedMillis() > 0);
     int reports = node.log.submitted(AccessCommand.NoteKeyUse.class).size();
-    gate.renew();
-    Objects.requireNonNull(gate.authenticateCached(new Credential(key.reveal(), HERE)));
+    authorizer.renew();
+    Objects.requireNonNull(authorizer.authenticateCached(new Credential(key.reveal(), HERE)));
     use.report();
     assertEquals(reports, node.log.submitted(AccessCommand.NoteKeyUse.class).size());
   }
@@ -257,7 +257,7 @@ final class AccessControlServiceTest {
   @Test
   void aTenantGetsNoNewClusterWideCredentialEvenAtLevel5() {
     FeatureLevels.set(node, FeatureLevel.ACCESS);
-    granted(desk.putTenant(root, ACME, TenantLimits.NONE));
+    granted(service.putTenant(root, ACME, TenantLimits.NONE));
     RequestContext there = new RequestContext(root.caller().in(ACME), "request-2");
     Grants operator = new Grants(List.of(new Grant(Role.OPERATOR)));
     assertEquals(Problem.Code.NOT_ALLOWED, problem(create(there, operator)).code());
@@ -270,13 +270,13 @@ final class AccessControlServiceTest {
         .join();
     assertTrue(by(old).caller().may(Permission.OPERATE, null));
     assertEquals(
-        Problem.Code.NOT_ALLOWED, problem(desk.rotateKey(there, old.id(), Duration.ZERO)).code());
+        Problem.Code.NOT_ALLOWED, problem(service.rotateKey(there, old.id(), Duration.ZERO)).code());
     TokenService tokens =
         new TokenService(
             new ClientCommands(node.proposer, node.sight),
             access,
             new StoredTokens(stored()),
-            gate,
+            authorizer,
             random,
             node.clock);
     // A token has its key's permissions and expires with it, so clients that use one keep working.

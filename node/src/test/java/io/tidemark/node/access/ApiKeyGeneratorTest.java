@@ -31,14 +31,14 @@ final class ApiKeyGeneratorTest {
     KeyIds ours = new KeyIds(OURS);
     KeyIds theirs = new KeyIds(THEIRS);
     int mistaken = 0;
-    Set<KeyId> drawn = new HashSet<>();
+    Set<KeyId> generated = new HashSet<>();
     for (int i = 0; i < 2_000; i++) {
       KeyId id = new ApiKeyGenerator(OURS, random).generate().id();
-      drawn.add(id);
+      generated.add(id);
       assertTrue(ours.isOwn(id), id::value);
       mistaken += theirs.isOwn(id) ? 1 : 0;
     }
-    assertEquals(2_000, drawn.size());
+    assertEquals(2_000, generated.size());
     assertTrue(mistaken <= 1, () -> "foreign ids pass");
   }
 

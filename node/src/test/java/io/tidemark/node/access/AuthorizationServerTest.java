@@ -29,7 +29,7 @@ final class AuthorizationServerTest {
 
   private final TokenCluster cluster = new TokenCluster();
   private final StoredTokens stored = new StoredTokens(cluster.state);
-  private final TokenIssuerService desk =
+  private final TokenIssuerService service =
       new TokenIssuerService(
           cluster.commands(),
           stored,
@@ -39,7 +39,7 @@ final class AuthorizationServerTest {
   private final IssuerKeys keys =
       new IssuerKeys(
           stored,
-          cluster.gate.externalTokens(),
+          cluster.authorizer.externalTokens(),
           () -> true,
           new KeyFetcher(new OutboundTrust(null)),
           cluster.node.proposer,
@@ -48,7 +48,7 @@ final class AuthorizationServerTest {
   private void trust(JsonNode discovery) {
     assertInstanceOf(
         Result.Success.class,
-        desk.put(
+        service.put(
             cluster.rootContext(),
             new IssuerName("corp"),
             new TokenIssuer(
@@ -69,7 +69,7 @@ final class AuthorizationServerTest {
   }
 
   private void assertWrong(String token, String fault) {
-    Caller caller = caller(cluster.gate, token);
+    Caller caller = caller(cluster.authorizer, token);
     assertTrue(caller.isAnonymous(), caller::toString);
     assertTrue(caller.fault().contains(fault), caller.fault());
   }
@@ -82,7 +82,7 @@ final class AuthorizationServerTest {
     try (var server = new AuthorizationServerProcess("shop", "others")) {
       trust(server.discovery());
       String token = token(server, "shop");
-      Caller shop = caller(cluster.gate, token);
+      Caller shop = caller(cluster.authorizer, token);
       assertEquals("token:corp:shop", shop.principal().text());
       assertTrue(shop.may(Permission.ISSUE, null));
       assertWrong(token(server, "others"), "issuer or audience is not trusted");
@@ -92,7 +92,7 @@ final class AuthorizationServerTest {
       cluster.passMillis(61_000);
       assertWrong(young, "has not published");
       keys.poll();
-      await().until(() -> !caller(cluster.gate(), young).isAnonymous());
+      await().until(() -> !caller(cluster.authorizer(), young).isAnonymous());
       assertWrong(token, "has not published");
 
       cluster.passMillis(2 * AuthorizationServerProcess.TOKEN_LIFE.toMillis());

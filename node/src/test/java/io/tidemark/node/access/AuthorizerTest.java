@@ -47,9 +47,9 @@ final class AuthorizerTest {
 
   private final FakeAccessState state = new FakeAccessState();
   private final TestingTicker ticker = new TestingTicker();
-  private final Authorizer gate = gate();
+  private final Authorizer authorizer = authorizer();
 
-  private Authorizer gate() {
+  private Authorizer authorizer() {
     return new Authorizer(
         state,
         state,
@@ -60,56 +60,56 @@ final class AuthorizerTest {
         new TestingClock());
   }
 
-  private static Credential shown(@Nullable String text, String from) {
+  private static Credential present(@Nullable String text, String from) {
     return new Credential(text, InetAddress.ofLiteral(from));
   }
 
-  private static Credential shown(KeyText key) {
-    return shown(key.reveal(), "10.1.2.3");
+  private static Credential present(KeyText key) {
+    return present(key.reveal(), "10.1.2.3");
   }
 
   private Caller known(KeyText key) {
-    return Objects.requireNonNull(gate.authenticateCached(shown(key)), "not known");
+    return Objects.requireNonNull(authorizer.authenticateCached(present(key)), "not known");
   }
 
   private Caller identified(KeyText key) {
-    if (gate.authenticate(shown(key)) instanceof Result.Success<Caller>(Caller caller)) {
+    if (authorizer.authenticate(present(key)) instanceof Result.Success<Caller>(Caller caller)) {
       return caller;
     }
     throw new AssertionError("authentication is unavailable");
   }
 
   private Problem.@Nullable Code refusal(Caller caller) {
-    Problem refusal = gate.refusal(caller, Permission.ISSUE, ORDERS);
+    Problem refusal = authorizer.refusal(caller, Permission.ISSUE, ORDERS);
     return refusal == null ? null : refusal.code();
   }
 
-  private static Problem problem(Result<?> answer) {
-    if (answer instanceof Result.Failure<?>(Problem problem)) {
+  private static Problem problem(Result<?> result) {
+    if (result instanceof Result.Failure<?>(Problem problem)) {
       return problem;
     }
-    throw new AssertionError("granted: " + answer);
+    throw new AssertionError("granted: " + result);
   }
 
   @Test
   void aKeyJustCreatedOnAnotherNodeCostsOneLinearizableRead() {
-    KeyText key = state.draw();
+    KeyText key = state.generateKey();
     state.commit(
         () -> {
           state.put(FakeAccessState.record(key, TenantId.DEFAULT, ISSUER, 0, List.of()));
-          gate.renew();
+          authorizer.renew();
         });
-    assertNull(gate.authenticateCached(shown(key)));
+    assertNull(authorizer.authenticateCached(present(key)));
     assertNull(refusal(identified(key)));
     assertNull(refusal(known(key)));
-    assertEquals(1, state.looks);
+    assertEquals(1, state.linearizableReads);
   }
 
   @Test
   void aKeyIsNotReportedAsInvalidWhileNoQuorumIsAvailable() {
-    KeyText key = state.draw();
+    KeyText key = state.generateKey();
     state.reachable = false;
-    Problem problem = problem(gate.authenticate(shown(key)));
+    Problem problem = problem(authorizer.authenticate(present(key)));
     assertEquals(Problem.Code.NO_QUORUM, problem.code());
     assertTrue(problem.retryable());
   }
@@ -119,13 +119,13 @@ final class AuthorizerTest {
     KeyText key = state.make(TenantId.DEFAULT, ISSUER);
     assertNull(refusal(known(key)));
     state.remove(key);
-    gate.renew();
-    assertNull(gate.authenticateCached(shown(key)));
+    authorizer.renew();
+    assertNull(authorizer.authenticateCached(present(key)));
     assertEquals(Problem.Code.CREDENTIALS_INVALID, refusal(identified(key)));
     assertEquals(Problem.Code.CREDENTIALS_INVALID, refusal(known(key)));
-    assertEquals(1, state.looks);
+    assertEquals(1, state.linearizableReads);
     ticker.advanceMillis(1_000);
-    assertNull(gate.authenticateCached(shown(key)));
+    assertNull(authorizer.authenticateCached(present(key)));
   }
 
   @Test
@@ -143,23 +143,23 @@ final class AuthorizerTest {
             "neither a token nor a Tidemark API key");
     faults.forEach(
         (text, fault) -> {
-          Caller caller = gate.authenticateCached(shown(text, "10.1.2.3"));
+          Caller caller = authorizer.authenticateCached(present(text, "10.1.2.3"));
           assertNotNull(caller, text);
           assertEquals(Problem.Code.CREDENTIALS_INVALID, refusal(caller));
           assertTrue(caller.fault().contains(fault), caller.fault());
         });
-    assertEquals(0, state.looks);
+    assertEquals(0, state.linearizableReads);
   }
 
   @Test
   void guessedSecretsDoNotOverloadTheLeader() {
     KeyText key = state.make(TenantId.DEFAULT, ISSUER);
     for (int i = 0; i < 200; i++) {
-      gate.authenticate(shown(state.rotated(key)));
+      authorizer.authenticate(present(state.rotated(key)));
     }
-    assertEquals(50, state.looks);
+    assertEquals(50, state.linearizableReads);
     assertEquals(
-        Problem.Code.OVERLOADED, problem(gate.authenticate(shown(state.rotated(key)))).code());
+        Problem.Code.OVERLOADED, problem(authorizer.authenticate(present(state.rotated(key)))).code());
     assertNull(refusal(known(key)));
     ticker.advanceMillis(1_000);
     assertEquals(Problem.Code.CREDENTIALS_INVALID, refusal(identified(state.rotated(key))));
@@ -167,19 +167,19 @@ final class AuthorizerTest {
 
   @Test
   void aCachedKeyStillExpires() {
-    KeyText key = state.draw();
+    KeyText key = state.generateKey();
     state.put(
         FakeAccessState.record(key, TenantId.DEFAULT, ISSUER, START_MILLIS + HOUR, List.of()));
     assertNull(refusal(known(key)));
-    long before = gate.generation();
+    long before = authorizer.generation();
     state.millis += HOUR - 1;
-    gate.sweep();
-    assertEquals(before, gate.generation());
+    authorizer.sweep();
+    assertEquals(before, authorizer.generation());
     state.millis++;
-    gate.sweep();
-    assertNotEquals(before, gate.generation());
+    authorizer.sweep();
+    assertNotEquals(before, authorizer.generation());
     assertEquals(Problem.Code.CREDENTIALS_INVALID, refusal(known(key)));
-    assertEquals(0, state.looks);
+    assertEquals(0, state.linearizableReads);
   }
 
   @Test
@@ -189,11 +189,11 @@ final class AuthorizerTest {
     KeyRecord stored = Objects.requireNonNull(state.key(former.id()));
     assertNull(refusal(known(former)));
     state.put(FakeAccessState.rotated(stored, next, START_MILLIS + HOUR));
-    gate.renew();
+    authorizer.renew();
     assertNull(refusal(known(former)));
     assertNull(refusal(known(next)));
     state.millis += HOUR;
-    gate.sweep();
+    authorizer.sweep();
     assertEquals(Problem.Code.CREDENTIALS_INVALID, refusal(identified(former)));
     assertNull(refusal(known(next)));
   }
@@ -203,11 +203,11 @@ final class AuthorizerTest {
     KeyText key = state.make(TenantId.DEFAULT, ISSUER, "10.1.0.0/16", "2001:db8::/32");
     for (String from : List.of("10.1.255.1", "2001:db8::1")) {
       assertNull(
-          refusal(Objects.requireNonNull(gate.authenticateCached(shown(key.reveal(), from)))),
+          refusal(Objects.requireNonNull(authorizer.authenticateCached(present(key.reveal(), from)))),
           from);
     }
     for (String from : List.of("10.2.0.1", "2001:db9::1", "127.0.0.1")) {
-      Caller caller = Objects.requireNonNull(gate.authenticateCached(shown(key.reveal(), from)));
+      Caller caller = Objects.requireNonNull(authorizer.authenticateCached(present(key.reveal(), from)));
       assertEquals(Problem.Code.CREDENTIALS_INVALID, refusal(caller), from);
     }
   }
@@ -215,26 +215,26 @@ final class AuthorizerTest {
   @Test
   void requestsWithoutPermissionPassUntilAccessIsEnforced() {
     state.in(AccessMode.OFF);
-    gate.renew();
-    Caller anybody = Objects.requireNonNull(gate.authenticateCached(shown(null, "10.1.2.3")));
+    authorizer.renew();
+    Caller anybody = Objects.requireNonNull(authorizer.authenticateCached(present(null, "10.1.2.3")));
     assertNull(refusal(anybody));
-    assertEquals(List.of(), gate.denials());
+    assertEquals(List.of(), authorizer.denials());
 
     state.in(AccessMode.REPORT);
-    gate.renew();
-    Caller reported = Objects.requireNonNull(gate.authenticateCached(shown(null, "10.1.2.3")));
+    authorizer.renew();
+    Caller reported = Objects.requireNonNull(authorizer.authenticateCached(present(null, "10.1.2.3")));
     assertNull(refusal(reported));
     assertNull(refusal(reported));
-    assertEquals(2, gate.denials().getFirst().times());
-    assertEquals("10.1.2.3", gate.denials().getFirst().from());
+    assertEquals(2, authorizer.denials().getFirst().times());
+    assertEquals("10.1.2.3", authorizer.denials().getFirst().from());
 
     state.in(AccessMode.ENFORCE);
-    gate.renew();
-    Caller refused = Objects.requireNonNull(gate.authenticateCached(shown(null, "10.1.2.3")));
+    authorizer.renew();
+    Caller refused = Objects.requireNonNull(authorizer.authenticateCached(present(null, "10.1.2.3")));
     assertEquals(Problem.Code.CREDENTIALS_REQUIRED, refusal(refused));
     KeyText key = state.make(TenantId.DEFAULT, ISSUER);
     assertNull(refusal(known(key)));
-    Problem beyond = gate.refusal(known(key), Permission.ISSUE, REFUNDS);
+    Problem beyond = authorizer.refusal(known(key), Permission.ISSUE, REFUNDS);
     assertEquals(Problem.Code.NOT_ALLOWED, Objects.requireNonNull(beyond).code());
   }
 
@@ -243,25 +243,25 @@ final class AuthorizerTest {
   void tenantsAreIsolatedInEveryMode(AccessMode mode) {
     state.in(mode);
     state.put(ACME, TenantLimits.NONE);
-    gate.renew();
+    authorizer.renew();
     KeyText acme = state.make(ACME, ISSUER);
     KeyText own = state.make(TenantId.DEFAULT, ISSUER);
     KeyText root = state.make(TenantId.DEFAULT, Grants.ROOT);
     assertEquals(ACME, known(acme).tenant());
     assertNull(refusal(known(acme)));
-    assertNotNull(gate.refusal(known(acme), Permission.ISSUE, REFUNDS));
-    Caller anybody = Objects.requireNonNull(gate.authenticateCached(shown(null, "10.1.2.3")));
+    assertNotNull(authorizer.refusal(known(acme), Permission.ISSUE, REFUNDS));
+    Caller anybody = Objects.requireNonNull(authorizer.authenticateCached(present(null, "10.1.2.3")));
     for (Caller caller : List.of(anybody, known(own))) {
       assertTrue(
-          gate.switchTenant(caller, ACME) instanceof Result.Failure<Caller>, caller::toString);
+          authorizer.switchTenant(caller, ACME) instanceof Result.Failure<Caller>, caller::toString);
     }
-    assertTrue(gate.switchTenant(known(acme), TenantId.DEFAULT) instanceof Result.Failure<Caller>);
+    assertTrue(authorizer.switchTenant(known(acme), TenantId.DEFAULT) instanceof Result.Failure<Caller>);
     assertTrue(
-        gate.switchTenant(known(root), ACME) instanceof Result.Success<Caller>(Caller there)
+        authorizer.switchTenant(known(root), ACME) instanceof Result.Success<Caller>(Caller there)
             && there.tenant().equals(ACME));
     assertEquals(
         Problem.Code.TENANT_NOT_FOUND,
-        problem(gate.switchTenant(known(root), new TenantId("nobody"))).code());
+        problem(authorizer.switchTenant(known(root), new TenantId("nobody"))).code());
   }
 
   /** The caller would get IDs from a namespace of the same name and mistake them for its own. */
@@ -270,9 +270,9 @@ final class AuthorizerTest {
   void anExpiredTenantKeyDoesNotFallBackToTheDefaultTenant(AccessMode mode) {
     state.in(mode);
     state.put(ACME, TenantLimits.NONE);
-    gate.renew();
-    KeyText revoked = state.draw();
-    KeyText expired = state.draw();
+    authorizer.renew();
+    KeyText revoked = state.generateKey();
+    KeyText expired = state.generateKey();
     state.put(FakeAccessState.record(expired, ACME, ISSUER, START_MILLIS, List.of()));
     KeyText elsewhere = state.make(ACME, ISSUER, "192.0.2.0/24");
     for (KeyText key : List.of(revoked, expired, elsewhere)) {
@@ -286,30 +286,30 @@ final class AuthorizerTest {
     state.reachable = false;
     for (Permission permission : Permission.values()) {
       boolean goesOn = Set.of(Permission.MONITOR, Permission.OPERATE).contains(permission);
-      assertEquals(goesOn, gate.isInForce(permission), permission::word);
-      assertEquals(goesOn, gate.confirm(permission) == null, permission::word);
+      assertEquals(goesOn, authorizer.isInForce(permission), permission::word);
+      assertEquals(goesOn, authorizer.confirm(permission) == null, permission::word);
     }
     state.reachable = true;
-    assertNull(gate.confirm(Permission.ISSUE));
-    assertTrue(gate.isInForce(Permission.ISSUE));
+    assertNull(authorizer.confirm(Permission.ISSUE));
+    assertTrue(authorizer.isInForce(Permission.ISSUE));
   }
 
   /** Access may have been enforced since the node stopped. */
   @Test
   void anOpenClusterNeedsNoQuorumOnceTheNodeHasCaughtUp() {
     state.in(AccessMode.OFF);
-    gate.renew();
+    authorizer.renew();
     state.live = false;
     state.reachable = false;
-    assertFalse(gate.isInForce(Permission.ISSUE));
-    assertTrue(gate.isInForce(Permission.OPERATE));
+    assertFalse(authorizer.isInForce(Permission.ISSUE));
+    assertTrue(authorizer.isInForce(Permission.OPERATE));
     state.live = true;
-    assertTrue(gate.isInForce(Permission.ISSUE));
+    assertTrue(authorizer.isInForce(Permission.ISSUE));
     state.live = false;
-    assertTrue(gate.isInForce(Permission.ISSUE));
+    assertTrue(authorizer.isInForce(Permission.ISSUE));
     state.in(AccessMode.ENFORCE);
-    gate.renew();
-    assertFalse(gate.isInForce(Permission.ISSUE));
+    authorizer.renew();
+    assertFalse(authorizer.isInForce(Permission.ISSUE));
   }
 
   @Test
@@ -317,7 +317,7 @@ final class AuthorizerTest {
     state.in(AccessMode.OFF);
     state.millis = 0;
     state.live = false;
-    Authorizer joining = gate();
+    Authorizer joining = authorizer();
     state.millis = START_MILLIS;
     for (Permission permission : Permission.values()) {
       assertEquals(
@@ -330,7 +330,7 @@ final class AuthorizerTest {
     state.put(ACME, new TenantLimits(10, 0, 0));
     KeyText root = state.make(TenantId.DEFAULT, Grants.ROOT);
     Caller there =
-        gate.switchTenant(known(root), ACME) instanceof Result.Success<Caller>(Caller caller)
+        authorizer.switchTenant(known(root), ACME) instanceof Result.Success<Caller>(Caller caller)
             ? caller
             : Caller.ANYONE;
     assertTrue(there.quota().take(10) instanceof Result.Success<Long>);
@@ -343,7 +343,7 @@ final class AuthorizerTest {
   void eachUsedKeyIsReportedOnlyOnce() {
     KeyText key = state.make(TenantId.DEFAULT, ISSUER);
     assertNull(refusal(known(key)));
-    assertEquals(Set.of(key.id()), gate.takeUsed());
-    assertEquals(Set.of(), gate.takeUsed());
+    assertEquals(Set.of(key.id()), authorizer.takeUsed());
+    assertEquals(Set.of(), authorizer.takeUsed());
   }
 }

@@ -1,7 +1,7 @@
 package io.tidemark.node.access;
 
 import static io.tidemark.node.access.TokenCluster.caller;
-import static io.tidemark.node.access.TokenCluster.shown;
+import static io.tidemark.node.access.TokenCluster.present;
 import static io.tidemark.node.issue.TestingNode.problem;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -40,8 +40,8 @@ final class ExternalTokensTest {
   private static final IssuerName CORP = new IssuerName("corp");
 
   private final TokenCluster cluster = new TokenCluster();
-  private final Authorizer gate = cluster.gate;
-  private final TokenIssuerService desk =
+  private final Authorizer authorizer = cluster.authorizer;
+  private final TokenIssuerService service =
       new TokenIssuerService(
           cluster.commands(),
           new StoredTokens(cluster.state),
@@ -51,7 +51,7 @@ final class ExternalTokensTest {
   private final IssuerKeys keys =
       new IssuerKeys(
           new StoredTokens(cluster.state),
-          gate.externalTokens(),
+          authorizer.externalTokens(),
           () -> true,
           new KeyFetcher(new OutboundTrust(null)),
           cluster.node.proposer,
@@ -70,7 +70,7 @@ final class ExternalTokensTest {
   }
 
   private Result<?> put(String keysFrom) {
-    return desk.put(
+    return service.put(
         cluster.rootContext(),
         CORP,
         new TokenIssuer(
@@ -88,18 +88,18 @@ final class ExternalTokensTest {
   }
 
   private void assertWrong(String text, String fault) {
-    Caller caller = caller(gate, text);
+    Caller caller = caller(authorizer, text);
     assertTrue(caller.isAnonymous(), caller::toString);
     assertTrue(caller.fault().contains(fault), caller.fault());
   }
 
   @Test
   void aTokenGetsThePermissionsGrantedToItsIssuer() throws JOSEException {
-    Caller caller = caller(gate, issuer.sign(issuer.claims(now())));
+    Caller caller = caller(authorizer, issuer.sign(issuer.claims(now())));
     assertEquals("token:corp:repo:acme/shop", caller.principal().text());
     assertTrue(caller.may(Permission.ISSUE, null));
     assertTrue(!caller.may(Permission.READ, null));
-    assertInstanceOf(Result.Success.class, desk.delete(cluster.rootContext(), CORP));
+    assertInstanceOf(Result.Success.class, service.delete(cluster.rootContext(), CORP));
     assertWrong(issuer.sign(issuer.claims(now())), "issuer or audience is not trusted");
   }
 
@@ -130,24 +130,24 @@ final class ExternalTokensTest {
         issuer.sign(
             issuer.claims(now()).notBeforeTime(Date.from(Instant.ofEpochMilli(now() + 120_000)))),
         "yet");
-    assertWrong(TestingIssuer.sign(TestingIssuer.draw("k1"), issuer.claims(now())), "signature");
+    assertWrong(TestingIssuer.sign(TestingIssuer.generateSigningKey("k1"), issuer.claims(now())), "signature");
   }
 
   @Test
   void unknownKeyIdsDoNotTriggerAFetchPerRequest() throws JOSEException {
     int before = issuer.calls.get();
-    RSAKey own = TestingIssuer.draw("x");
+    RSAKey own = TestingIssuer.generateSigningKey("x");
     for (int i = 0; i < 1_000; i++) {
       RSAKey named = new RSAKey.Builder(own).keyID("x" + i).build();
       Caller caller =
-          gate.authenticateCached(shown(TestingIssuer.sign(named, issuer.claims(now()))));
+          authorizer.authenticateCached(present(TestingIssuer.sign(named, issuer.claims(now()))));
       assertTrue(caller != null && caller.fault().contains("has not published"));
       keys.poll();
     }
     await().until(() -> issuer.calls.get() > before);
     keys.poll();
     assertEquals(before + 1, issuer.calls.get());
-    assertEquals(0, cluster.looks.get());
+    assertEquals(0, cluster.linearizableReads.get());
   }
 
   @Test
@@ -156,19 +156,19 @@ final class ExternalTokensTest {
     keys.poll();
     cluster.passMillis(61_000);
     issuer.status = 500;
-    issuer.key = TestingIssuer.draw("k2");
+    issuer.key = TestingIssuer.generateSigningKey("k2");
     String young = issuer.sign(issuer.claims(now()));
     assertWrong(young, "has not published");
     int before = issuer.calls.get();
     keys.poll();
     await().until(() -> issuer.calls.get() > before);
-    assertEquals("token:corp:repo:acme/shop", caller(gate, old).principal().text());
+    assertEquals("token:corp:repo:acme/shop", caller(authorizer, old).principal().text());
 
     issuer.status = 200;
     cluster.passMillis(61_000);
     assertWrong(young, "has not published");
     keys.poll();
-    await().until(() -> !caller(cluster.gate(), young).isAnonymous());
+    await().until(() -> !caller(cluster.authorizer(), young).isAnonymous());
     assertWrong(old, "has not published");
   }
 

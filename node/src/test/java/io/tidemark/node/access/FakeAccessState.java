@@ -39,10 +39,10 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
   long millis = START_MILLIS;
   boolean reachable = true;
   boolean live = true;
-  int looks;
+  int linearizableReads;
 
   /** A key generated for this cluster that is not stored yet. */
-  KeyText draw() {
+  KeyText generateKey() {
     return new ApiKeyGenerator(SECRET, random).generate();
   }
 
@@ -52,7 +52,7 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
 
   /** A key that this node knows. */
   KeyText make(TenantId tenant, Grants grants, String... networks) {
-    KeyText key = draw();
+    KeyText key = generateKey();
     put(record(key, tenant, grants, 0, List.of(networks)));
     return key;
   }
@@ -120,7 +120,7 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
 
   /** A linearizable read. */
   @Nullable Problem read() {
-    looks++;
+    linearizableReads++;
     if (!reachable) {
       return Problem.unavailable(Problem.Code.NO_QUORUM, "nobody answers");
     }

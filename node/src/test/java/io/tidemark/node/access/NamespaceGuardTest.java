@@ -43,7 +43,7 @@ final class NamespaceGuardTest {
   private static final int OPERATIONS = 10;
 
   private final FakeAccessState state = new FakeAccessState();
-  private final Authorizer gate =
+  private final Authorizer authorizer =
       new Authorizer(
           state,
           state,
@@ -53,9 +53,9 @@ final class NamespaceGuardTest {
           new TestingTicker(),
           new TestingClock());
   private final List<String> executed = new ArrayList<>();
-  private final Transactions transactions = new GuardedTransactions(fake(Transactions.class), gate);
+  private final Transactions transactions = new GuardedTransactions(fake(Transactions.class), authorizer);
   private final Compensations compensations =
-      new GuardedCompensations(fake(Compensations.class), fake(Transactions.class), gate);
+      new GuardedCompensations(fake(Compensations.class), fake(Transactions.class), authorizer);
   private Result<List<NamespaceName>> lookup = Result.of(BOTH);
 
   /** Returns a service that records changes and always responds with the same transaction. */
@@ -92,9 +92,9 @@ final class NamespaceGuardTest {
   private RequestContext caller(Role role, String pattern) {
     Grants grants = new Grants(List.of(new Grant(role, List.of(new NamePattern(pattern)))));
     String key = state.make(TenantId.DEFAULT, grants).reveal();
-    gate.renew();
+    authorizer.renew();
     Credential credential = new Credential(key, InetAddress.getLoopbackAddress());
-    return new RequestContext(Objects.requireNonNull(gate.authenticateCached(credential)), "");
+    return new RequestContext(Objects.requireNonNull(authorizer.authenticateCached(credential)), "");
   }
 
   /** Tries every operation, and returns the names of those that were allowed. */
@@ -131,11 +131,11 @@ final class NamespaceGuardTest {
   }
 
   private long refusals() {
-    return gate.refused().take().stream().mapToLong(refusal -> refusal.count()).sum();
+    return authorizer.refused().take().stream().mapToLong(refusal -> refusal.count()).sum();
   }
 
   private long denials() {
-    return gate.denials().stream().mapToLong(denial -> denial.times()).sum();
+    return authorizer.denials().stream().mapToLong(denial -> denial.times()).sum();
   }
 
   @Test

@@ -30,7 +30,7 @@ final class TestingIssuer implements AutoCloseable {
   private final HttpServer server;
 
   TestingIssuer() throws IOException, JOSEException {
-    key = draw("k1");
+    key = generateSigningKey("k1");
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/keys",
@@ -47,7 +47,7 @@ final class TestingIssuer implements AutoCloseable {
     server.start();
   }
 
-  static RSAKey draw(String id) throws JOSEException {
+  static RSAKey generateSigningKey(String id) throws JOSEException {
     return new RSAKeyGenerator(2_048).keyID(id).generate();
   }
 

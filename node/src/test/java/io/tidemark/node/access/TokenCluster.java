@@ -34,10 +34,10 @@ import java.util.function.Function;
 final class TokenCluster {
 
   final TestingNode node = new TestingNode();
-  final AtomicInteger looks = new AtomicInteger();
+  final AtomicInteger linearizableReads = new AtomicInteger();
   final KeyText root;
-  final Authorizer gate;
-  final TokenService desk;
+  final Authorizer authorizer;
+  final TokenService service;
   final StateReader state =
       new StateReader() {
         @Override
@@ -51,21 +51,21 @@ final class TokenCluster {
 
   TokenCluster() {
     node.outcomeOf(new IncarnationCommand.ReportClock());
-    gate = gate();
-    desk = desk(gate);
-    root = draw();
+    authorizer = authorizer();
+    service = service(authorizer);
+    root = generateKey();
     propose(Caller.ofDisk("n1"), new AccessCommand.ResetRootKey(root.id(), root.hash()));
     byRoot(new AccessCommand.SetAccessMode(AccessMode.ENFORCE));
   }
 
   /** Another process of the cluster. */
-  Authorizer gate() {
+  Authorizer authorizer() {
     Authorizer made =
         new Authorizer(
             access,
             new StoredTokens(state),
             () -> {
-              looks.incrementAndGet();
+              linearizableReads.incrementAndGet();
               return null;
             },
             new FakeAccessState(),
@@ -84,21 +84,21 @@ final class TokenCluster {
     return made;
   }
 
-  TokenService desk(Authorizer judge) {
-    return new TokenService(commands(), access, new StoredTokens(state), judge, random, node.clock);
+  TokenService service(Authorizer withAuthorizer) {
+    return new TokenService(commands(), access, new StoredTokens(state), withAuthorizer, random, node.clock);
   }
 
   ClientCommands commands() {
     return new ClientCommands(node.proposer, node.sight);
   }
 
-  KeyText draw() {
+  KeyText generateKey() {
     return new ApiKeyGenerator(access.secret(), random).generate();
   }
 
   /** Creates a key that may generate IDs. */
   KeyText key(long lifeMillis) {
-    KeyText key = draw();
+    KeyText key = generateKey();
     byRoot(
         new AccessCommand.CreateKey(
             key.id(),
@@ -148,16 +148,16 @@ final class TokenCluster {
     node.ticker.advanceMillis(millis);
     node.clock.stepMillis(millis);
     node.outcomeOf(new IncarnationCommand.ReportClock());
-    gate.sweep();
+    authorizer.sweep();
   }
 
-  static Credential shown(String text) {
+  static Credential present(String text) {
     return new Credential(text, InetAddress.getLoopbackAddress());
   }
 
   /** Authenticates this credential, with a linearizable read if necessary. */
-  static Caller caller(Authorizer judge, String text) {
-    if (judge.authenticate(shown(text)) instanceof Result.Success<Caller>(Caller caller)) {
+  static Caller caller(Authorizer withAuthorizer, String text) {
+    if (withAuthorizer.authenticate(present(text)) instanceof Result.Success<Caller>(Caller caller)) {
       return caller;
     }
     throw new AssertionError("authentication is unavailable");

@@ -1,7 +1,7 @@
 package io.tidemark.node.access;
 
 import static io.tidemark.node.access.TokenCluster.caller;
-import static io.tidemark.node.access.TokenCluster.shown;
+import static io.tidemark.node.access.TokenCluster.present;
 import static io.tidemark.node.issue.TestingNode.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -40,17 +40,17 @@ final class TokensTest {
   private static final long HOUR = 3_600_000;
 
   private final TokenCluster cluster = new TokenCluster();
-  private final Authorizer gate = cluster.gate;
+  private final Authorizer authorizer = cluster.authorizer;
 
   private Token token(KeyText key, Duration life) {
-    if (cluster.desk.create(shown(key.reveal()), life) instanceof Result.Success<Token>(var made)) {
+    if (cluster.service.create(present(key.reveal()), life) instanceof Result.Success<Token>(var made)) {
       return made;
     }
     throw new AssertionError("no token was issued");
   }
 
   private void assertWrong(String text, String fault) {
-    Caller caller = caller(gate, text);
+    Caller caller = caller(authorizer, text);
     assertTrue(caller.isAnonymous(), caller::toString);
     assertTrue(caller.fault().contains(fault), caller.fault());
   }
@@ -59,21 +59,21 @@ final class TokensTest {
   void aTokenHasThePermissionsOfItsKeyOnEveryNode() {
     KeyText key = cluster.key(0);
     Token token = token(key, Duration.ofMinutes(10));
-    Caller asKey = caller(gate, key.reveal());
-    for (Authorizer judge : new Authorizer[] {gate, cluster.gate()}) {
-      Caller asToken = caller(judge, token.text());
+    Caller asKey = caller(authorizer, key.reveal());
+    for (Authorizer verifier : new Authorizer[] {authorizer, cluster.authorizer()}) {
+      Caller asToken = caller(verifier, token.text());
       assertEquals(Principal.of(key.id()), asToken.principal());
       assertEquals(asKey.tenant(), asToken.tenant());
       assertEquals(asKey.grants(), asToken.grants());
     }
-    assertEquals(0, cluster.looks.get(), "a node asked the majority about what it knew");
+    assertEquals(0, cluster.linearizableReads.get(), "a node asked the majority about what it knew");
   }
 
   @Test
   void aTokenCanBeVerifiedWithThePublicKeys() throws ParseException, JOSEException {
     Token token = token(cluster.key(0), Duration.ofMinutes(10));
     SignedJWT jwt = SignedJWT.parse(token.text());
-    ECKey key = ECKey.parse(cluster.desk.publicKeys().getFirst());
+    ECKey key = ECKey.parse(cluster.service.publicKeys().getFirst());
     assertEquals(key.getKeyID(), jwt.getHeader().getKeyID());
     assertTrue(jwt.verify(new com.nimbusds.jose.crypto.ECDSAVerifier(key)));
     assertFalse(key.isPrivate());
@@ -89,7 +89,7 @@ final class TokensTest {
     assertFalse(greedy.end().isAfter(keyEnd), greedy::toString);
     cluster.passMillis(10 * 60_000);
     assertWrong(brief.text(), "expired");
-    assertFalse(caller(gate, greedy.text()).isAnonymous());
+    assertFalse(caller(authorizer, greedy.text()).isAnonymous());
     cluster.byRoot(new AccessCommand.RevokeKey(key.id()));
     assertWrong(greedy.text(), "has expired");
   }
@@ -100,10 +100,10 @@ final class TokensTest {
     Token old = token(key, Duration.ofHours(24));
     KeyText next = cluster.rotate(key.id(), HOUR);
     Token young = token(next, Duration.ofHours(24));
-    assertFalse(caller(gate, old.text()).isAnonymous());
+    assertFalse(caller(authorizer, old.text()).isAnonymous());
     cluster.passMillis(HOUR + 60_000);
     assertWrong(old.text(), "rotated");
-    assertFalse(caller(gate, young.text()).isAnonymous());
+    assertFalse(caller(authorizer, young.text()).isAnonymous());
   }
 
   @Test
@@ -111,10 +111,10 @@ final class TokensTest {
     String token = token(cluster.key(0), Duration.ofHours(1)).text();
     assertEquals(
         Problem.Code.CREDENTIALS_REQUIRED,
-        problem(cluster.desk.create(shown(token), Duration.ofHours(1))).code());
+        problem(cluster.service.create(present(token), Duration.ofHours(1))).code());
     assertEquals(
         Problem.Code.CREDENTIALS_INVALID,
-        problem(cluster.desk.create(shown(cluster.draw().reveal()), Duration.ofHours(1))).code());
+        problem(cluster.service.create(present(cluster.generateKey().reveal()), Duration.ofHours(1))).code());
   }
 
   @Test
@@ -123,13 +123,13 @@ final class TokensTest {
     token(key, Duration.ofHours(24));
     cluster.passMillis(23 * HOUR);
     token(key, Duration.ofHours(24));
-    assertEquals(1, cluster.desk.publicKeys().size());
+    assertEquals(1, cluster.service.publicKeys().size());
     cluster.passMillis(2 * HOUR);
     token(key, Duration.ofHours(24));
-    assertEquals(2, cluster.desk.publicKeys().size());
+    assertEquals(2, cluster.service.publicKeys().size());
     cluster.passMillis(48 * HOUR);
     token(key, Duration.ofHours(1));
-    assertEquals(1, cluster.desk.publicKeys().size());
+    assertEquals(1, cluster.service.publicKeys().size());
   }
 
   /** Known attacks on JWTs (RFC 8725). */
@@ -145,7 +145,7 @@ final class TokensTest {
     SignedJWT symmetric =
         new SignedJWT(new JWSHeader.Builder(JWSAlgorithm.HS256).keyID(kid).build(), claims);
     symmetric.sign(
-        new MACSigner(cluster.desk.publicKeys().getFirst().getBytes(StandardCharsets.UTF_8)));
+        new MACSigner(cluster.service.publicKeys().getFirst().getBytes(StandardCharsets.UTF_8)));
     assertWrong(symmetric.serialize(), "another algorithm");
 
     ECKey own = new ECKeyGenerator(Curve.P_256).keyID(kid).generate();
@@ -172,11 +172,11 @@ final class TokensTest {
     ECKey own = new ECKeyGenerator(Curve.P_256).generate();
     for (int i = 0; i < 1_000; i++) {
       ECKey named = new ECKey.Builder(own).keyID("%016d".formatted(i)).build();
-      Caller caller = gate.authenticateCached(shown(signed(named, claims)));
+      Caller caller = authorizer.authenticateCached(present(signed(named, claims)));
       assertNotEquals(null, caller);
       assertTrue(caller.fault().contains("never had"), caller.fault());
     }
-    assertEquals(0, cluster.looks.get());
+    assertEquals(0, cluster.linearizableReads.get());
   }
 
   /** The signing key of another node may be committed and not applied here yet. */
@@ -187,9 +187,9 @@ final class TokensTest {
     ClusterSecret secret = new StoredAccess(cluster.state).secret();
     String kid = ApiKeyGenerator.signingKeyId(secret, new SecureRandom()).value();
     String text = signed(new ECKeyGenerator(Curve.P_256).keyID(kid).generate(), claims);
-    assertEquals(null, gate.authenticateCached(shown(text)));
+    assertEquals(null, authorizer.authenticateCached(present(text)));
     assertWrong(text, "has expired");
-    assertEquals(1, cluster.looks.get());
+    assertEquals(1, cluster.linearizableReads.get());
   }
 
   private static String signed(ECKey key, JWTClaimsSet claims) throws JOSEException {

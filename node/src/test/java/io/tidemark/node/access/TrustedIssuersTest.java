@@ -45,7 +45,7 @@ final class TrustedIssuersTest {
 
   private final TokenCluster cluster = new TokenCluster();
   private final StoredTokens stored = new StoredTokens(cluster.state);
-  private final TokenIssuerService desk =
+  private final TokenIssuerService service =
       new TokenIssuerService(
           cluster.commands(),
           stored,
@@ -55,7 +55,7 @@ final class TrustedIssuersTest {
 
   @BeforeAll
   static void generateKey() throws JOSEException {
-    key = TestingIssuer.draw("k");
+    key = TestingIssuer.generateSigningKey("k");
   }
 
   private static RSAKey key(int number) {
@@ -73,15 +73,15 @@ final class TrustedIssuersTest {
         ISSUER, "tidemark", List.of("RS256"), List.of(subjects), keysFrom, grants);
   }
 
-  private static <T> T granted(Result<T> answer) {
-    if (answer instanceof Result.Success<T>(T value)) {
+  private static <T> T granted(Result<T> result) {
+    if (result instanceof Result.Success<T>(T value)) {
       return value;
     }
-    throw new AssertionError("request failed: " + answer);
+    throw new AssertionError("request failed: " + result);
   }
 
   private Result<Changed<Entry>> put(String name, Role role, String subject, String jwks) {
-    return desk.put(cluster.rootContext(), new IssuerName(name), trusted(role, "", subject), jwks);
+    return service.put(cluster.rootContext(), new IssuerName(name), trusted(role, "", subject), jwks);
   }
 
   /** Stores an entry as an earlier version did, without validation. */
@@ -106,11 +106,11 @@ final class TrustedIssuersTest {
             .audience("tidemark")
             .subject(subject)
             .expirationTime(Date.from(end));
-    return TokenCluster.caller(cluster.gate, TestingIssuer.sign(key(keyNumber), claims));
+    return TokenCluster.caller(cluster.authorizer, TestingIssuer.sign(key(keyNumber), claims));
   }
 
   private String warningsOfFirst() {
-    return String.join("\n", granted(desk.all(cluster.rootContext())).getFirst().warnings());
+    return String.join("\n", granted(service.all(cluster.rootContext())).getFirst().warnings());
   }
 
   private static void assertContains(String part, String text) {
@@ -192,7 +192,7 @@ final class TrustedIssuersTest {
     IssuerKeys refresh =
         new IssuerKeys(
             stored,
-            cluster.gate.externalTokens(),
+            cluster.authorizer.externalTokens(),
             () -> true,
             address -> PublishedKeys.in(jwks(26)),
             cluster.node.proposer,

@@ -18,8 +18,8 @@ final class AddressGuardTest {
   private static List<InetAddress> addresses(String host, String... resolved)
       throws UnknownHostException {
     return new AddressGuard(
-            asked -> {
-              assertEquals(host, asked);
+            requested -> {
+              assertEquals(host, requested);
               return Arrays.stream(resolved)
                   .map(InetAddress::ofLiteral)
                   .toArray(InetAddress[]::new);

@@ -61,7 +61,7 @@ final class CompensationCallsTest {
       };
   private final ClientCommands commands = new ClientCommands(node.proposer, node.sight);
   private final QuorumRead quorumRead = new QuorumRead(node.log, node.sight);
-  private final CompensationService desk =
+  private final CompensationService service =
       new CompensationService(commands, state, quorumRead, node.sight);
   private final TransactionService transactions =
       new TransactionService(
@@ -73,8 +73,8 @@ final class CompensationCallsTest {
           node.context.printing(),
           () -> 7);
   private final Queue<String> called = new ConcurrentLinkedQueue<>();
-  private final Queue<Integer> answers = new ArrayDeque<>();
-  private final CountDownLatch slowAnswer = new CountDownLatch(1);
+  private final Queue<Integer> responses = new ArrayDeque<>();
+  private final CountDownLatch slowResponse = new CountDownLatch(1);
   private volatile boolean leads = true;
   private volatile Executor threads = call -> Thread.ofPlatform().daemon().start(call);
   private final CompensationCalls calls =
@@ -109,24 +109,24 @@ final class CompensationCallsTest {
   private HttpPost.Response receive(CallAddress to, Map<String, String> headers, String body)
       throws IOException {
     if (to.host().startsWith("slow")) {
-      TestingNode.await(slowAnswer);
+      TestingNode.await(slowResponse);
       return new HttpPost.Response(200);
     }
-    synchronized (answers) {
+    synchronized (responses) {
       called.add(to.path().substring("/undo/".length()) + " " + headers.get("Idempotency-Key"));
-      int answer = answers.isEmpty() ? 200 : answers.remove();
-      if (answer == 0) {
+      int response = responses.isEmpty() ? 200 : responses.remove();
+      if (response == 0) {
         throw new IOException("connection refused");
       }
-      return new HttpPost.Response(answer, answer == 429 ? "120" : "", "");
+      return new HttpPost.Response(response, response == 429 ? "120" : "", "");
     }
   }
 
-  private static <T> T granted(Result<T> answer) {
-    if (answer instanceof Result.Success<T>(T value)) {
+  private static <T> T granted(Result<T> response) {
+    if (response instanceof Result.Success<T>(T value)) {
       return value;
     }
-    throw new AssertionError("request failed: " + answer);
+    throw new AssertionError("request failed: " + response);
   }
 
   /** Creates an aborted transaction. */
@@ -150,10 +150,10 @@ final class CompensationCallsTest {
   }
 
   private Page list(@Nullable Phase phase) {
-    return granted(desk.list(CONTEXT, phase, null, 100, Optional.empty()));
+    return granted(service.list(CONTEXT, phase, null, 100, Optional.empty()));
   }
 
-  private void lookUntil(Phase phase, int count) {
+  private void scanUntil(Phase phase, int count) {
     await()
         .until(
             () -> {
@@ -174,13 +174,13 @@ final class CompensationCallsTest {
     calls.poll();
     assertTrue(calls.underway().isEmpty(), "another node leads");
     leads = true;
-    lookUntil(Phase.DONE, 3);
+    scanUntil(Phase.DONE, 3);
     assertEquals(List.of("parcel", "payment", "stock"), stepsCalled());
   }
 
   @Test
   void aFailedCallIsRetriedWithTheSameIdempotencyKey() {
-    answers.addAll(List.of(503, 0, 302));
+    responses.addAll(List.of(503, 0, 302));
     undo("a", "payment");
     for (int attempts = 1; attempts <= 4; attempts++) {
       int wanted = attempts;
@@ -200,7 +200,7 @@ final class CompensationCallsTest {
 
   @Test
   void aReceiverIsNotCalledBeforeItsRetryAfter() {
-    answers.add(429);
+    responses.add(429);
     undo("a", "payment");
     await()
         .until(
@@ -239,7 +239,7 @@ final class CompensationCallsTest {
     assertEquals(List.of(), stepsCalled());
     node.clock.stepMillis(CompensationRecord.RESPONSE_MILLIS_MAX);
     node.put("invoices", SequenceRule.DEFAULT); // Advances replicated time.
-    lookUntil(Phase.DONE, 1);
+    scanUntil(Phase.DONE, 1);
     assertEquals(List.of("payment"), stepsCalled());
   }
 
@@ -258,7 +258,7 @@ final class CompensationCallsTest {
               calls.poll();
               return stepsCalled().equals(List.of("payment"));
             });
-    slowAnswer.countDown();
+    slowResponse.countDown();
   }
 
   @Test
@@ -272,7 +272,7 @@ final class CompensationCallsTest {
     calls.poll();
     calls.poll();
     assertEquals(CompensationCalls.CALLS_OF_TENANT_MAX, calls.underway().size());
-    slowAnswer.countDown();
+    slowResponse.countDown();
   }
 
   @Test
@@ -285,7 +285,7 @@ final class CompensationCallsTest {
         };
     assertThrows(OutOfMemoryError.class, calls::poll);
     threads = usual;
-    lookUntil(Phase.DONE, 1);
+    scanUntil(Phase.DONE, 1);
   }
 
   @Test
@@ -298,7 +298,7 @@ final class CompensationCallsTest {
     calls.poll();
     calls.awaitIdle(node.ticker.getAsLong());
     assertEquals(1, calls.underway().size(), "the time is over, and the other call never began");
-    slowAnswer.countDown();
+    slowResponse.countDown();
     calls.awaitIdle(node.ticker.getAsLong() + TimeUnit.MINUTES.toNanos(1));
     assertEquals(1, list(Phase.DONE).compensations().size());
     assertEquals(List.of(), stepsCalled());
@@ -308,12 +308,12 @@ final class CompensationCallsTest {
   void listPagesAreConsecutive() {
     undo("a", "stock", "payment");
     undo("b", "stock");
-    Page first = granted(desk.list(CONTEXT, Phase.PENDING, null, 2, Optional.empty()));
-    Page second = granted(desk.list(CONTEXT, null, null, 2, first.nextPageToken()));
+    Page first = granted(service.list(CONTEXT, Phase.PENDING, null, 2, Optional.empty()));
+    Page second = granted(service.list(CONTEXT, null, null, 2, first.nextPageToken()));
     assertEquals(2, first.compensations().size());
     assertEquals(1, second.compensations().size());
     assertEquals(Optional.empty(), second.nextPageToken());
     assertEquals(
-        2, granted(desk.list(CONTEXT, null, "a", 5, Optional.empty())).compensations().size());
+        2, granted(service.list(CONTEXT, null, "a", 5, Optional.empty())).compensations().size());
   }
 }

@@ -37,7 +37,7 @@ final class DestinationServiceTest {
           return node.log.store().read(query);
         }
       };
-  private final DestinationService desk =
+  private final DestinationService service =
       new DestinationService(
           new ClientCommands(node.proposer, node.sight),
           state,
@@ -57,10 +57,10 @@ final class DestinationServiceTest {
                 new AccessCommand.ResetRootKey(KEY, SecretHash.of("s")), by(Principal.ofDisk("n1")))
             .join();
     assertInstanceOf(
-        Result.Success.class, desk.put(ROOT, SHOP, "https://shop.example/undo", Optional.empty()));
+        Result.Success.class, service.put(ROOT, SHOP, "https://shop.example/undo", Optional.empty()));
     node.log.next(Fate.LOSE_REPLY);
-    assertEquals(Problem.Effect.UNKNOWN, TestingNode.problem(desk.delete(ROOT, SHOP)).effect());
+    assertEquals(Problem.Effect.UNKNOWN, TestingNode.problem(service.delete(ROOT, SHOP)).effect());
     assertEquals(
-        Problem.Code.DESTINATION_NOT_FOUND, TestingNode.problem(desk.delete(ROOT, SHOP)).code());
+        Problem.Code.DESTINATION_NOT_FOUND, TestingNode.problem(service.delete(ROOT, SHOP)).code());
   }
 }

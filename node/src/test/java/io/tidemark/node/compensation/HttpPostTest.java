@@ -130,13 +130,13 @@ final class HttpPostTest {
   void theJvmProxySettingsAreIgnored() throws Exception {
     HttpServer server = started(HttpServer.create());
     HttpPost post = post((SSLSocketFactory) SSLSocketFactory.getDefault());
-    Queue<URI> asked = new ConcurrentLinkedQueue<>();
+    Queue<URI> requested = new ConcurrentLinkedQueue<>();
     ProxySelector usual = ProxySelector.getDefault();
     ProxySelector.setDefault(
         new ProxySelector() {
           @Override
           public List<Proxy> select(URI uri) {
-            asked.add(uri);
+            requested.add(uri);
             return List.of(Proxy.NO_PROXY);
           }
 
@@ -147,7 +147,7 @@ final class HttpPostTest {
         });
     try {
       assertEquals(204, post.send(address(server, "http"), Map.of(), "{}").status());
-      assertEquals(List.of(), List.copyOf(asked));
+      assertEquals(List.of(), List.copyOf(requested));
     } finally {
       ProxySelector.setDefault(usual);
       server.stop(0);

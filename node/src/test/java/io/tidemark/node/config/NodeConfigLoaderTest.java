@@ -160,13 +160,13 @@ final class NodeConfigLoaderTest {
             Map.of("http", "127.0.0.1:99999", "peers", "n1=h1:7400,n2"),
             Map.of("TIDEMARK_LIMITS_HOLD_MILLIS_MAX", "7"));
 
-    assertSaid(faults, "name", file + ":1", "'N1'", "a-z");
-    assertSaid(faults, "data_dir is not set", "--data-dir", "TIDEMARK_DATA_DIR", "example");
-    assertSaid(faults, "raft", file + ":2", "'nowhere'", "HOST:PORT");
-    assertSaid(faults, "http", "--http", "99999", "65535");
-    assertSaid(faults, "peers", "--peers", "'n2'", "NAME=HOST:PORT");
-    assertSaid(faults, "limits.waiters_max", file + ":4", "'many'", "the default is 20000");
-    assertSaid(
+    assertReported(faults, "name", file + ":1", "'N1'", "a-z");
+    assertReported(faults, "data_dir is not set", "--data-dir", "TIDEMARK_DATA_DIR", "example");
+    assertReported(faults, "raft", file + ":2", "'nowhere'", "HOST:PORT");
+    assertReported(faults, "http", "--http", "99999", "65535");
+    assertReported(faults, "peers", "--peers", "'n2'", "NAME=HOST:PORT");
+    assertReported(faults, "limits.waiters_max", file + ":4", "'many'", "the default is 20000");
+    assertReported(
         faults, "limits.hold_millis_max", "TIDEMARK_LIMITS_HOLD_MILLIS_MAX", "'7'", "1000..");
     assertEquals(7, faults.size(), faults::toString);
   }
@@ -178,8 +178,8 @@ final class NodeConfigLoaderTest {
 
     List<String> faults = refused(file, Map.of("data_dir", "/d"), Map.of());
 
-    assertSaid(faults, file + ":2", "'datadir'", "data_dir");
-    assertSaid(faults, file + ":4", "'limits.hold_milis_max'", "limits.hold_millis_max");
+    assertReported(faults, file + ":2", "'datadir'", "data_dir");
+    assertReported(faults, file + ":4", "'limits.hold_milis_max'", "limits.hold_millis_max");
   }
 
   @Test
@@ -201,11 +201,11 @@ final class NodeConfigLoaderTest {
     for (Map.Entry<String, String> entry : meant.entrySet()) {
       List<String> faults = refused(file(entry.getKey()), FLAGS, Map.of());
       assertEquals(1, faults.size(), faults::toString);
-      assertSaid(faults, "did you mean '%s'?".formatted(entry.getValue()));
+      assertReported(faults, "did you mean '%s'?".formatted(entry.getValue()));
     }
-    assertSaid(refused(file("colour: red"), FLAGS, Map.of()), "'colour'", "there are: name");
-    assertSaid(refused("", FLAGS, Map.of("TIDEMARK_FOO", "x")), "There are: TIDEMARK_NAME");
-    assertSaid(refused(file("limits: 5"), FLAGS, Map.of()), "limits", "lines below it");
+    assertReported(refused(file("colour: red"), FLAGS, Map.of()), "'colour'", "there are: name");
+    assertReported(refused("", FLAGS, Map.of("TIDEMARK_FOO", "x")), "There are: TIDEMARK_NAME");
+    assertReported(refused(file("limits: 5"), FLAGS, Map.of()), "limits", "lines below it");
   }
 
   @Test
@@ -236,7 +236,7 @@ final class NodeConfigLoaderTest {
         List.of(file + ":1: there is a character that is not in UTF-8; save the file as UTF-8"),
         refused(file.toString(), Map.of(), Map.of()));
     Files.write(file, "name: n1\ndata_dir: /gr\u00F6\n".getBytes(StandardCharsets.ISO_8859_1));
-    assertSaid(refused(file.toString(), Map.of(), Map.of()), "node.yaml:2: ", "as UTF-8");
+    assertReported(refused(file.toString(), Map.of(), Map.of()), "node.yaml:2: ", "as UTF-8");
   }
 
   @Test
@@ -276,7 +276,7 @@ final class NodeConfigLoaderTest {
 
   @Test
   void unknownVariablesWithThePrefixAreRefused() {
-    assertSaid(refused("", FLAGS, Map.of("TIDEMARK_HTPP", "x")), "TIDEMARK_HTPP", "TIDEMARK_HTTP");
+    assertReported(refused("", FLAGS, Map.of("TIDEMARK_HTPP", "x")), "TIDEMARK_HTPP", "TIDEMARK_HTTP");
   }
 
   @Test
@@ -302,7 +302,7 @@ final class NodeConfigLoaderTest {
 
   @Test
   void anUnknownLimitFlagIsRefused() {
-    assertSaid(refused("", with("limits.nothing", "1"), Map.of()), "--limit nothing", "there are");
+    assertReported(refused("", with("limits.nothing", "1"), Map.of()), "--limit nothing", "there are");
   }
 
   @Test
@@ -320,25 +320,25 @@ final class NodeConfigLoaderTest {
 
   @Test
   void thisNodeMustBeAmongThePeers() {
-    assertSaid(refused("", with("name", "n9"), Map.of()), "name", "'n9'", "[n1, n2, n3]", "n9=");
+    assertReported(refused("", with("name", "n9"), Map.of()), "name", "'n9'", "[n1, n2, n3]", "n9=");
   }
 
   @Test
   void anEvenNumberOfPeersIsAWarningAndMoreThanSevenIsRefused() {
     List<String> warnings = valid("", with("peers", "n1=a:1,n2=b:1"), Map.of()).warnings();
-    assertSaid(warnings, "peers", "2 members", "use 3 or 5");
+    assertReported(warnings, "peers", "2 members", "use 3 or 5");
     assertEquals(List.of(), valid("", FLAGS, Map.of()).warnings());
     assertEquals(List.of(), valid("", with("peers", "n1=a:1"), Map.of()).warnings());
 
     String eight = "n1=a:1,n2=a:2,n3=a:3,n4=a:4,n5=a:5,n6=a:6,n7=a:7,n8=a:8";
-    assertSaid(refused("", with("peers", eight), Map.of()), "peers", "8 members", "3 or 5");
+    assertReported(refused("", with("peers", eight), Map.of()), "peers", "8 members", "3 or 5");
   }
 
   @Test
   void addressesAndNamesOfPeersMustDiffer() {
-    assertSaid(refused("", with("peers", "n1=a:1,n2=a:1"), Map.of()), "n1 and n2", "a:1");
-    assertSaid(refused("", with("peers", "n1=a:1,n1=a:2"), Map.of()), "'n1' is named twice");
-    assertSaid(refused("", with("peers", "n1=0.0.0.0:1"), Map.of()), "can't be reached");
+    assertReported(refused("", with("peers", "n1=a:1,n2=a:1"), Map.of()), "n1 and n2", "a:1");
+    assertReported(refused("", with("peers", "n1=a:1,n1=a:2"), Map.of()), "'n1' is named twice");
+    assertReported(refused("", with("peers", "n1=0.0.0.0:1"), Map.of()), "can't be reached");
   }
 
   @Test
@@ -346,24 +346,24 @@ final class NodeConfigLoaderTest {
     assertNull(valid("", FLAGS, Map.of()).config().redis());
     assertEquals(
         HostPort.parse("h1:6379"), valid("", with("redis", "h1:6379"), Map.of()).config().redis());
-    assertSaid(refused("", with("redis", "h1:7400"), Map.of()), "redis", "collides with raft");
-    assertSaid(refused("", with("redis", "0.0.0.0:8080"), Map.of()), "redis", "with http");
+    assertReported(refused("", with("redis", "h1:7400"), Map.of()), "redis", "collides with raft");
+    assertReported(refused("", with("redis", "0.0.0.0:8080"), Map.of()), "redis", "with http");
   }
 
   @Test
   void httpAndRaftMustNotShareAPort() {
-    assertSaid(
+    assertReported(
         refused("", with("http", "h1:7400"), Map.of()), "http", "collides with raft h1:7400");
-    assertSaid(refused("", with("http", "0.0.0.0:7400"), Map.of()), "http", "collides");
-    assertSaid(refused("", with("http", "h2:7400"), Map.of()), "http", "peer n2");
+    assertReported(refused("", with("http", "0.0.0.0:7400"), Map.of()), "http", "collides");
+    assertReported(refused("", with("http", "h2:7400"), Map.of()), "http", "peer n2");
     valid("", with("http", "h2:7401"), Map.of());
   }
 
   @Test
   void aCertificateAndItsKeyMustBeSetTogether() throws IOException {
-    assertSaid(
+    assertReported(
         refused("", with("tls.key", "/k"), Map.of()), "tls.key", "--tls-key", "tls.certificate is");
-    assertSaid(
+    assertReported(
         refused(file("tls:\n  certificate: /c\n"), FLAGS, Map.of()),
         "tls.certificate",
         "node.yaml:2",
@@ -375,30 +375,30 @@ final class NodeConfigLoaderTest {
     Path key = directory.resolve("backup.key");
     Map<String, String> flags = with("backup.dir", "/backups");
     flags.put("backup.encrypt_to", key.toString());
-    assertSaid(
+    assertReported(
         refused("", flags, Map.of()), "backup.encrypt_to (from --backup-encrypt-to)", "be read");
     Files.writeString(key, "short");
-    assertSaid(refused("", flags, Map.of()), "backup.encrypt_to", "openssl rand -hex 32");
+    assertReported(refused("", flags, Map.of()), "backup.encrypt_to", "openssl rand -hex 32");
     Files.writeString(key, "0f".repeat(32));
     BackupSchedule backup = valid("", flags, Map.of()).config().backup();
     assertEquals(key, backup == null ? null : backup.encryptTo());
 
-    assertSaid(
+    assertReported(
         refused("", with("backup.encrypt_to", key.toString()), Map.of()), "backup.dir is not");
   }
 
   @Test
   void limitsMustBeConsistentWithEachOther() {
-    assertSaid(
+    assertReported(
         refused("", with("limits.election_millis_min", "1200"), Map.of()),
         "limits.election_millis_min (from --limit election_millis_min): 1200 must be below",
         "1200 (from the default)");
-    assertSaid(
+    assertReported(
         refused("", with("limits.demand_millis", "60001"), Map.of()),
         "limits.demand_millis",
         "at most limits.hold_millis_max");
-    assertSaid(refused("", with("limits.window_ahead_millis", "60000"), Map.of()), "1000..59999");
-    assertSaid(
+    assertReported(refused("", with("limits.window_ahead_millis", "60000"), Map.of()), "1000..59999");
+    assertReported(
         refused("", with("limits.window_ahead_millis", "40001"), Map.of()),
         "limits.window_ahead_millis (from --limit window_ahead_millis): 40001",
         "limits.clock_report_millis, which is 15000 (from the default)",
@@ -407,22 +407,22 @@ final class NodeConfigLoaderTest {
 
   @Test
   void aMalformedFileIsRejectedWithTheLineNumber() throws IOException {
-    assertSaid(refused(file("- a\n- b\n"), FLAGS, Map.of()), ":1: ");
-    assertSaid(refused(file("http: 'open\n"), FLAGS, Map.of()), "node.yaml:");
-    assertSaid(refused(file("http: h:1\nhttp: h:2\n"), FLAGS, Map.of()), ":2: ", "http");
-    assertSaid(refused(file("http:\n"), FLAGS, Map.of()), "http", ":1", "no value");
-    assertSaid(refused(file("http: [1]\n"), FLAGS, Map.of()), "http", ":1", "single value");
-    assertSaid(refused(file("http: h:1\n---\nraft: h:2\n"), FLAGS, Map.of()), "one YAML document");
-    assertSaid(refused(directory.toString(), FLAGS, Map.of()), "is a directory");
+    assertReported(refused(file("- a\n- b\n"), FLAGS, Map.of()), ":1: ");
+    assertReported(refused(file("http: 'open\n"), FLAGS, Map.of()), "node.yaml:");
+    assertReported(refused(file("http: h:1\nhttp: h:2\n"), FLAGS, Map.of()), ":2: ", "http");
+    assertReported(refused(file("http:\n"), FLAGS, Map.of()), "http", ":1", "no value");
+    assertReported(refused(file("http: [1]\n"), FLAGS, Map.of()), "http", ":1", "single value");
+    assertReported(refused(file("http: h:1\n---\nraft: h:2\n"), FLAGS, Map.of()), "one YAML document");
+    assertReported(refused(directory.toString(), FLAGS, Map.of()), "is a directory");
     List<String> unclosed = refused(file("http: {a: 1\n"), FLAGS, Map.of());
-    assertSaid(unclosed, "expected ',' or '}'");
+    assertReported(unclosed, "expected ',' or '}'");
     assertFalse(unclosed.toString().contains("while parsing"), unclosed::toString);
     for (String broken :
         List.of("http: {a: 1\n", "http: a\n- b\n", "http: \"a\n", "\thttp: a\n", "http: 'a' b\n")) {
-      String said = refused(file(broken), FLAGS, Map.of()).toString();
-      assertFalse(said.matches("(?s).*(<[a-z ]+>|reader|\\^|`).*"), said);
+      String messages = refused(file(broken), FLAGS, Map.of()).toString();
+      assertFalse(messages.matches("(?s).*(<[a-z ]+>|reader|\\^|`).*"), messages);
     }
-    assertSaid(refused(directory + "/absent.yaml", FLAGS, Map.of()), "absent.yaml", "no such file");
+    assertReported(refused(directory + "/absent.yaml", FLAGS, Map.of()), "absent.yaml", "no such file");
     valid(file(""), FLAGS, Map.of());
   }
 
@@ -464,7 +464,7 @@ final class NodeConfigLoaderTest {
   }
 
   /** Asserts that one line contains all the given parts. */
-  private static void assertSaid(List<String> lines, String... parts) {
+  private static void assertReported(List<String> lines, String... parts) {
     assertTrue(
         lines.stream().anyMatch(line -> List.of(parts).stream().allMatch(line::contains)),
         () -> List.of(parts) + " is not said in one of " + lines);

@@ -51,7 +51,7 @@ final class DecodingServiceTest {
 
   private final TestingNode node = new TestingNode();
   private final Issuers issuers = new Issuers(node.context, node::live, TestingClock.START_MILLIS);
-  private final DecodingService desk =
+  private final DecodingService service =
       new DecodingService(
           new StateReader() {
             @Override
@@ -73,7 +73,7 @@ final class DecodingServiceTest {
   private Result<List<Reading>> decode(String id, String namespace) {
     Optional<NamespaceName> name =
         namespace.isEmpty() ? Optional.empty() : Optional.of(new NamespaceName(namespace));
-    return get(later(() -> desk.decode(RequestContext.ofNode(), id, name)));
+    return get(later(() -> service.decode(RequestContext.ofNode(), id, name)));
   }
 
   private List<Reading> readings(String id, String namespace) {
@@ -221,7 +221,7 @@ final class DecodingServiceTest {
           caughtUp.set(true);
           return new ReadPoint.Reached(node.log.store().read(view -> view.cluster().applied()));
         });
-    DecodingService asked =
+    DecodingService requested =
         new DecodingService(lagging, node.sight, node.log, node.context.printing());
     SequenceRule templated = SequenceRule.DEFAULT.withTemplate("A-{seq:8}", Reset.NONE, "UTC");
     for (TestingNode either : List.of(behind, node)) {
@@ -240,7 +240,7 @@ final class DecodingServiceTest {
         Reading.Value value =
             assertInstanceOf(
                 Reading.Value.class,
-                granted(get(later(() -> asked.decode(RequestContext.ofNode(), id, name))))
+                granted(get(later(() -> requested.decode(RequestContext.ofNode(), id, name))))
                     .getFirst());
         assertEquals(
             Optional.of(new NodeName("n1")), value.origin().flatMap(Origin::node), namespace);
@@ -268,10 +268,10 @@ final class DecodingServiceTest {
     assertEquals(0, node.log.readCount());
   }
 
-  private static List<Reading> granted(Result<List<Reading>> answer) {
-    if (answer instanceof Result.Success<List<Reading>>(List<Reading> readings)) {
+  private static List<Reading> granted(Result<List<Reading>> result) {
+    if (result instanceof Result.Success<List<Reading>>(List<Reading> readings)) {
       return readings;
     }
-    throw new AssertionError("request failed: " + answer);
+    throw new AssertionError("request failed: " + result);
   }
 }

@@ -72,7 +72,7 @@ class TemplateDecodingTest {
           return node.log.store().read(query);
         }
       };
-  private final DecodingService desk =
+  private final DecodingService service =
       new DecodingService(state, node.sight, node.log, node.context.printing());
   private final NamespaceService namespaces =
       new NamespaceService(
@@ -94,14 +94,14 @@ class TemplateDecodingTest {
   }
 
   private List<Reading> readings(String id, Optional<NamespaceName> namespace) {
-    return granted(get(later(() -> desk.decode(RequestContext.ofNode(), id, namespace))));
+    return granted(get(later(() -> service.decode(RequestContext.ofNode(), id, namespace))));
   }
 
-  private static <T> T granted(Result<T> answer) {
-    if (answer instanceof Result.Success<T>(T value)) {
+  private static <T> T granted(Result<T> result) {
+    if (result instanceof Result.Success<T>(T value)) {
       return value;
     }
-    throw new AssertionError("request failed: " + answer);
+    throw new AssertionError("request failed: " + result);
   }
 
   private Result<Preview> preview(Optional<NamespaceRule> rule) {
@@ -145,9 +145,9 @@ class TemplateDecodingTest {
             "",
             "",
             IdQuota.UNLIMITED);
-    Result<List<Reading>> answer =
-        get(later(() -> desk.decode(new RequestContext(reader, ""), id, Optional.empty())));
-    assertEquals(Problem.Code.ID_INVALID, problem(answer).code());
+    Result<List<Reading>> result =
+        get(later(() -> service.decode(new RequestContext(reader, ""), id, Optional.empty())));
+    assertEquals(Problem.Code.ID_INVALID, problem(result).code());
   }
 
   @Test
@@ -166,7 +166,7 @@ class TemplateDecodingTest {
     node.put("orders", DAILY);
     assertEquals(
         Problem.Code.ID_INVALID,
-        problem(get(later(() -> desk.decode(RequestContext.ofNode(), "7", Optional.of(ORDERS)))))
+        problem(get(later(() -> service.decode(RequestContext.ofNode(), "7", Optional.of(ORDERS)))))
             .code());
   }
 
@@ -236,7 +236,7 @@ class TemplateDecodingTest {
   @Test
   void aNamespaceReportsItsRemainingCapacityAndForecastExhaustion() {
     node.put("orders", new SequenceRule(DAILY.mode(), 1, 1, 1_000, 10, 10));
-    LineStatus fresh = standing();
+    LineStatus fresh = status();
     assertEquals(1_000, fresh.left());
     assertEquals(Optional.empty(), fresh.exhausted());
     issued(1);
@@ -244,10 +244,10 @@ class TemplateDecodingTest {
     issued(10);
     node.clock.stepMillis(10_000);
     issued(10);
-    LineStatus standing = standing();
-    assertTrue(standing.left() < 1_000);
+    LineStatus status = status();
+    assertTrue(status.left() < 1_000);
     long seconds =
-        (standing.exhausted().orElseThrow().toEpochMilli() - node.clock.millis()) / 1_000;
+        (status.exhausted().orElseThrow().toEpochMilli() - node.clock.millis()) / 1_000;
     assertTrue(seconds > 100 && seconds < 5_000, "forecast in " + seconds + " s");
   }
 
@@ -261,11 +261,11 @@ class TemplateDecodingTest {
     node.clock.stepMillis(10_000);
     issued(10);
     long seconds =
-        (standing().exhausted().orElseThrow().toEpochMilli() - node.clock.millis()) / 1_000;
+        (status().exhausted().orElseThrow().toEpochMilli() - node.clock.millis()) / 1_000;
     assertTrue(seconds >= 900, "a thousand values at one a second, in " + seconds + " s");
   }
 
-  private LineStatus standing() {
+  private LineStatus status() {
     Listed listed =
         granted(
             get(

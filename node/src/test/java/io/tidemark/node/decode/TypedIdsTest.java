@@ -38,7 +38,7 @@ final class TypedIdsTest {
   private static final String UUID = "017f22e2-79b0-7cc3-98c4-dc0c0c07398f";
 
   private final TestingNode node = new TestingNode();
-  private final DecodingService desk =
+  private final DecodingService service =
       new DecodingService(
           new StateReader() {
             @Override
@@ -71,15 +71,15 @@ final class TypedIdsTest {
   private Result<List<Reading>> decode(String id, String namespace) {
     Optional<NamespaceName> name =
         namespace.isEmpty() ? Optional.empty() : Optional.of(new NamespaceName(namespace));
-    return get(later(() -> desk.decode(RequestContext.ofNode(), id, name)));
+    return get(later(() -> service.decode(RequestContext.ofNode(), id, name)));
   }
 
   private List<Reading> readings(String id, String namespace) {
-    Result<List<Reading>> answer = decode(id, namespace);
-    if (answer instanceof Result.Success<List<Reading>>(List<Reading> readings)) {
+    Result<List<Reading>> result = decode(id, namespace);
+    if (result instanceof Result.Success<List<Reading>>(List<Reading> readings)) {
       return readings;
     }
-    throw new AssertionError(id + ": " + answer);
+    throw new AssertionError(id + ": " + result);
   }
 
   /** The ID that the decoder interpreted the text as. */

@@ -51,7 +51,7 @@ final class EventServiceTest {
           return node.log.store().read(query);
         }
       };
-  private final EventService desk =
+  private final EventService service =
       new EventService(
           new ClientCommands(node.proposer, node.sight),
           state,
@@ -66,19 +66,19 @@ final class EventServiceTest {
   }
 
   private static <T> T granted(Supplier<Result<T>> call) {
-    Result<T> answer = get(later(call));
-    if (answer instanceof Result.Success<T>(T value)) {
+    Result<T> result = get(later(call));
+    if (result instanceof Result.Success<T>(T value)) {
       return value;
     }
-    throw new AssertionError("request failed: " + answer);
+    throw new AssertionError("request failed: " + result);
   }
 
   private Page after(String id, int limit) {
-    return granted(() -> desk.after(CONTEXT, Optional.of(id), limit, Duration.ZERO));
+    return granted(() -> service.after(CONTEXT, Optional.of(id), limit, Duration.ZERO));
   }
 
   private List<Event> all() {
-    return granted(() -> desk.after(CONTEXT, Optional.empty(), ALL, Duration.ZERO)).events();
+    return granted(() -> service.after(CONTEXT, Optional.empty(), ALL, Duration.ZERO)).events();
   }
 
   @Test
@@ -95,7 +95,7 @@ final class EventServiceTest {
   void aWaitingReaderReceivesTheNextEvent() {
     String last = all().getLast().id();
     CompletableFuture<Result<Page>> waiting =
-        later(() -> desk.after(CONTEXT, Optional.of(last), ALL, Duration.ofSeconds(60)));
+        later(() -> service.after(CONTEXT, Optional.of(last), ALL, Duration.ofSeconds(60)));
     node.put("receipts", SequenceRule.DEFAULT);
     Page page = ((Result.Success<Page>) get(waiting)).value();
     assertTrue(page.events().getFirst().line().contains("\"object\":\"receipts\""));
@@ -122,7 +122,7 @@ final class EventServiceTest {
     RequestContext elsewhere = new RequestContext(new TenantId("other"), "shop", "r-2");
     assertEquals(
         List.of(),
-        granted(() -> desk.after(elsewhere, Optional.empty(), ALL, Duration.ZERO)).events());
+        granted(() -> service.after(elsewhere, Optional.empty(), ALL, Duration.ZERO)).events());
   }
 
   @Test
@@ -141,13 +141,13 @@ final class EventServiceTest {
         new Caller(
             new Principal("key:a"), TenantId.DEFAULT, grants, false, "", "", IdQuota.UNLIMITED);
     RequestContext context = new RequestContext(caller, "r-3");
-    return granted(() -> desk.after(context, Optional.empty(), ALL, Duration.ZERO)).events();
+    return granted(() -> service.after(context, Optional.empty(), ALL, Duration.ZERO)).events();
   }
 
   @Test
   void aCheckpointHoldsTheHashOfTheLastLine() {
     Event last = all().getLast();
-    Checkpoint checkpoint = granted(() -> desk.checkpoint(CONTEXT, Optional.empty()));
+    Checkpoint checkpoint = granted(() -> service.checkpoint(CONTEXT, Optional.empty()));
     assertEquals(last.id(), checkpoint.event());
     assertEquals(EventChain.hash(last.line()), checkpoint.hash());
     assertEquals(checkpoint.event() + " " + checkpoint.hash(), checkpoint.signature());
@@ -158,28 +158,28 @@ final class EventServiceTest {
     RequestContext ann = new RequestContext(TenantId.DEFAULT, "token:corp:ann@example.com", "r-3");
     String name = node.log.store().read(v -> PersonRecord.nameOf(v.cluster(), ann.principal()));
     assertEquals(
-        Problem.Code.PERSON_NOT_FOUND, problem(get(later(() -> desk.erase(CONTEXT, name)))).code());
+        Problem.Code.PERSON_NOT_FOUND, problem(get(later(() -> service.erase(CONTEXT, name)))).code());
     granted(
         () ->
             new ClientCommands(node.proposer, node.sight)
                 .proposeWithoutRetry(
                     ann, new EventCommand.RecordBackup(), (outcome, position) -> outcome));
-    assertEquals(ann.principal(), granted(() -> desk.person(CONTEXT, name)));
-    assertTrue(granted(() -> desk.erase(CONTEXT, name)));
+    assertEquals(ann.principal(), granted(() -> service.person(CONTEXT, name)));
+    assertTrue(granted(() -> service.erase(CONTEXT, name)));
     assertEquals(
         Problem.Code.PERSON_NOT_FOUND,
-        problem(get(later(() -> desk.person(CONTEXT, name)))).code());
+        problem(get(later(() -> service.person(CONTEXT, name)))).code());
   }
 
   @Test
   void backupsTakenTogetherAreRecordedOnce() {
-    BackupRecorder telling =
+    BackupRecorder recorder =
         new BackupRecorder(new ClientCommands(node.proposer, node.sight), () -> 0);
     int before = all().size();
     granted(
         () -> {
-          telling.accept(CONTEXT);
-          telling.accept(CONTEXT);
+          recorder.accept(CONTEXT);
+          recorder.accept(CONTEXT);
           return Result.of(true);
         });
     assertEquals(before + 1, all().size());
@@ -191,7 +191,7 @@ final class EventServiceTest {
     for (String text : List.of("", "17", FakeLog.CLUSTER_ID, FakeLog.CLUSTER_ID + "-x")) {
       assertEquals(
           Problem.Code.PAGE_TOKEN_INVALID,
-          problem(get(later(() -> desk.after(CONTEXT, Optional.of(text), ALL, Duration.ZERO))))
+          problem(get(later(() -> service.after(CONTEXT, Optional.of(text), ALL, Duration.ZERO))))
               .code());
     }
   }

@@ -96,11 +96,11 @@ class PeerTransportTest {
     try (ExchangeClient client =
         new ExchangeClient(
             new PeerTransport(settings, InstantSource.system()), ExchangeTest.identity("n2"))) {
-      return ask(client, claimed);
+      return send(client, claimed);
     }
   }
 
-  private String ask(ExchangeClient client, String claimed) {
+  private String send(ExchangeClient client, String claimed) {
     return client
         .call(N1, address, PeerRpc.PROBE, new Probe.Request(claimed), DEADLINE_MILLIS)
         .join()
@@ -166,7 +166,7 @@ class PeerTransportTest {
   void anExpiredCertificateIsRejected() throws IOException {
     serve(PeerTlsMode.REQUIRED);
     authority.issue(N2, Instant.now().minus(Duration.ofDays(1)), Duration.ofHours(1));
-    requireRefused(authority.told(PeerTlsMode.REQUIRED, N2));
+    requireRefused(authority.settings(PeerTlsMode.REQUIRED, N2));
   }
 
   @Test
@@ -184,7 +184,7 @@ class PeerTransportTest {
   @Test
   void renewedFilesAreLoadedWithoutARestart() throws IOException {
     authority.issue(N1, Instant.now().minus(Duration.ofDays(1)), Duration.ofHours(1));
-    serve(authority.told(PeerTlsMode.REQUIRED, N1));
+    serve(authority.settings(PeerTlsMode.REQUIRED, N1));
     PeerTls caller = authority.issued(PeerTlsMode.REQUIRED, N2);
     requireRefused(caller);
     authority.issue(N1, Instant.now(), Duration.ofDays(1));

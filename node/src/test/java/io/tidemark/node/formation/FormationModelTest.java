@@ -46,7 +46,7 @@ class FormationModelTest {
       network.allowWipes();
       for (int step = 0; step < STEPS; step++) {
         network.somethingHappens();
-        network.requireNoRaftForgotten("seed " + seed);
+        network.requireNoRaftStateLost("seed " + seed);
       }
       ran += network.hasRunRaft() ? 1 : 0;
     }
@@ -171,15 +171,15 @@ class FormationModelTest {
   @Test
   void aRestoredNodeWaitsForASilentOneThatMayHaveSeenItRun() {
     FormationRules rules = ModelNetwork.rules("n2", "n1", "n2", "n3");
-    SortedMap<NodeName, PeerObservation> sights =
-        ModelNetwork.sights("n1", new PeerObservation.At(new Stage.Formed("restored"), false));
-    sights.put(new NodeName("n3"), new PeerObservation.Silent("refused"));
-    Step step = rules.next(new Stage.Restored("restored"), sights);
+    SortedMap<NodeName, PeerObservation> observations =
+        ModelNetwork.observations("n1", new PeerObservation.At(new Stage.Formed("restored"), false));
+    observations.put(new NodeName("n3"), new PeerObservation.Silent("refused"));
+    Step step = rules.next(new Stage.Restored("restored"), observations);
     assertTrue(step instanceof Step.Wait(String reason) && reason.contains("n3"), step.toString());
-    sights.put(new NodeName("n3"), new PeerObservation.At(new Stage.Formed("restored"), true));
-    assertInstanceOf(Step.Refuse.class, rules.next(new Stage.Restored("restored"), sights));
-    sights.put(new NodeName("n3"), new PeerObservation.At(new Stage.Formed("restored"), false));
-    assertInstanceOf(Step.Form.class, rules.next(new Stage.Restored("restored"), sights));
+    observations.put(new NodeName("n3"), new PeerObservation.At(new Stage.Formed("restored"), true));
+    assertInstanceOf(Step.Refuse.class, rules.next(new Stage.Restored("restored"), observations));
+    observations.put(new NodeName("n3"), new PeerObservation.At(new Stage.Formed("restored"), false));
+    assertInstanceOf(Step.Form.class, rules.next(new Stage.Restored("restored"), observations));
   }
 
   @Test
@@ -192,14 +192,14 @@ class FormationModelTest {
       ModelNetwork network = new ModelNetwork(random, size);
       for (int step = 0; step < STEPS; step++) {
         if (random.nextInt(20) == 0) {
-          network.tell(random.nextInt(size), keys.get(random.nextInt(keys.size())).orElse(null));
+          network.restartWithRootKey(random.nextInt(size), keys.get(random.nextInt(keys.size())).orElse(null));
         }
         network.somethingHappens();
         network.requireOneRootKey("seed " + seed);
       }
-      RootKey agreed = network.rootKeyOfDrawer();
+      RootKey agreed = network.rootKeyOfFirstNode();
       for (int node = 0; node < size; node++) {
-        network.tell(node, agreed);
+        network.restartWithRootKey(node, agreed);
       }
       network.settle();
       network.requireOneRootKey("seed " + seed);
@@ -219,7 +219,7 @@ class FormationModelTest {
     Step step =
         rules.next(
             new Stage.Empty(),
-            ModelNetwork.sights("n2", new PeerObservation.Mismatch("was told of peers {n2, n3}")));
+            ModelNetwork.observations("n2", new PeerObservation.Mismatch("was told of peers {n2, n3}")));
     assertTrue(step instanceof Step.Wait(String reason) && reason.contains("was told of"));
   }
 }

@@ -30,7 +30,7 @@ final class ModelNetwork {
   private final SortedMap<NodeName, HostPort> peers = new TreeMap<>();
   private final List<Node> nodes = new ArrayList<>();
   private final Set<String> recorded = new HashSet<>();
-  private int drawn;
+  private int generatedIds;
   private boolean raftHasRun;
 
   private final int stopsPerMille;
@@ -53,10 +53,10 @@ final class ModelNetwork {
     return new FormationRules(new NodeName(self), peers);
   }
 
-  static SortedMap<NodeName, PeerObservation> sights(String name, PeerObservation sight) {
-    SortedMap<NodeName, PeerObservation> sights = new TreeMap<>();
-    sights.put(new NodeName(name), sight);
-    return sights;
+  static SortedMap<NodeName, PeerObservation> observations(String name, PeerObservation observation) {
+    SortedMap<NodeName, PeerObservation> observations = new TreeMap<>();
+    observations.put(new NodeName(name), observation);
+    return observations;
   }
 
   void allowWipes() {
@@ -128,7 +128,7 @@ final class ModelNetwork {
   }
 
   /** Starts a node again with another root key; null for none. */
-  void tell(int index, @Nullable RootKey rootKey) {
+  void restartWithRootKey(int index, @Nullable RootKey rootKey) {
     Node node = nodes.get(index);
     node.stop();
     node.formation = node.formation(rootKey);
@@ -149,7 +149,7 @@ final class ModelNetwork {
   }
 
   /** The root key of the first node, which generates the cluster id. */
-  @Nullable RootKey rootKeyOfDrawer() {
+  @Nullable RootKey rootKeyOfFirstNode() {
     return nodes.getFirst().formation.rootKey();
   }
 
@@ -199,14 +199,14 @@ final class ModelNetwork {
   }
 
   /** Checks that a node that ran Raft and was wiped does not rejoin while a disk from that time remains, and that two cluster ids never run at the same time. */
-  void requireNoRaftForgotten(String context) {
+  void requireNoRaftStateLost(String context) {
     if (clusterIds().size() > 1) {
       throw new AssertionError("%s: clusters %s".formatted(context, clusterIds()));
     }
     for (Node node : nodes) {
-      for (Map<Node, Integer> witnesses : node.forgotten) {
+      for (Map<Node, Integer> peersAtTheTime : node.lostRaftState) {
         if (node.formation.stage() instanceof Stage.Formed
-            && witnesses.entrySet().stream().anyMatch(w -> w.getKey().wipes == w.getValue())) {
+            && peersAtTheTime.entrySet().stream().anyMatch(w -> w.getKey().wipes == w.getValue())) {
           throw new AssertionError(
               "%s: %s ran Raft, was wiped, and is a member again: %s"
                   .formatted(context, node.name, node.formation.stage()));
@@ -226,13 +226,13 @@ final class ModelNetwork {
     }
     for (Node node : nodes) {
       if (node.up && node.formation.stage() instanceof Stage.Formed) {
-        Map<Node, Integer> witnesses = new HashMap<>();
+        Map<Node, Integer> peersAtTheTime = new HashMap<>();
         for (Node other : nodes) {
           if (other != node && !(other.formation.stage() instanceof Stage.Empty)) {
-            witnesses.put(other, other.wipes);
+            peersAtTheTime.put(other, other.wipes);
           }
         }
-        node.witnesses = witnesses;
+        node.witnesses = peersAtTheTime;
         raftHasRun = true;
       }
     }
@@ -244,10 +244,10 @@ final class ModelNetwork {
     final NodeName name;
     final Disk disk = new Disk();
     Formation formation;
-    final SortedMap<NodeName, PeerObservation> heard = new TreeMap<>();
+    final SortedMap<NodeName, PeerObservation> received = new TreeMap<>();
     final Set<NodeName> saw = new HashSet<>();
-    final List<Map<Node, Integer>> forgotten = new ArrayList<>();
-    Map<Node, Integer> witnesses = Map.of();
+    final List<Map<Node, Integer>> lostRaftState = new ArrayList<>();
+    Map<Node, Integer> peersAtTheTime = Map.of();
     int wipes;
     boolean up;
     @Nullable Step last;
@@ -258,11 +258,11 @@ final class ModelNetwork {
     }
 
     Formation formation(@Nullable RootKey rootKey) {
-      return new Formation(name, peers, disk, this::draw, rootKey);
+      return new Formation(name, peers, disk, this::generateId, rootKey);
     }
 
-    private String draw() {
-      return "c" + ++drawn;
+    private String generateId() {
+      return "c" + ++generatedIds;
     }
 
     boolean runsRaft() {
@@ -275,37 +275,37 @@ final class ModelNetwork {
 
     void stop() {
       up = false;
-      heard.clear();
+      received.clear();
     }
 
     void wipe() {
       stop();
       wipes++;
       saw.clear();
-      if (!witnesses.isEmpty()) {
-        forgotten.add(witnesses);
-        witnesses = Map.of();
+      if (!peersAtTheTime.isEmpty()) {
+        lostRaftState.add(peersAtTheTime);
+        peersAtTheTime = Map.of();
       }
       disk.wipe();
     }
 
-    Node notHeardYet(SplittableRandom random) {
+    Node awaited(SplittableRandom random) {
       List<Node> missing =
-          nodes.stream().filter(other -> other != this && !heard.containsKey(other.name)).toList();
+          nodes.stream().filter(other -> other != this && !received.containsKey(other.name)).toList();
       return missing.isEmpty() ? this : missing.get(random.nextInt(missing.size()));
     }
 
     /** Sends a probe and keeps the response until the node decides. */
-    void hears(Node other, boolean lost) {
+    void receives(Node other, boolean lost) {
       if (other == this || !up) {
         return;
       }
-      heard.put(
+      received.put(
           other.name,
-          other.up && !lost ? sight(other) : new PeerObservation.Silent("connection refused"));
+          other.up && !lost ? observation(other) : new PeerObservation.Silent("connection refused"));
     }
 
-    private PeerObservation sight(Node other) {
+    private PeerObservation observation(Node other) {
       Stage stage = other.formation.stage();
       return stage instanceof Stage.Empty || stage instanceof Stage.Prepared
           ? PeerObservation.ofFounder(stage, other.formation.rootKey(), formation.rootKey())
@@ -314,18 +314,18 @@ final class ModelNetwork {
 
     /** Takes the step that a complete round allows. Is killed at the write with this number, if any. */
     void decides(int killedAtWrite) {
-      if (!up || heard.size() < nodes.size() - 1) {
+      if (!up || received.size() < nodes.size() - 1) {
         return;
       }
       disk.killAfter = killedAtWrite;
       try {
-        last = formation.advance(heard);
+        last = formation.advance(received);
       } catch (Killed killed) {
         stop();
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
-      heard.clear();
+      received.clear();
     }
   }
 

@@ -44,7 +44,7 @@ final class LeaseServiceTest {
           return node.log.store().read(query);
         }
       };
-  private final LeaseService desk =
+  private final LeaseService service =
       new LeaseService(
           new ClientCommands(node.proposer, node.sight),
           state,
@@ -73,15 +73,15 @@ final class LeaseServiceTest {
   }
 
   private Result<?> claim(TenantId tenant, String pool) {
-    return asked(() -> desk.claimNumber(context(tenant), new NamespaceName(pool), "me", 10, LIFE));
+    return requested(() -> service.claimNumber(context(tenant), new NamespaceName(pool), "me", 10, LIFE));
   }
 
-  private static <T> Result<T> asked(Supplier<Result<T>> call) {
+  private static <T> Result<T> requested(Supplier<Result<T>> call) {
     return get(later(call));
   }
 
   private static <T> T granted(Supplier<Result<T>> call) {
-    return switch (asked(call)) {
+    return switch (requested(call)) {
       case Result.Success<T>(T value) -> value;
       case Result.Failure<T>(Problem problem) -> throw new AssertionError(problem.detail());
     };
@@ -103,8 +103,8 @@ final class LeaseServiceTest {
   void onlyTheHoldersTokenReleasesALease() {
     NamespaceName lease = new NamespaceName("nightly-report");
     RequestContext context = context(TenantId.DEFAULT);
-    long token = granted(() -> desk.acquire(context, lease, "host-7", LIFE)).token();
-    assertFalse(granted(() -> desk.release(context, lease, token - 1)));
-    assertTrue(granted(() -> desk.release(context, lease, token)));
+    long token = granted(() -> service.acquire(context, lease, "host-7", LIFE)).token();
+    assertFalse(granted(() -> service.release(context, lease, token - 1)));
+    assertTrue(granted(() -> service.release(context, lease, token)));
   }
 }

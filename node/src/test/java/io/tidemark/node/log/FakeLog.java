@@ -45,7 +45,7 @@ public final class FakeLog implements ReplicatedLog {
     REFUSE
   }
 
-  private record Waiting(Entry entry, CompletableFuture<Submission> answer) {}
+  private record Waiting(Entry entry, CompletableFuture<Submission> result) {}
 
   /** What the nodes share: the state, and the listeners for applied entries. */
   private static final class Cluster {
@@ -217,28 +217,28 @@ public final class FakeLog implements ReplicatedLog {
 
   @Override
   public CompletableFuture<Submission> submit(Entry entry, long timeoutMillis) {
-    CompletableFuture<Submission> answer = new CompletableFuture<>();
+    CompletableFuture<Submission> result = new CompletableFuture<>();
     Fate fate;
     synchronized (this) {
       submitted.add(entry);
       fate = next.isEmpty() ? fates.get() : next.remove();
       switch (fate) {
-        case HOLD -> held.add(new Waiting(entry, answer));
+        case HOLD -> held.add(new Waiting(entry, result));
         case LOSE_ENTRY -> late.add(entry);
         case COMMIT, LOSE_REPLY, REFUSE -> {}
       }
     }
     switch (fate) {
-      case COMMIT -> answer.complete(cluster.commit(entry));
+      case COMMIT -> result.complete(cluster.commit(entry));
       case HOLD -> {}
       case LOSE_REPLY -> {
         cluster.commit(entry);
-        answer.complete(new Submission.Unknown("the reply was lost"));
+        result.complete(new Submission.Unknown("the reply was lost"));
       }
-      case LOSE_ENTRY -> answer.complete(new Submission.Unknown("the entry was lost"));
-      case REFUSE -> answer.complete(new Submission.Refused("the log refuses"));
+      case LOSE_ENTRY -> result.complete(new Submission.Unknown("the entry was lost"));
+      case REFUSE -> result.complete(new Submission.Refused("the log refuses"));
     }
-    return answer;
+    return result;
   }
 
   @Override

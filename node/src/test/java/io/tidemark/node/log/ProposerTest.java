@@ -91,11 +91,11 @@ final class ProposerTest {
   @Test
   void theEnvelopeNamesTheCaller() {
     register("p");
-    RequestContext asking = new RequestContext(new TenantId("shop"), "ops", "request-1");
-    var _ = proposer.propose(CLOCK, asking).join();
+    RequestContext caller = new RequestContext(new TenantId("shop"), "ops", "request-1");
+    var _ = proposer.propose(CLOCK, caller).join();
     Envelope envelope = log.submitted().getLast().envelopes().getFirst();
     assertEquals(
-        asking, new RequestContext(envelope.tenant(), envelope.principal(), envelope.requestId()));
+        caller, new RequestContext(envelope.tenant(), envelope.principal(), envelope.requestId()));
   }
 
   @Test
@@ -110,7 +110,7 @@ final class ProposerTest {
   }
 
   /** Proposes until the maximum number of entries is in flight. Returns the number of commands. */
-  private int holdUp(Command command) {
+  private int stall(Command command) {
     log.always(Fate.HOLD);
     int commands = 0;
     for (; log.held() < LIMITS.entriesInFlightMax(); commands++) {
@@ -186,7 +186,7 @@ final class ProposerTest {
   @Test
   void anEntryHoldsABoundedNumberOfCommandsAndFewerWithText() {
     register("p");
-    var _ = holdUp(CLOCK);
+    var _ = stall(CLOCK);
     int more = LIMITS.entryCommandsMax() * 2 + 5;
     for (int i = 0; i < more; i++) {
       var _ = proposer.propose(CLOCK, RequestContext.ofNode());
@@ -199,7 +199,7 @@ final class ProposerTest {
     Command put =
         new NamespaceCommand.PutNamespace(
             new NamespaceName("a"), NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none());
-    var _ = holdUp(put);
+    var _ = stall(put);
     for (int i = 0; i < 100; i++) {
       var _ = proposer.propose(put, RequestContext.ofNode());
     }
@@ -215,7 +215,7 @@ final class ProposerTest {
   @Test
   void commandsBeyondTheQueueLimitAreRefused() {
     register("p");
-    int taken = holdUp(CLOCK) + LIMITS.queuedCommandsMax();
+    int taken = stall(CLOCK) + LIMITS.queuedCommandsMax();
     for (int i = 0; i < LIMITS.queuedCommandsMax(); i++) {
       assertFalse(proposer.propose(CLOCK, RequestContext.ofNode()).isDone());
     }
@@ -229,7 +229,7 @@ final class ProposerTest {
   @Test
   void aFullQueueIsRefusedImmediatelyHoweverLongItIs() {
     register("p");
-    var _ = holdUp(CLOCK);
+    var _ = stall(CLOCK);
     Command put =
         new NamespaceCommand.PutNamespace(
             new NamespaceName("a"), NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none());
@@ -282,7 +282,7 @@ final class ProposerTest {
   }
 
   /** A log that responds to every entry with replies that the test supplies. */
-  private record AnsweringLog(List<Reply> replies) implements ReplicatedLog {
+  private record ScriptedLog(List<Reply> replies) implements ReplicatedLog {
 
     @Override
     public CompletableFuture<Submission> submit(Entry entry, long timeoutMillis) {
@@ -307,7 +307,7 @@ final class ProposerTest {
   }
 
   private void assertMismatchHalts(Reply... replies) {
-    Proposer misled = proposer(new AnsweringLog(List.of(replies)), 100);
+    Proposer misled = proposer(new ScriptedLog(List.of(replies)), 100);
     misled.register(new IncarnationNumber(1));
     assertInstanceOf(Proposal.Unknown.class, misled.propose(CLOCK, RequestContext.ofNode()).join());
     assertEquals(List.of(Fault.Cause.UNEXPECTED), faults.causes());
@@ -351,7 +351,7 @@ final class ProposerTest {
     register("p");
     log.always(Fate.HOLD);
     CompletableFuture<Proposal> left = proposer.propose(CLOCK, RequestContext.ofNode());
-    var _ = holdUp(CLOCK);
+    var _ = stall(CLOCK);
     List<CompletableFuture<Proposal>> waiting =
         IntStream.range(0, 3)
             .mapToObj(i -> proposer.propose(CLOCK, RequestContext.ofNode()))

@@ -53,7 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class MembershipTest {
 
-  private static final long ASK_MILLIS = 5_000;
+  private static final long REQUEST_TIMEOUT_MILLIS = 5_000;
 
   @TempDir Path root;
   private final List<LocalNode> others = new ArrayList<>();
@@ -101,14 +101,14 @@ class MembershipTest {
         .until(() -> slow.waitingFor.contains("waits to be added"));
     assertEquals(Optional.empty(), pending(cluster.leader()));
 
-    var _ = ask(add(slow));
-    Optional<PendingMember> told =
+    var _ = request(add(slow));
+    Optional<PendingMember> expected =
         Optional.of(
             new PendingMember(
                 name, MemberStatus.Role.VOTER, slow.config.raft().toString(), null, -1));
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
-        .until(() -> pending(cluster.leader()).equals(told) && pending(follower()).equals(told));
+        .until(() -> pending(cluster.leader()).equals(expected) && pending(follower()).equals(expected));
     disk.countDown();
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
@@ -117,7 +117,7 @@ class MembershipTest {
   }
 
   private static Optional<PendingMember> pending(LocalNode node) {
-    return node.member().peers().pending(ASK_MILLIS).join();
+    return node.member().peers().pending(REQUEST_TIMEOUT_MILLIS).join();
   }
 
   private static Store openOnce(CountDownLatch disk) {
@@ -277,8 +277,8 @@ class MembershipTest {
     LocalNode fourth = join("n4");
     LocalNode fifth = join("n5");
     long index = cluster.leader().member().read(view -> view.cluster().members().index());
-    CompletableFuture<Result> one = ask(expecting(add(fourth), index));
-    CompletableFuture<Result> other = ask(expecting(add(fifth), index));
+    CompletableFuture<Result> one = request(expecting(add(fourth), index));
+    CompletableFuture<Result> other = request(expecting(add(fifth), index));
     List<Verdict> verdicts =
         Stream.of(one.get(), other.get()).map(Result::verdict).sorted().toList();
     assertEquals(List.of(Verdict.DONE, Verdict.CONFLICT), verdicts);
@@ -374,11 +374,11 @@ class MembershipTest {
   }
 
   private Result change(MemberChange change) {
-    return ask(change).join();
+    return request(change).join();
   }
 
-  private CompletableFuture<Result> ask(MemberChange change) {
-    return cluster.leader().member().roster().change(change, ASK_MILLIS);
+  private CompletableFuture<Result> request(MemberChange change) {
+    return cluster.leader().member().roster().change(change, REQUEST_TIMEOUT_MILLIS);
   }
 
   /** Sends the request to a member that remains in the cluster. */
@@ -389,7 +389,7 @@ class MembershipTest {
         .orElseThrow()
         .member()
         .roster()
-        .change(change, ASK_MILLIS)
+        .change(change, REQUEST_TIMEOUT_MILLIS)
         .join();
   }
 
@@ -402,7 +402,7 @@ class MembershipTest {
   }
 
   private MemberStatus.Role roleOf(String name) {
-    return cluster.leader().member().peers().statuses(ASK_MILLIS).join().stream()
+    return cluster.leader().member().peers().statuses(REQUEST_TIMEOUT_MILLIS).join().stream()
         .filter(status -> status.name().equals(new NodeName(name)))
         .findFirst()
         .orElseThrow()

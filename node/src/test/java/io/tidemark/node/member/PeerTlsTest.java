@@ -50,7 +50,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class PeerTlsTest {
 
-  private static final long ASK_MILLIS = 5_000;
+  private static final long REQUEST_TIMEOUT_MILLIS = 5_000;
 
   @TempDir Path root;
   private TestingAuthority authority;
@@ -69,12 +69,12 @@ class PeerTlsTest {
   private void form(int size, PeerTlsMode mode) throws Exception {
     cluster = new LocalCluster(root, size);
     for (LocalNode node : cluster.nodes) {
-      tell(node, mode);
+      configure(node, mode);
     }
     cluster.startAll();
   }
 
-  private void tell(LocalNode node, PeerTlsMode mode) throws IOException {
+  private void configure(LocalNode node, PeerTlsMode mode) throws IOException {
     node.config = node.config.withPeerTls(authority.issued(mode, node.name));
   }
 
@@ -96,12 +96,12 @@ class PeerTlsTest {
         }) {
       for (LocalNode node : cluster.nodes) {
         node.close();
-        tell(node, mode);
+        configure(node, mode);
         node.start().get(60, TimeUnit.SECONDS);
         cluster.awaitRegistered(node);
         cluster.nodes.forEach(PeerTlsTest::requireCommits);
       }
-      for (MemberStatus member : cluster.node(1).member().peers().statuses(ASK_MILLIS).join()) {
+      for (MemberStatus member : cluster.node(1).member().peers().statuses(REQUEST_TIMEOUT_MILLIS).join()) {
         assertEquals(mode.toString(), tls(member).mode());
         assertTrue(tls(member).certificateEndMillis() > System.currentTimeMillis());
       }
@@ -118,14 +118,14 @@ class PeerTlsTest {
     form(3, PeerTlsMode.OFF);
     LocalNode hasty = cluster.node(1);
     hasty.close();
-    tell(hasty, PeerTlsMode.PREFER);
+    configure(hasty, PeerTlsMode.PREFER);
     ExecutionException e = assertThrows(ExecutionException.class, () -> hasty.start().get());
     StartRefusedException refused = assertInstanceOf(StartRefusedException.class, e.getCause());
     assertEquals(StartRefusedException.Kind.CONFLICT, refused.kind());
     assertTrue(
         refused.getMessage().endsWith("restart n2 with 'accept' first"), refused.getMessage());
 
-    tell(hasty, PeerTlsMode.ACCEPT);
+    configure(hasty, PeerTlsMode.ACCEPT);
     hasty.start().get(60, TimeUnit.SECONDS);
     cluster.awaitRegistered(hasty);
   }
@@ -138,7 +138,7 @@ class PeerTlsTest {
     peers.put(name, new HostPort("127.0.0.1", TestPorts.next()));
     try (LocalNode joining =
         new LocalNode(name, root.resolve("n4"), peers, cluster.leader().member().clusterId())) {
-      tell(joining, PeerTlsMode.REQUIRED);
+      configure(joining, PeerTlsMode.REQUIRED);
       var _ = joining.start();
       MemberChange add =
           new MemberChange(
@@ -147,7 +147,7 @@ class PeerTlsTest {
           .atMost(LocalCluster.WAIT_MAX)
           .until(
               () ->
-                  cluster.leader().member().roster().change(add, ASK_MILLIS).join().verdict()
+                  cluster.leader().member().roster().change(add, REQUEST_TIMEOUT_MILLIS).join().verdict()
                       == MemberChange.Verdict.DONE);
       cluster.awaitRegistered(joining);
       requireCommits(joining);

@@ -17,46 +17,46 @@ final class PendingSubmissionsTest {
   private static final NodeName N2 = new NodeName("n2");
 
   private final TestingTicker ticker = new TestingTicker();
-  private final PendingSubmissions answers = new PendingSubmissions(ticker);
+  private final PendingSubmissions responses = new PendingSubmissions(ticker);
   private final CompletableFuture<Submission> coming = new CompletableFuture<>();
-  private final CompletableFuture<Submission> owed = answers.track(N1, coming, 1_000);
+  private final CompletableFuture<Submission> outstanding = responses.track(N1, coming, 1_000);
 
   @Test
   void aSubmissionWaitsWhileItsLeaderIsReachableOrNotYetReplaced() {
-    answers.poll(N1);
-    answers.poll(null);
-    answers.poll(null);
-    answers.poll(N1);
-    assertFalse(owed.isDone());
+    responses.poll(N1);
+    responses.poll(null);
+    responses.poll(null);
+    responses.poll(N1);
+    assertFalse(outstanding.isDone());
     coming.complete(new Submission.Refused("later"));
-    assertEquals(new Submission.Refused("later"), owed.join());
+    assertEquals(new Submission.Refused("later"), outstanding.join());
   }
 
   @Test
   void theOutcomeIsUnknownOnceTheLeaderIsReplaced() {
-    answers.poll(N2);
-    assertFalse(owed.isDone(), "its answer may be on its way");
-    answers.poll(N2);
-    assertInstanceOf(Submission.Unknown.class, owed.join());
+    responses.poll(N2);
+    assertFalse(outstanding.isDone(), "its answer may be on its way");
+    responses.poll(N2);
+    assertInstanceOf(Submission.Unknown.class, outstanding.join());
     coming.complete(new Submission.Refused("too late"));
-    assertInstanceOf(Submission.Unknown.class, owed.join());
+    assertInstanceOf(Submission.Unknown.class, outstanding.join());
   }
 
   @Test
   void theOutcomeIsUnknownAfterATimeoutEvenIfTheLeaderIsReachable() {
     ticker.advanceMillis(999);
-    answers.poll(N1);
-    assertFalse(owed.isDone());
+    responses.poll(N1);
+    assertFalse(outstanding.isDone());
     ticker.advanceMillis(1);
-    answers.poll(null);
-    assertInstanceOf(Submission.Unknown.class, owed.join());
+    responses.poll(null);
+    assertInstanceOf(Submission.Unknown.class, outstanding.join());
   }
 
   @Test
   void callbacksDoNotBlockTheMonitoringThread() {
     CountDownLatch submitted = new CountDownLatch(1);
     CompletableFuture<Void> next =
-        owed.thenAccept(
+        outstanding.thenAccept(
             submission -> {
               try {
                 submitted.await();
@@ -65,7 +65,7 @@ final class PendingSubmissionsTest {
               }
             });
     ticker.advanceMillis(1_000);
-    answers.poll(N1);
+    responses.poll(N1);
     assertFalse(next.isDone());
     submitted.countDown();
     next.join();
@@ -73,7 +73,7 @@ final class PendingSubmissionsTest {
 
   @Test
   void pendingOutcomesBecomeUnknownOnceMonitoringStops() {
-    answers.abandonAll();
-    assertInstanceOf(Submission.Unknown.class, owed.join());
+    responses.abandonAll();
+    assertInstanceOf(Submission.Unknown.class, outstanding.join());
   }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RaftMemberTest {
 
-  private static final long ASK_MILLIS = 3_000;
+  private static final long REQUEST_TIMEOUT_MILLIS = 3_000;
 
   @TempDir Path root;
   private LocalCluster cluster;
@@ -106,7 +106,7 @@ class RaftMemberTest {
       LocalNode writer = cluster.node(1 + i % 3);
       LocalNode reader = cluster.node(1 + (i + 1) % 3);
       LogPosition written = requireCommits(writer);
-      ReadPoint point = reader.member().readPoint(ASK_MILLIS).get();
+      ReadPoint point = reader.member().readPoint(REQUEST_TIMEOUT_MILLIS).get();
       if (!(point instanceof ReadPoint.Reached(LogPosition applied))) {
         throw new AssertionError(point);
       }
@@ -121,10 +121,10 @@ class RaftMemberTest {
     LocalNode down = cluster.leader();
     down.close();
     LocalNode leader = cluster.leader();
-    LocalNode asking =
+    LocalNode requester =
         cluster.nodes.stream().filter(n -> n != down && n != leader).findFirst().orElseThrow();
-    Awaitility.await().until(() -> leader.name.equals(asking.member().leader()));
-    List<MemberStatus> statuses = asking.member().peers().statuses(ASK_MILLIS).get();
+    Awaitility.await().until(() -> leader.name.equals(requester.member().leader()));
+    List<MemberStatus> statuses = requester.member().peers().statuses(REQUEST_TIMEOUT_MILLIS).get();
     assertEquals(
         List.copyOf(cluster.peers.keySet()), statuses.stream().map(MemberStatus::name).toList());
     for (MemberStatus status : statuses) {
@@ -146,7 +146,7 @@ class RaftMemberTest {
     LogPosition written = requireCommits(cluster.leader());
     assertEquals(
         List.copyOf(cluster.peers.keySet()),
-        cluster.leader().member().peers().applied(written, ASK_MILLIS).get());
+        cluster.leader().member().peers().applied(written, REQUEST_TIMEOUT_MILLIS).get());
     LogPosition future = new LogPosition(written.term(), written.index() + 1_000_000);
     assertEquals(List.of(), cluster.node(1).member().peers().applied(future, 200).get());
   }
@@ -199,12 +199,12 @@ class RaftMemberTest {
   void anyMemberCanTransferLeadershipToANamedVoter() throws Exception {
     form(3);
     for (LocalNode next : cluster.nodes) {
-      LocalNode asking = cluster.nodes.get((cluster.nodes.indexOf(next) + 1) % 3);
+      LocalNode requester = cluster.nodes.get((cluster.nodes.indexOf(next) + 1) % 3);
       Awaitility.await()
           .atMost(LocalCluster.WAIT_MAX)
           .until(
               () ->
-                  asking
+                  requester
                       .member()
                       .peers()
                       .handOver(Optional.of(next.name), 5_000)
@@ -212,9 +212,9 @@ class RaftMemberTest {
                       .equals(new LeadershipTransfer.Done(next.name)));
       assertEquals(next.name, cluster.leader().name);
     }
-    LeadershipTransfer nobody =
+    LeadershipTransfer unknown =
         cluster.node(1).member().peers().handOver(Optional.of(new NodeName("n9")), 2_000).get();
-    assertInstanceOf(LeadershipTransfer.Failed.class, nobody);
+    assertInstanceOf(LeadershipTransfer.Failed.class, unknown);
   }
 
   @Test

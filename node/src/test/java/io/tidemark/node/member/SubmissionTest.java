@@ -62,7 +62,7 @@ class SubmissionTest {
         if (node != dead) {
           ReadPoint point = node.member().readPoint(5_000).get();
           assertInstanceOf(ReadPoint.Reached.class, point);
-          requireAsTold(node);
+          requireOutcomesMatchLog(node);
         }
       }
     }
@@ -78,14 +78,14 @@ class SubmissionTest {
             node.member().submit(entry, LocalNode.SUBMIT_MILLIS);
         submissions.put(
             new LocalNode.Proposed(node.name, entry.envelopes().getFirst().nonce()), submission);
-        submission.whenComplete((told, thrown) -> inFlight.release());
+        submission.whenComplete((outcome, thrown) -> inFlight.release());
       } catch (IllegalStateException closed) {
         return;
       }
     }
   }
 
-  private void requireAsTold(LocalNode node) {
+  private void requireOutcomesMatchLog(LocalNode node) {
     Map<LocalNode.Proposed, Integer> applied = new HashMap<>();
     node.appliedHere.forEach(proposed -> applied.merge(proposed, 1, Integer::sum));
     submissions.forEach(

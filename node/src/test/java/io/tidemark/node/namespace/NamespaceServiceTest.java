@@ -79,9 +79,9 @@ final class NamespaceServiceTest {
 
   private final TestingNode node = new TestingNode();
   private final FakePeers peers = new FakePeers();
-  private final NamespaceService desk = desk(node.proposer);
+  private final NamespaceService service = service(node.proposer);
 
-  private NamespaceService desk(Proposer proposer) {
+  private NamespaceService service(Proposer proposer) {
     StateReader state =
         new StateReader() {
           @Override
@@ -100,11 +100,11 @@ final class NamespaceServiceTest {
         node.context.printing());
   }
 
-  private static <T> T granted(Result<T> answer) {
-    if (answer instanceof Result.Success<T>(T value)) {
+  private static <T> T granted(Result<T> result) {
+    if (result instanceof Result.Success<T>(T value)) {
       return value;
     }
-    throw new AssertionError("request failed: " + answer);
+    throw new AssertionError("request failed: " + result);
   }
 
   private static <T> Result<T> run(Supplier<Result<T>> call) {
@@ -112,15 +112,15 @@ final class NamespaceServiceTest {
   }
 
   private Result<Change> put(NamespaceRule rule, Precondition precondition) {
-    return run(() -> desk.put(CONTEXT, ORDERS, rule, precondition));
+    return run(() -> service.put(CONTEXT, ORDERS, rule, precondition));
   }
 
   private Result<Change> delete(Precondition precondition) {
-    return run(() -> desk.delete(CONTEXT, ORDERS, precondition));
+    return run(() -> service.delete(CONTEXT, ORDERS, precondition));
   }
 
   private Result<Raised> raise(long to) {
-    return run(() -> desk.raise(CONTEXT, ORDERS, Optional.empty(), to));
+    return run(() -> service.raise(CONTEXT, ORDERS, Optional.empty(), to));
   }
 
   private List<Long> noncesOf(Class<? extends Command> kind) {
@@ -155,8 +155,8 @@ final class NamespaceServiceTest {
                       c.secret(),
                       c.lineage()));
             });
-    Result<Change> answer = put(NamespaceRule.of(Kind.KSUID), Precondition.none());
-    assertEquals(Problem.Code.UNKNOWN_FEATURE, problem(answer).code());
+    Result<Change> result = put(NamespaceRule.of(Kind.KSUID), Precondition.none());
+    assertEquals(Problem.Code.UNKNOWN_FEATURE, problem(result).code());
     assertEquals(List.of(), noncesOf(NamespaceCommand.PutNamespace.class));
     granted(put(NamespaceRule.of(Kind.ULID), Precondition.none()));
   }
@@ -216,7 +216,7 @@ final class NamespaceServiceTest {
     granted(put(RULE, Precondition.none()));
     assertEquals(new Raised(1, 5_000), granted(raise(5_000)));
     assertEquals(Problem.Code.MARK_NOT_RAISED, problem(raise(5_000)).code());
-    Listed listed = granted(run(() -> desk.get(CONTEXT, ORDERS, Consistency.LOCAL)));
+    Listed listed = granted(run(() -> service.get(CONTEXT, ORDERS, Consistency.LOCAL)));
     assertEquals(OptionalLong.of(5_000), listed.highWaterMark());
   }
 
@@ -298,7 +298,7 @@ final class NamespaceServiceTest {
     TestingNode other = node.sibling("n2");
     node.log.next(Fate.HOLD);
     CompletableFuture<Result<Change>> mine =
-        later(() -> desk.put(CONTEXT, ORDERS, described("mine"), Precondition.none()));
+        later(() -> service.put(CONTEXT, ORDERS, described("mine"), Precondition.none()));
     await().until(() -> node.log.held() == 1);
     var _ =
         other.outcomeOf(
@@ -389,9 +389,9 @@ final class NamespaceServiceTest {
     Proposer unregistered =
         new Proposer(node.log, FakePeers.N1, node.clock, node.limits, node.faults, 7);
     assertEquals(IncarnationNumber.NONE, unregistered.incarnation());
-    NamespaceService early = desk(unregistered);
-    Result<Change> answer = run(() -> early.put(CONTEXT, ORDERS, RULE, Precondition.none()));
-    assertEquals(Problem.Code.NOT_READY, problem(answer).code());
+    NamespaceService early = service(unregistered);
+    Result<Change> result = run(() -> early.put(CONTEXT, ORDERS, RULE, Precondition.none()));
+    assertEquals(Problem.Code.NOT_READY, problem(result).code());
   }
 
   @Test
@@ -411,7 +411,7 @@ final class NamespaceServiceTest {
     int pages = 0;
     do {
       Optional<String> from = token;
-      Page page = granted(run(() -> desk.list(CONTEXT, 10, from, Consistency.LINEARIZABLE)));
+      Page page = granted(run(() -> service.list(CONTEXT, 10, from, Consistency.LINEARIZABLE)));
       page.namespaces().forEach(each -> listed.add(each.namespace().name().value()));
       assertTrue(page.namespaces().size() <= 10);
       token = page.nextPageToken();
@@ -424,7 +424,7 @@ final class NamespaceServiceTest {
   @Test
   void aPageThatEndsWithTheLastNamespaceIsTheLast() {
     node.put("orders", SequenceRule.DEFAULT);
-    Page page = granted(run(() -> desk.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL)));
+    Page page = granted(run(() -> service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL)));
     assertEquals(2, page.namespaces().size());
     assertEquals(Optional.empty(), page.nextPageToken());
     assertFalse(page.namespaces().getFirst().highWaterMark().isPresent(), "uuid7 has no line");
@@ -448,8 +448,8 @@ final class NamespaceServiceTest {
             "",
             IdQuota.UNLIMITED);
     RequestContext context = new RequestContext(reader, "request-1");
-    Page first = granted(run(() -> desk.list(context, 2, Optional.empty(), Consistency.LOCAL)));
-    Page last = granted(run(() -> desk.list(context, 2, first.nextPageToken(), Consistency.LOCAL)));
+    Page first = granted(run(() -> service.list(context, 2, Optional.empty(), Consistency.LOCAL)));
+    Page last = granted(run(() -> service.list(context, 2, first.nextPageToken(), Consistency.LOCAL)));
     assertEquals(
         List.of("orders-a", "orders-b", "orders-c"),
         Stream.concat(first.namespaces().stream(), last.namespaces().stream())
@@ -460,9 +460,9 @@ final class NamespaceServiceTest {
 
   @Test
   void aForeignPageTokenIsRefused() {
-    Result<Page> answer =
-        run(() -> desk.list(CONTEXT, 10, Optional.of("No Name!"), Consistency.LOCAL));
-    assertEquals(Problem.Code.PAGE_TOKEN_INVALID, problem(answer).code());
+    Result<Page> result =
+        run(() -> service.list(CONTEXT, 10, Optional.of("No Name!"), Consistency.LOCAL));
+    assertEquals(Problem.Code.PAGE_TOKEN_INVALID, problem(result).code());
   }
 
   @Test
@@ -473,9 +473,9 @@ final class NamespaceServiceTest {
           node.ticker.advanceMillis(1_000);
           return new ReadPoint.Unreachable("no majority");
         });
-    Result<Listed> linearizable = run(() -> desk.get(CONTEXT, ORDERS, Consistency.LINEARIZABLE));
+    Result<Listed> linearizable = run(() -> service.get(CONTEXT, ORDERS, Consistency.LINEARIZABLE));
     assertEquals(Problem.Code.NO_QUORUM, problem(linearizable).code());
-    Listed local = granted(run(() -> desk.get(CONTEXT, ORDERS, Consistency.LOCAL)));
+    Listed local = granted(run(() -> service.get(CONTEXT, ORDERS, Consistency.LOCAL)));
     assertEquals(ORDERS, local.namespace().name());
   }
 
@@ -485,7 +485,7 @@ final class NamespaceServiceTest {
   }
 
   private Preview preview(NamespaceRule rule, boolean neverIssued) {
-    return granted(run(() -> desk.preview(CONTEXT, ORDERS, Optional.of(rule), neverIssued)));
+    return granted(run(() -> service.preview(CONTEXT, ORDERS, Optional.of(rule), neverIssued)));
   }
 
   static List<Arguments> aPreviewWarnsOfCollisionsInCaseInsensitiveColumns() {
@@ -570,13 +570,13 @@ final class NamespaceServiceTest {
     IssueRequest request =
         new IssueRequest(CONTEXT, new IssueRequest.Source.OfNamespace(ORDERS), 1);
     Problem ended = Problem.refused(Problem.Code.SEQUENCE_EXHAUSTED, "0 values left");
-    String refusal = problem(desk.explained(request, Result.failure(ended))).detail();
+    String refusal = problem(service.explained(request, Result.failure(ended))).detail();
     assertTrue(refusal.startsWith("0 values left; 1000000 values were passed over"), refusal);
     assertTrue(refusal.contains("never_issued"), refusal);
 
-    granted(run(() -> desk.put(CONTEXT, ORDERS, vouchers, Precondition.none(), true)));
-    assertEquals(ended, problem(desk.explained(request, Result.failure(ended))));
-    Preview after = granted(run(() -> desk.preview(CONTEXT, ORDERS, Optional.empty(), false)));
+    granted(run(() -> service.put(CONTEXT, ORDERS, vouchers, Precondition.none(), true)));
+    assertEquals(ended, problem(service.explained(request, Result.failure(ended))));
+    Preview after = granted(run(() -> service.preview(CONTEXT, ORDERS, Optional.empty(), false)));
     assertEquals("V0001", after.examples().getFirst());
     assertEquals(List.of(), after.warnings());
   }
@@ -585,14 +585,14 @@ final class NamespaceServiceTest {
   void aClusterRestoredByAnEarlierVersionRejectsTheNeverIssuedFlag() {
     restore(new EpochFloor(1_000_000, node.clock.millis(), false));
     Problem refused =
-        problem(run(() -> desk.put(CONTEXT, ORDERS, RULE, Precondition.none(), true)));
+        problem(run(() -> service.put(CONTEXT, ORDERS, RULE, Precondition.none(), true)));
     assertEquals("never_issued", refused.faults().getFirst().field());
     assertEquals(List.of(), noncesOf(NamespaceCommand.PutNamespace.class));
   }
 
   @Test
   void theNeverIssuedFlagIsNotProposedInAClusterThatWasNeverRestored() {
-    granted(run(() -> desk.put(CONTEXT, ORDERS, RULE, Precondition.none(), true)));
+    granted(run(() -> service.put(CONTEXT, ORDERS, RULE, Precondition.none(), true)));
     assertFalse(node.log.submitted(NamespaceCommand.PutNamespace.class).getFirst().neverIssued());
   }
 }

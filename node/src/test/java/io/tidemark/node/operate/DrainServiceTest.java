@@ -32,7 +32,7 @@ final class DrainServiceTest {
   private final FakePeers peers = new FakePeers();
   private final FakeWork work = new FakeWork();
   private final TestingScheduler thread = new TestingScheduler();
-  private final DrainService desk = new DrainService(config(), work, node.log, peers, thread);
+  private final DrainService service = new DrainService(config(), work, node.log, peers, thread);
 
   /** A workload that the test can observe. */
   private final class FakeWork implements DrainService.Work {
@@ -47,9 +47,9 @@ final class DrainServiceTest {
     }
 
     @Override
-    public boolean pause(Problem told, long millisMax) {
-      assertTrue(desk.isDrained(), "it says that it drains before it does");
-      why = told;
+    public boolean pause(Problem reported, long millisMax) {
+      assertTrue(service.isDrained(), "it says that it drains before it does");
+      why = reported;
       done.add("pause");
       return quiet;
     }
@@ -100,7 +100,7 @@ final class DrainServiceTest {
             voter(FakePeers.N2, 7, true),
             voter(FakePeers.N3, 8, true));
     peers.handover = new LeadershipTransfer.Done(FakePeers.N3);
-    desk.start();
+    service.start();
   }
 
   private DrainControl.DrainResult done(
@@ -112,62 +112,62 @@ final class DrainServiceTest {
 
   @Test
   void drainingStopsIssuingTransfersLeadershipToTheMostCurrentVoterAndIsReversible() {
-    assertEquals(DrainControl.DrainResult.done(""), done(() -> desk.drain(false)));
-    assertTrue(desk.isDrained());
+    assertEquals(DrainControl.DrainResult.done(""), done(() -> service.drain(false)));
+    assertTrue(service.isDrained());
     assertEquals(List.of("pause"), work.done);
     assertEquals(Problem.Code.DRAINING, work.why == null ? null : work.why.code());
-    assertEquals(List.of(Optional.of(FakePeers.N3)), peers.asked);
+    assertEquals(List.of(Optional.of(FakePeers.N3)), peers.drainRequests);
 
     assertEquals(
-        DrainControl.DrainResult.done(""), done(() -> desk.drain(false)), "drained already");
+        DrainControl.DrainResult.done(""), done(() -> service.drain(false)), "drained already");
     assertEquals(List.of("pause"), work.done);
 
-    assertEquals(DrainControl.DrainResult.done(""), done(desk::resume));
-    assertFalse(desk.isDrained());
-    assertEquals(DrainControl.DrainResult.done(""), done(desk::resume), "on duty already");
+    assertEquals(DrainControl.DrainResult.done(""), done(service::resume));
+    assertFalse(service.isDrained());
+    assertEquals(DrainControl.DrainResult.done(""), done(service::resume), "on duty already");
     assertEquals(List.of("pause", "resume"), work.done);
   }
 
   @Test
   void theLastServingNodeIsDrainedOnlyByForce() {
     peers.statuses = List.of(voter(FakePeers.N1, 9, true), voter(FakePeers.N2, 9, false));
-    assertEquals(DrainControl.Verdict.LAST_SERVING, done(() -> desk.drain(false)).verdict());
-    assertFalse(desk.isDrained());
+    assertEquals(DrainControl.Verdict.LAST_SERVING, done(() -> service.drain(false)).verdict());
+    assertFalse(service.isDrained());
     assertEquals(List.of(), work.done);
 
-    DrainControl.DrainResult forced = done(() -> desk.drain(true));
+    DrainControl.DrainResult forced = done(() -> service.drain(true));
     assertEquals(DrainControl.Verdict.DONE, forced.verdict());
     assertTrue(forced.detail().contains("still the leader"), forced.detail());
-    assertEquals(List.of(), peers.asked, "to nobody that is drained");
+    assertEquals(List.of(), peers.drainRequests, "to nobody that is drained");
   }
 
   @Test
   void aNodeKeepsServingIfTheOtherIsDrainedConcurrently() {
     peers.statusesOnce(peers.statuses);
     peers.statuses = List.of(voter(FakePeers.N1, 9, true), voter(FakePeers.N2, 9, false));
-    assertEquals(DrainControl.Verdict.LAST_SERVING, done(() -> desk.drain(false)).verdict());
-    assertFalse(desk.isDrained());
+    assertEquals(DrainControl.Verdict.LAST_SERVING, done(() -> service.drain(false)).verdict());
+    assertFalse(service.isDrained());
     assertEquals(List.of(), work.done);
   }
 
   @Test
   void aDrainedNodeThatIsElectedTransfersLeadershipAgain() {
     peers.handover = new LeadershipTransfer.Failed("n3 is behind");
-    DrainControl.DrainResult drained = done(() -> desk.drain(false));
+    DrainControl.DrainResult drained = done(() -> service.drain(false));
     assertTrue(drained.detail().contains("n3 is behind"), drained.detail());
     thread.passMillis(1_000);
-    assertEquals(2, peers.asked.size());
-    done(desk::resume);
+    assertEquals(2, peers.drainRequests.size());
+    done(service::resume);
     thread.passMillis(5_000);
-    assertEquals(2, peers.asked.size(), "on duty it may lead");
+    assertEquals(2, peers.drainRequests.size(), "on duty it may lead");
   }
 
   @Test
   void aNodeThatIsNotServingYetIsNotDrainedAndATimeoutIsReported() {
     work.open = false;
-    assertEquals(DrainControl.Verdict.NOT_SERVING, done(() -> desk.drain(true)).verdict());
+    assertEquals(DrainControl.Verdict.NOT_SERVING, done(() -> service.drain(true)).verdict());
     work.open = true;
     work.quiet = false;
-    assertTrue(done(() -> desk.drain(false)).detail().contains("2000 ms"));
+    assertTrue(done(() -> service.drain(false)).detail().contains("2000 ms"));
   }
 }

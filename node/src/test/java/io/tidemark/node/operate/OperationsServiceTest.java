@@ -38,7 +38,7 @@ final class OperationsServiceTest {
 
   private final TestingNode node = new TestingNode();
   private final FakePeers peers = new FakePeers();
-  private final OperationsService desk =
+  private final OperationsService service =
       new OperationsService(
           new ClientCommands(node.proposer, node.sight),
           node.log,
@@ -48,11 +48,11 @@ final class OperationsServiceTest {
           9_000);
 
   private Result<Commit> commit() {
-    return get(later(() -> desk.commit(CONTEXT)));
+    return get(later(() -> service.commit(CONTEXT)));
   }
 
   private Result<Transfer> transfer(Optional<NodeName> to) {
-    return get(later(() -> desk.transferLeadership(CONTEXT, to)));
+    return get(later(() -> service.transferLeadership(CONTEXT, to)));
   }
 
   private static MemberStatus member(
@@ -64,7 +64,7 @@ final class OperationsServiceTest {
   @Test
   void aCommitReportsItsPositionAndDuration() {
     node.log.next(Fate.HOLD);
-    var committing = later(() -> desk.commit(CONTEXT));
+    var committing = later(() -> service.commit(CONTEXT));
     await().until(() -> node.log.held() == 1);
     node.ticker.advanceMillis(7);
     node.log.release(0);
@@ -89,7 +89,7 @@ final class OperationsServiceTest {
     node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
     assertEquals(Problem.Code.NO_QUORUM, problem(commit()).code());
     assertEquals(Problem.Code.NO_QUORUM, problem(transfer(Optional.empty())).code());
-    assertEquals(List.of(), peers.asked);
+    assertEquals(List.of(), peers.drainRequests);
   }
 
   @Test
@@ -118,19 +118,19 @@ final class OperationsServiceTest {
     assertTrue(unknown.detail().contains("[n1, n2, n3]"), unknown.detail());
     assertEquals(1, peers.drains.size());
 
-    peers.duty = answered(DrainControl.Verdict.LAST_SERVING);
+    peers.drainResult = completed(DrainControl.Verdict.LAST_SERVING);
     assertEquals(Problem.Code.LAST_SERVING_MEMBER, problem(drain(FakePeers.N2)).code());
-    peers.duty = answered(DrainControl.Verdict.NOT_SERVING);
+    peers.drainResult = completed(DrainControl.Verdict.NOT_SERVING);
     assertEquals(Problem.Code.MEMBER_UNFIT, problem(drain(FakePeers.N2)).code());
-    peers.duty = CompletableFuture.failedFuture(new TimeoutException("no answer"));
+    peers.drainResult = CompletableFuture.failedFuture(new TimeoutException("no answer"));
     assertEquals(Problem.Effect.UNKNOWN, problem(drain(FakePeers.N2)).effect());
   }
 
   private Result<DrainChange> drain(NodeName member) {
-    return desk.drain(CONTEXT, member, true, false);
+    return service.drain(CONTEXT, member, true, false);
   }
 
-  private static CompletableFuture<DrainControl.DrainResult> answered(
+  private static CompletableFuture<DrainControl.DrainResult> completed(
       DrainControl.Verdict verdict) {
     return CompletableFuture.completedFuture(DrainControl.DrainResult.refused(verdict, "because"));
   }
@@ -165,7 +165,7 @@ final class OperationsServiceTest {
   }
 
   private Result<Snapshot> takeSnapshot(NodeName member) {
-    return desk.takeSnapshot(CONTEXT, member);
+    return service.takeSnapshot(CONTEXT, member);
   }
 
   @Test
@@ -180,7 +180,7 @@ final class OperationsServiceTest {
     assertEquals(Problem.Code.MEMBER_UNFIT, problem(transfer(Optional.of(FakePeers.N3))).code());
     assertEquals(
         Problem.Code.MEMBER_NOT_FOUND, problem(transfer(Optional.of(new NodeName("n9")))).code());
-    assertEquals(List.of(), peers.asked);
+    assertEquals(List.of(), peers.drainRequests);
     assertTrue(transfer(Optional.of(FakePeers.N2)) instanceof Result.Success<Transfer>);
   }
 }

@@ -23,7 +23,7 @@ public final class FakePeers implements Peers {
   public volatile LeadershipTransfer handover = new LeadershipTransfer.Failed("nobody leads");
 
   /** The result of draining or resuming. */
-  public volatile CompletableFuture<DrainControl.DrainResult> duty =
+  public volatile CompletableFuture<DrainControl.DrainResult> drainResult =
       CompletableFuture.completedFuture(DrainControl.DrainResult.done(""));
 
   /** The result of taking a snapshot. */
@@ -33,7 +33,7 @@ public final class FakePeers implements Peers {
   public final List<String> drains = new CopyOnWriteArrayList<>();
 
   /** The requested targets of leadership transfers. */
-  public final List<Optional<NodeName>> asked = new CopyOnWriteArrayList<>();
+  public final List<Optional<NodeName>> drainRequests = new CopyOnWriteArrayList<>();
 
   /** The member statuses to report. */
   public volatile List<MemberStatus> statuses = List.of();
@@ -67,7 +67,7 @@ public final class FakePeers implements Peers {
 
   @Override
   public CompletableFuture<LeadershipTransfer> handOver(Optional<NodeName> to, long timeoutMillis) {
-    asked.add(to);
+    drainRequests.add(to);
     return CompletableFuture.completedFuture(handover);
   }
 
@@ -75,7 +75,7 @@ public final class FakePeers implements Peers {
   public CompletableFuture<DrainControl.DrainResult> drain(
       NodeName member, boolean drained, boolean force, long timeoutMillis) {
     drains.add("%s %s %s".formatted(member, drained ? "off" : "on", force ? "by force" : "if fit"));
-    return duty;
+    return drainResult;
   }
 
   @Override

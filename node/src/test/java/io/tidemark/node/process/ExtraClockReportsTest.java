@@ -29,7 +29,7 @@ final class ExtraClockReportsTest {
       new ExtraClockReports(
           new NodeName("n1"), cluster.proposer, cluster, () -> true, cluster.ticker);
 
-  private void passAndLook(long millis) {
+  private void passAndCheck(long millis) {
     cluster.passMillis(millis);
     reports.poll(cluster.n1.clock.millis());
   }
@@ -56,12 +56,12 @@ final class ExtraClockReportsTest {
     long before = cluster.index();
 
     for (int i = 0; i < 30; i++) {
-      passAndLook(100);
+      passAndCheck(100);
     }
 
     await().until(() -> transaction().state() == TransactionState.EXPIRED);
     assertEquals(START + 3_000, transaction().endedMillis());
-    passAndLook(5_000);
+    passAndCheck(5_000);
     assertEquals(before + 1, cluster.index());
   }
 
@@ -78,7 +78,7 @@ final class ExtraClockReportsTest {
             1_000);
     await().until(() -> replicatedMillis() == START + 7_000);
 
-    passAndLook(300);
+    passAndCheck(300);
     await().until(() -> replicatedMillis() == START + 7_300);
   }
 }

@@ -40,11 +40,11 @@ public final class TestingAuthority {
   /** Issues a certificate that is valid for a day, and returns the node's TLS settings. */
   public PeerTls issued(PeerTlsMode mode, NodeName node) throws IOException {
     issue(node, Instant.now(), Duration.ofDays(1));
-    return told(mode, node);
+    return settings(mode, node);
   }
 
   /** Returns a node's TLS settings for its existing files. */
-  public PeerTls told(PeerTlsMode mode, NodeName node) {
+  public PeerTls settings(PeerTlsMode mode, NodeName node) {
     Path own = directory.resolve(node.value());
     return new PeerTls(
         mode, new TlsFiles(own.resolve("node.crt"), own.resolve("node.key")), file());

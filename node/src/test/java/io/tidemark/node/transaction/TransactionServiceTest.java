@@ -55,7 +55,7 @@ final class TransactionServiceTest {
           .withTemplate("{date:yyyy}-{seq:4}", Reset.YEARLY, "UTC");
 
   private final TestingNode node = new TestingNode();
-  private final AtomicLong drawn = new AtomicLong();
+  private final AtomicLong generated = new AtomicLong();
   private final StateReader state =
       new StateReader() {
         @Override
@@ -64,7 +64,7 @@ final class TransactionServiceTest {
         }
       };
   private final QuorumRead quorumRead = new QuorumRead(node.log, node.sight);
-  private final TransactionService desk = deskThatReads(state);
+  private final TransactionService service = serviceThatReads(state);
   private final GapService gaps =
       new GapService(state, quorumRead, node.sight, node.context.printing());
 
@@ -72,7 +72,7 @@ final class TransactionServiceTest {
     node.put("invoices", RULE);
   }
 
-  private TransactionService deskThatReads(StateReader applied) {
+  private TransactionService serviceThatReads(StateReader applied) {
     return new TransactionService(
         new ClientCommands(node.proposer, node.sight),
         applied,
@@ -80,15 +80,15 @@ final class TransactionServiceTest {
         node.sight,
         node.context.shares(),
         node.context.printing(),
-        drawn::incrementAndGet);
+        generated::incrementAndGet);
   }
 
   private static <T> T granted(Supplier<Result<T>> call) {
-    Result<T> answer = get(later(call));
-    if (answer instanceof Result.Success<T>(T value)) {
+    Result<T> result = get(later(call));
+    if (result instanceof Result.Success<T>(T value)) {
       return value;
     }
-    throw new AssertionError("request failed: " + answer);
+    throw new AssertionError("request failed: " + result);
   }
 
   private static Problem.Code code(Supplier<Result<TransactionStatus>> call) {
@@ -105,13 +105,13 @@ final class TransactionServiceTest {
   }
 
   private TransactionStatus reserve(String id, boolean early) {
-    return granted(() -> desk.reserve(CONTEXT, opening(new Name.Given(id), early)));
+    return granted(() -> service.reserve(CONTEXT, opening(new Name.Given(id), early)));
   }
 
   private List<String> committed(String id) {
-    TransactionStatus standing = granted(() -> desk.commit(CONTEXT, id, false));
-    assertEquals(TransactionState.COMMITTED, standing.state());
-    return standing.numbers().getFirst().ids();
+    TransactionStatus status = granted(() -> service.commit(CONTEXT, id, false));
+    assertEquals(TransactionState.COMMITTED, status.state());
+    return status.numbers().getFirst().ids();
   }
 
   private Report report() {
@@ -149,7 +149,7 @@ final class TransactionServiceTest {
                     }
                   };
               OpenRequest opening = opening(new Name.Given("a"), true);
-              return granted(() -> deskThatReads(behind).reserve(CONTEXT, opening))
+              return granted(() -> serviceThatReads(behind).reserve(CONTEXT, opening))
                   .numbers()
                   .getFirst()
                   .ids();
@@ -160,20 +160,20 @@ final class TransactionServiceTest {
   @Test
   void anIdempotencyKeyReturnsTheSameTransaction() {
     Name key = new Name.ByKey("k-1");
-    TransactionStatus first = granted(() -> desk.reserve(CONTEXT, opening(key, true)));
-    TransactionStatus again = granted(() -> desk.reserve(CONTEXT, opening(key, true)));
+    TransactionStatus first = granted(() -> service.reserve(CONTEXT, opening(key, true)));
+    TransactionStatus again = granted(() -> service.reserve(CONTEXT, opening(key, true)));
     assertFalse(first.replayed());
     assertTrue(again.replayed());
     assertEquals(first.id(), again.id());
     assertEquals(first.numbers(), again.numbers());
     assertEquals(
         Problem.Code.IDEMPOTENCY_KEY_REUSED,
-        code(() -> desk.reserve(CONTEXT, opening(key, false))));
+        code(() -> service.reserve(CONTEXT, opening(key, false))));
     Name none = new Name.Generated();
     assertFalse(
-        granted(() -> desk.reserve(CONTEXT, opening(none, true)))
+        granted(() -> service.reserve(CONTEXT, opening(none, true)))
             .id()
-            .equals(granted(() -> desk.reserve(CONTEXT, opening(none, true))).id()));
+            .equals(granted(() -> service.reserve(CONTEXT, opening(none, true))).id()));
   }
 
   @Test
@@ -182,7 +182,7 @@ final class TransactionServiceTest {
     reserve("b", true);
     committed("b");
     assertFalse(report().complete());
-    granted(() -> desk.annul(CONTEXT, "a", "the card was declined"));
+    granted(() -> service.annul(CONTEXT, "a", "the card was declined"));
     Report report = report();
     assertEquals(Optional.of("2026"), report.period());
     assertEquals(1, report.issued());
@@ -198,23 +198,23 @@ final class TransactionServiceTest {
   void endingATransactionThatAlreadyEndedDifferentlyIsAConflict() {
     reserve("a", false);
     committed("a");
-    assertEquals(Problem.Code.TRANSACTION_ENDED, code(() -> desk.annul(CONTEXT, "a", "")));
+    assertEquals(Problem.Code.TRANSACTION_ENDED, code(() -> service.annul(CONTEXT, "a", "")));
     assertEquals(
-        TransactionState.CANCELLED, granted(() -> desk.cancel(CONTEXT, "a", "sent back")).state());
-    assertEquals(Problem.Code.TRANSACTION_ENDED, code(() -> desk.commit(CONTEXT, "a", false)));
+        TransactionState.CANCELLED, granted(() -> service.cancel(CONTEXT, "a", "sent back")).state());
+    assertEquals(Problem.Code.TRANSACTION_ENDED, code(() -> service.commit(CONTEXT, "a", false)));
   }
 
   @Test
   void anUnknownTransactionIsReportedAsDeletedOrAsNotFound() {
     assertEquals(
-        Problem.Code.TRANSACTION_NOT_FOUND, code(() -> desk.commit(CONTEXT, "never", false)));
+        Problem.Code.TRANSACTION_NOT_FOUND, code(() -> service.commit(CONTEXT, "never", false)));
     assertEquals(
         Problem.Code.TRANSACTION_FORGOTTEN,
-        code(() -> desk.commit(CONTEXT, "tx_%012x%016x".formatted(1_700_000_000_000L, 7), false)));
-    assertEquals(TransactionState.VOIDED, granted(() -> desk.annul(CONTEXT, "never", "")).state());
+        code(() -> service.commit(CONTEXT, "tx_%012x%016x".formatted(1_700_000_000_000L, 7), false)));
+    assertEquals(TransactionState.VOIDED, granted(() -> service.annul(CONTEXT, "never", "")).state());
     assertEquals(
         Problem.Code.TRANSACTION_ENDED,
-        code(() -> desk.reserve(CONTEXT, opening(new Name.Given("never"), false))));
+        code(() -> service.reserve(CONTEXT, opening(new Name.Given("never"), false))));
   }
 
   @Test
@@ -224,10 +224,10 @@ final class TransactionServiceTest {
     }
     committed("b");
     Page first =
-        granted(() -> desk.list(CONTEXT, TransactionState.OPEN, INVOICES, 1, Optional.empty()));
+        granted(() -> service.list(CONTEXT, TransactionState.OPEN, INVOICES, 1, Optional.empty()));
     assertEquals(List.of("a"), first.transactions().stream().map(TransactionStatus::id).toList());
     Page second =
-        granted(() -> desk.list(CONTEXT, TransactionState.OPEN, null, 1, first.nextPageToken()));
+        granted(() -> service.list(CONTEXT, TransactionState.OPEN, null, 1, first.nextPageToken()));
     assertEquals(List.of("c"), second.transactions().stream().map(TransactionStatus::id).toList());
     assertEquals(Optional.empty(), second.nextPageToken());
   }
@@ -265,12 +265,12 @@ final class TransactionServiceTest {
     long attempt = reserve("a", true).attempt();
     long stale = attempt - 1;
     assertEquals(
-        Problem.Code.TRANSACTION_ENDED, code(() -> desk.commit(CONTEXT, "a", false, stale)));
-    assertEquals(Problem.Code.TRANSACTION_ENDED, code(() -> desk.annul(CONTEXT, "a", "", stale)));
+        Problem.Code.TRANSACTION_ENDED, code(() -> service.commit(CONTEXT, "a", false, stale)));
+    assertEquals(Problem.Code.TRANSACTION_ENDED, code(() -> service.annul(CONTEXT, "a", "", stale)));
     assertEquals(
-        Problem.Code.TRANSACTION_NOT_FOUND, code(() -> desk.annul(CONTEXT, "b", "", stale)));
-    assertEquals(attempt, granted(() -> desk.commit(CONTEXT, "a", false, attempt)).attempt());
-    granted(() -> desk.annul(CONTEXT, "b", ""));
+        Problem.Code.TRANSACTION_NOT_FOUND, code(() -> service.annul(CONTEXT, "b", "", stale)));
+    assertEquals(attempt, granted(() -> service.commit(CONTEXT, "a", false, attempt)).attempt());
+    granted(() -> service.annul(CONTEXT, "b", ""));
 
     assertEquals(
         level, node.log.submitted(TransactionCommand.Commit.class).getFirst().featureLevel());
@@ -280,9 +280,9 @@ final class TransactionServiceTest {
 
   @Test
   void aVoidBeforeTheOpeningBindsOtherCallers() {
-    granted(() -> desk.annul(new RequestContext(TenantId.DEFAULT, "support", "r-2"), "a", ""));
+    granted(() -> service.annul(new RequestContext(TenantId.DEFAULT, "support", "r-2"), "a", ""));
     assertEquals(
         Problem.Code.TRANSACTION_ENDED,
-        code(() -> desk.reserve(CONTEXT, opening(new Name.Given("a"), false))));
+        code(() -> service.reserve(CONTEXT, opening(new Name.Given("a"), false))));
   }
 }

@@ -32,7 +32,7 @@ final class QuotasTest {
     private final long perDay;
     private final AtomicLong millis;
     private final Map<Long, Long> taken = new HashMap<>();
-    int asked;
+    int requested;
     boolean reachable = true;
 
     Days(long perDay, AtomicLong millis) {
@@ -42,7 +42,7 @@ final class QuotasTest {
 
     @Override
     public synchronized Result<Share> take(long min, long wanted) {
-      asked++;
+      requested++;
       if (!reachable) {
         return Result.failure(Problem.unavailable(Problem.Code.NO_QUORUM, "nobody answers"));
       }
@@ -57,20 +57,20 @@ final class QuotasTest {
     }
   }
 
-  private static DailyQuota allowance(long perDay, AtomicLong millis, Days days) {
+  private static DailyQuota quota(long perDay, AtomicLong millis, Days days) {
     return new DailyQuota(
         new TenantRecord(ACME, new TenantLimits(0, perDay, 0), 0, 0, 0, 0), millis::get, days);
   }
 
-  private static boolean isGranted(Result<Long> answer) {
-    return answer instanceof Result.Success<Long>;
+  private static boolean isGranted(Result<Long> result) {
+    return result instanceof Result.Success<Long>;
   }
 
-  private static Problem problem(Result<Long> answer) {
-    if (answer instanceof Result.Failure<Long>(Problem problem)) {
+  private static Problem problem(Result<Long> result) {
+    if (result instanceof Result.Failure<Long>(Problem problem)) {
       return problem;
     }
-    throw new AssertionError("granted: " + answer);
+    throw new AssertionError("granted: " + result);
   }
 
   /** Holds for any returned shares, on any day, and with any number of nodes. */
@@ -81,7 +81,7 @@ final class QuotasTest {
     Days days = new Days(perDay, millis);
     List<DailyQuota> nodes = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
-      nodes.add(allowance(perDay, millis, days));
+      nodes.add(quota(perDay, millis, days));
     }
     record Taken(DailyQuota node, int count, long day) {}
     List<Taken> open = new ArrayList<>();
@@ -113,7 +113,7 @@ final class QuotasTest {
   void manyWaitingRequestsTakeFewShares() throws InterruptedException {
     AtomicLong millis = new AtomicLong();
     Days days = new Days(100_000, millis);
-    DailyQuota node = allowance(100_000, millis, days);
+    DailyQuota node = quota(100_000, millis, days);
     CountDownLatch ready = new CountDownLatch(1);
     AtomicInteger granted = new AtomicInteger();
     List<Thread> waiting = new ArrayList<>();
@@ -143,16 +143,16 @@ final class QuotasTest {
   void anExhaustedDailyQuotaIsRejectedFromMemoryUntilTheDayEnds() {
     AtomicLong millis = new AtomicLong(DailyQuota.DAY_MILLIS - 30_000);
     Days days = new Days(10, millis);
-    DailyQuota node = allowance(10, millis, days);
+    DailyQuota node = quota(10, millis, days);
     for (int i = 0; i < 10; i++) {
       assertTrue(isGranted(node.take(1)));
     }
     assertEquals(30, problem(node.take(1)).retryAfterSeconds());
-    int asked = days.asked;
+    int requested = days.asked;
     for (int i = 0; i < 100; i++) {
       assertEquals(Problem.Code.LIMIT_REACHED, problem(node.take(1)).code());
     }
-    assertEquals(asked, days.asked);
+    assertEquals(requested, days.asked);
     millis.addAndGet(30_000);
     assertNull(node.tryTake(1));
     assertTrue(isGranted(node.take(1)));
@@ -162,7 +162,7 @@ final class QuotasTest {
   void aDailyQuotaIsNotReportedAsExhaustedWhileTheOutcomeIsUnknown() {
     AtomicLong millis = new AtomicLong();
     Days days = new Days(10, millis);
-    DailyQuota node = allowance(10, millis, days);
+    DailyQuota node = quota(10, millis, days);
     days.reachable = false;
     assertEquals(Problem.Code.NO_QUORUM, problem(node.take(1)).code());
     days.reachable = true;
@@ -190,7 +190,7 @@ final class QuotasTest {
     AtomicLong millis = new AtomicLong();
     Days days = new Days(10, millis);
     IdQuota both =
-        CombinedQuota.of(new RateQuota("key k", 20, ticker), allowance(10, millis, days));
+        CombinedQuota.of(new RateQuota("key k", 20, ticker), quota(10, millis, days));
     assertEquals(Problem.Code.LIMIT_REACHED, problem(both.take(11)).code());
     assertTrue(isGranted(both.take(10)));
     both.refund(10, 0);

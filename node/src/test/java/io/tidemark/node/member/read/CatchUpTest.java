@@ -14,13 +14,13 @@ class CatchUpTest {
 
   private final AppliedWaits waits = new AppliedWaits();
   private final AtomicLong applied = new AtomicLong(5);
-  private final AtomicInteger asked = new AtomicInteger();
+  private final AtomicInteger requested = new AtomicInteger();
 
   @Test
   void anAppliedIndexNeedsNoWait() {
     CatchUp catchUp = new CatchUp(waits, applied::get, this::silence);
     assertTrue(catchUp.await(5, 1_000).join());
-    assertTrue(asked.get() == 0);
+    assertTrue(requested.get() == 0);
   }
 
   @Test
@@ -30,7 +30,7 @@ class CatchUpTest {
             waits,
             applied::get,
             () -> {
-              if (asked.incrementAndGet() == 3) {
+              if (requested.incrementAndGet() == 3) {
                 applied.set(9);
               }
               return CompletableFuture.completedFuture("asked");
@@ -55,19 +55,19 @@ class CatchUpTest {
     CatchUp catchUp = new CatchUp(waits, applied::get, this::silence);
     assertFalse(catchUp.await(6, 50).join());
     assertFalse(waits.isAnyWaiting());
-    AtomicInteger last = new AtomicInteger(asked.get());
+    AtomicInteger last = new AtomicInteger(requested.get());
     Awaitility.await()
         .pollInterval(Duration.ofMillis(100))
         .atMost(Duration.ofSeconds(30))
-        .until(() -> last.getAndSet(asked.get()) == asked.get());
+        .until(() -> last.getAndSet(requested.get()) == requested.get());
     // The next wait starts polling again.
-    int before = asked.get();
+    int before = requested.get();
     assertFalse(catchUp.await(6, 50).join());
-    assertTrue(asked.get() > before);
+    assertTrue(requested.get() > before);
   }
 
   private CompletableFuture<?> silence() {
-    asked.incrementAndGet();
+    requested.incrementAndGet();
     return new CompletableFuture<>();
   }
 }

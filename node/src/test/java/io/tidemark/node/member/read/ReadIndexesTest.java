@@ -89,7 +89,7 @@ class ReadIndexesTest {
     int voters = 3;
     private SortedMap<NodeName, CompletableFuture<Inquiry.Response>> inquiries = new TreeMap<>();
 
-    void answer(String voter, long itsTerm) {
+    void response(String voter, long itsTerm) {
       inquiry(voter)
           .complete(
               new Inquiry.Response(

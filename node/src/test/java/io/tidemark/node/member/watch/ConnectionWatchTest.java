@@ -13,23 +13,23 @@ import org.junit.jupiter.api.Test;
 class ConnectionWatchTest {
 
   private static final long SILENCE_MAX = 2_000;
-  private static final long AGAIN = 6_000;
+  private static final long RECONNECT_INTERVAL = 6_000;
 
   private final SortedMap<NodeName, Long> silentMillis = new TreeMap<>();
   private final List<String> reconnected = new ArrayList<>();
   private final AtomicLong nanos = new AtomicLong(-1);
   private final ConnectionWatch watch =
-      new ConnectionWatch(new Peers(), SILENCE_MAX, AGAIN, nanos::get);
+      new ConnectionWatch(new Peers(), SILENCE_MAX, RECONNECT_INTERVAL, nanos::get);
 
   @Test
   void aSilentFollowerIsReconnectedRepeatedly() {
     silent("n2", SILENCE_MAX + 1);
     silent("n3", SILENCE_MAX);
-    look(0);
+    check(0);
     assertEquals(List.of("n2"), reconnected);
-    look(AGAIN - 1);
+    check(RECONNECT_INTERVAL - 1);
     assertEquals(List.of("n2"), reconnected);
-    look(1);
+    check(1);
     assertEquals(List.of("n2", "n2"), reconnected);
   }
 
@@ -37,41 +37,41 @@ class ConnectionWatchTest {
   void theReconnectIntervalBacksOffUpToALimit() {
     silent("n2", 60_000);
     List<Long> pauses = new ArrayList<>();
-    look(0);
+    check(0);
     long waited = 0;
     while (pauses.size() < ConnectionWatch.PLAIN_ATTEMPTS + ConnectionWatch.DOUBLINGS_MAX + 1) {
       int before = reconnected.size();
-      look(AGAIN);
-      waited += AGAIN;
+      check(RECONNECT_INTERVAL);
+      waited += RECONNECT_INTERVAL;
       if (reconnected.size() > before) {
-        pauses.add(waited / AGAIN);
+        pauses.add(waited / RECONNECT_INTERVAL);
         waited = 0;
       }
     }
     assertEquals(List.of(1L, 1L, 1L, 1L, 2L, 4L, 8L, 16L, 16L), pauses);
     silent("n2", 0);
-    look(0);
+    check(0);
     silent("n2", 60_000);
-    look(0);
+    check(0);
     int first = reconnected.size();
-    look(AGAIN);
+    check(RECONNECT_INTERVAL);
     assertEquals(first + 1, reconnected.size(), "an answer did not set it back");
   }
 
   @Test
   void aResponseResetsTheBackoff() {
     silent("n2", 60_000);
-    look(0);
+    check(0);
     silent("n2", 10);
-    look(100);
+    check(100);
     silent("n2", SILENCE_MAX + 1);
-    look(100);
+    check(100);
     assertEquals(List.of("n2", "n2"), reconnected);
   }
 
   @Test
   void aNodeThatSendsNoRequestsKeepsItsConnections() {
-    look(0);
+    check(0);
     assertEquals(List.of(), reconnected);
   }
 
@@ -79,7 +79,7 @@ class ConnectionWatchTest {
     silentMillis.put(new NodeName(follower), millis);
   }
 
-  private void look(long laterMillis) {
+  private void check(long laterMillis) {
     nanos.addAndGet(laterMillis * 1_000_000);
     watch.poll();
   }

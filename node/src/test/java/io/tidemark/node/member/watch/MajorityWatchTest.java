@@ -18,44 +18,44 @@ class MajorityWatchTest {
   @Test
   void aLeaderWithoutResponsesStepsDownAtTheThirdCheck() {
     raft.leadsFor(60_000).silent("n2", 2_001).silent("n3", 9_000);
-    look(2);
+    check(2);
     assertEquals(0, raft.stepsDown);
-    look(1);
+    check(1);
     assertEquals(1, raft.stepsDown);
   }
 
   @Test
   void aResponseFromOneOfTwoPeersIsAMajority() {
     raft.leadsFor(60_000).silent("n2", SILENCE_MAX).silent("n3", 90_000);
-    look(10);
+    check(10);
     assertEquals(0, raft.stepsDown);
   }
 
   @Test
   void aLeaderThatWasPausedWaitsForResponsesBeforeDeciding() {
     raft.leadsFor(60_000).silent("n2", 70_000).silent("n3", 70_000);
-    look(2);
+    check(2);
     raft.silent("n2", 3);
-    look(1);
+    check(1);
     raft.silent("n2", 70_000);
-    look(2);
+    check(2);
     assertEquals(0, raft.stepsDown);
   }
 
   @Test
   void aNewLeaderGetsTimeToContactItsPeers() {
     raft.leadsFor(SILENCE_MAX).silent("n2", 9_000).silent("n3", 9_000);
-    look(10);
+    check(10);
     assertEquals(0, raft.stepsDown);
   }
 
   @Test
   void aFollowerNeverStepsDown() {
-    look(10);
+    check(10);
     assertEquals(0, raft.stepsDown);
   }
 
-  private void look(int times) {
+  private void check(int times) {
     for (int i = 0; i < times; i++) {
       watch.poll();
     }
