@@ -48,7 +48,7 @@ fresh_cluster() { # nodes
 # ---- Namespaces ----
 
 namespaces() {
-  local many from=1 answers others restarted begun
+  local many from=1 statuses others restarted begun
   launch=(env JDK_JAVA_OPTIONS=-XX:MaxRAM=1g "$root/tidemark" server) # As in a container of 1 GiB.
   fresh_cluster 3
   for many in 1 1000 100000 1000000; do
@@ -56,8 +56,8 @@ namespaces() {
     begun=$(date +%s%3N)
     # The cluster has two of its own by now.
     if [ "$many" -gt 1 ]; then
-      answers=$(put_namespaces "$from" "$many" | sort | uniq -c)
-      [ "$(printf '%s\n' "$answers" | awk '{ print $2 }')" = 201 ] || die "not all were created: $answers"
+      statuses=$(put_namespaces "$from" "$many" | sort | uniq -c)
+      [ "$(printf '%s\n' "$statuses" | awk '{ print $2 }')" = 201 ] || die "not all were created: $statuses"
       fact namespaces "$many" "created a second" $(((many - from + 1) * 1000 / ($(date +%s%3N) - begun)))
     fi
     from=$((many + 1))
@@ -99,7 +99,7 @@ snapshot_kib() { # node: of its newest snapshot, which is taken now
 
 await_ready() { # node; polls often, because the wait is measured
   local end=$((SECONDS + start_seconds_max))
-  until answers "$(http_of "$1")/health/readiness"; do
+  until responds "$(http_of "$1")/health/readiness"; do
     [ $SECONDS -lt $end ] || die "n$1 is not ready: $(tail -n 5 "$work/n$1.log")"
     sleep 0.02
   done

@@ -41,7 +41,7 @@ start_empty_node() {
   local raft=127.0.0.1:$((port + 52))
   start n2 "${launch[@]}" --name n2 --data-dir "$work/n2" --http "$(http_of 2)" --raft "$raft" --peers "n2=$raft"
   await_ready 2
-  answers -X PUT "$(http_of 2)/v1/namespaces/numbers" -d '{"kind":"sequence"}'
+  responds -X PUT "$(http_of 2)/v1/namespaces/numbers" -d '{"kind":"sequence"}'
 }
 
 full_and_empty() {

@@ -17,12 +17,12 @@ await() { # name, command...
   done
 }
 
-answers() { curl -sf -m 2 -o /dev/null "$@"; }
+responds() { curl -sf -m 2 -o /dev/null "$@"; }
 
 server_of() { # name, class, port, arguments...: one of our own
   start "$1" "$java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
     -XX:+UseSerialGC -cp "$jar" "io.tidemark.benchmarks.$2" "${@:3}"
-  await "$1" answers -X POST "127.0.0.1:$3/generate"
+  await "$1" responds -X POST "127.0.0.1:$3/generate"
 }
 
 start_bare() { server_of bare BareServer "$port"; bare=http://127.0.0.1:$port/generate; }
@@ -47,7 +47,7 @@ start_node() { # number
 start_cluster() { # `leader` is the number of the leader node
   local i
   for ((i = 1; i <= size; i++)); do start_node "$i"; done
-  for ((i = 1; i <= size; i++)); do await "n$i" answers "$(http_of "$i")/health/readiness"; done
+  for ((i = 1; i <= size; i++)); do await "n$i" responds "$(http_of "$i")/health/readiness"; done
   put numbers '{"kind":"sequence"}'
   put rising '{"kind":"sequence","mode":"monotonic"}'
   leader=$(curl -sf "$(http_of 1)/v1/cluster" | sed -n 's/.*"leader":"n\([0-9]\)".*/\1/p')
@@ -74,7 +74,7 @@ start_etcd() { # three members; `etcd` is the leader's write address
       --listen-peer-urls "http://127.0.0.1:$((port + 33 + i))" \
       --initial-advertise-peer-urls "http://127.0.0.1:$((port + 33 + i))"
   done
-  for i in 1 2 3; do await "e$i" answers "127.0.0.1:$((port + 30 + i))/health"; done
+  for i in 1 2 3; do await "e$i" responds "127.0.0.1:$((port + 30 + i))/health"; done
   for i in 1 2 3; do
     id=$(curl -sf "127.0.0.1:$((port + 30 + i))/v3/maintenance/status" -d '{}')
     if [ "$(field member_id "$id")" = "$(field leader "$id")" ]; then

@@ -13,15 +13,15 @@ const headers = key ? { authorization: `Bearer ${key}` } : {};
 async function call(method, path, body) {
   for (;;) {
     for (const node of nodes) {
-      let answer;
+      let response;
       try {
         const signal = AbortSignal.timeout(10_000);
-        answer = await fetch(node + path, { method, headers, body: JSON.stringify(body), signal });
-        if (answer.ok) return await answer.json();
+        response = await fetch(node + path, { method, headers, body: JSON.stringify(body), signal });
+        if (response.ok) return await response.json();
       } catch {
         continue; // No response, so the outcome is unknown. A retry gives the same result.
       }
-      if (answer.status < 500) throw new Error(await answer.text());
+      if (response.status < 500) throw new Error(await response.text());
     }
     await pause(200);
   }

@@ -22,8 +22,8 @@ def call(method, path, body):
             if KEY:
                 request.add_header("Authorization", "Bearer " + KEY)
             try:
-                with urllib.request.urlopen(request, timeout=10) as answer:
-                    return json.load(answer)
+                with urllib.request.urlopen(request, timeout=10) as response:
+                    return json.load(response)
             except urllib.error.HTTPError as refusal:
                 if refusal.code < 500:
                     raise RuntimeError(refusal.read().decode()) from refusal

@@ -24,11 +24,11 @@ let made = 0;
 async function renew() {
   for (const node of nodes) {
     try {
-      const answer = await fetch(node + path, {
+      const response = await fetch(node + path, {
         method: "PUT", headers, body: JSON.stringify({ bits: 10, ttl: "30s" }), signal: AbortSignal.timeout(5000),
       });
-      const body = await answer.json();
-      if (answer.ok) {
+      const body = await response.json();
+      if (response.ok) {
         lease = { worker: body.worker, notBefore: Date.parse(body.not_before), notAfter: Date.parse(body.not_after) };
         return;
       }

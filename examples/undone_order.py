@@ -32,8 +32,8 @@ def call(method, url, body=None, key=""):
     request = urllib.request.Request(url, json.dumps(body or {}).encode(), method=method)
     if key:
         request.add_header("Authorization", "Bearer " + key)
-    with urllib.request.urlopen(request, timeout=10) as answer:
-        return json.loads(answer.read() or "{}")
+    with urllib.request.urlopen(request, timeout=10) as response:
+        return json.loads(response.read() or "{}")
 
 
 class Service(BaseHTTPRequestHandler):
@@ -63,7 +63,7 @@ class Service(BaseHTTPRequestHandler):
             return 401
         key = self.headers["webhook-id"]  # The Idempotency-Key is the same, but not signed.
         if key in self.undone:
-            say(self.name, f"is asked again, and has undone its part of {order} already")
+            say(self.name, f"is called again, but has already undone its part of {order}")
         elif key in self.done:
             say(self.name, f"undoes its part of {order}")
         else:
@@ -137,7 +137,7 @@ def main(port):
                 wait_for(lambda: is_open(url), started, demo)
             order = [sys.executable, __file__, "order", nodes[0], payment, stock]
             subprocess.run([*order, "dies"], check=False)
-            say("", "(the transaction expires, and nobody but the cluster knows of it)")
+            say("", "(the transaction expires, and only the cluster notices)")
             undone = f"{nodes[1]}/v1/compensations?state=done&transaction={ORDER}"
             wait_for(lambda: len(json.load(urllib.request.urlopen(undone, timeout=10))["compensations"]) == 2,
                      started, demo)

@@ -1,4 +1,4 @@
-# promtool test rules alerts.test.yaml: what is healthy is quiet, and each alert fires on its own series,
+# promtool test rules alerts.test.yaml: a healthy cluster fires nothing, and each alert fires on its own series,
 # not before, and no other one with it.
 rule_files: [alerts.yaml]
 evaluation_interval: 15s
@@ -77,7 +77,7 @@ tests:
       - {expr: 'ALERTS', eval_time: 5m, exp_samples: []}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 30m, exp_samples: []}
 
-  - name: a node that does not answer
+  - name: a node that does not respond
     interval: 15s
     input_series:
       - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}
@@ -104,7 +104,7 @@ tests:
         eval_time: 3m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkNoLeader", alertstate="firing", severity="critical"}', value: 1}]
 
-  - name: no node that can be asked
+  - name: no node can be scraped
     interval: 15s
     input_series:
       - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x8 stale'}
@@ -277,7 +277,7 @@ tests:
         eval_time: 4m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkClockOff", alertstate="firing", job="tidemark", node="n2", severity="warning"}', value: 1}]
 
-  - name: backups that nobody makes any more
+  - name: backups have stopped
     interval: 15s
     input_series:
       - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x300'}

@@ -62,7 +62,7 @@ public final class ClockWatch {
       warnedNanos = nanos.getAsLong();
       long here = own.orElseThrow().clockMillis();
       LOG.warn(
-          "the clock of this machine reads {}, and is {} the other voters', which read {}; check its"
+          "the clock of this machine says {}, and is {} the other voters', which say {}; check its"
               + " time synchronisation",
           Instant.ofEpochMilli(here),
           now,

@@ -56,11 +56,11 @@ final class AddressGuardTest {
     assertEquals(
         List.of(InetAddress.ofLiteral("10.0.0.7")),
         addresses("shop.example", address, "10.0.0.7"),
-        "others of its addresses are left");
+        "the host's other addresses remain");
     assertEquals(
         List.of(InetAddress.ofLiteral(address)),
         addresses(address, address),
-        "whoever allowed the address itself meant it");
+        "an explicitly allowed address is accepted");
   }
 
   @ParameterizedTest

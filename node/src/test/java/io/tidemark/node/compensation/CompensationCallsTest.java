@@ -247,7 +247,7 @@ final class CompensationCallsTest {
   void oneReceiversBacklogDoesNotDelayOthers() {
     allow("slow", "https://slow.example/");
     // More than one scan covers, not counting calls in progress.
-    for (int i = 0; i < CompensationCalls.LOOKED_AT_MAX + 100; i++) {
+    for (int i = 0; i < CompensationCalls.SCANNED_MAX + 100; i++) {
       undoAt("https://slow.example/", "slow-" + i, "x");
     }
     node.clock.stepMillis(1_000); // So that it comes last.

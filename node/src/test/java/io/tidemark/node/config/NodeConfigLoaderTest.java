@@ -32,7 +32,7 @@ final class NodeConfigLoaderTest {
     for (String secret : List.of("auth.token", "tls.key_password", "cluster_secret", "api_key")) {
       ConfigKey key = new ConfigKey(secret);
       assertEquals("(hidden)", EffectiveSetting.of(key, new Setting("s", "--x")).value(), secret);
-      assertEquals("", EffectiveSetting.ofDefault(key, "").value(), "what is not set is no secret");
+      assertEquals("", EffectiveSetting.ofDefault(key, "").value(), "an unset secret is not masked");
     }
     for (ConfigKey key : ConfigKey.ALL) {
       assertEquals("v", EffectiveSetting.of(key, new Setting("v", "--x")).value());

@@ -74,7 +74,7 @@ final class ModelNetwork {
     } else if (dice < 6 * stopsPerMille + wipesPerMille) {
       node.start();
     } else if (dice < 800) {
-      node.hears(node.notHeardYet(random), random.nextInt(20) == 0);
+      node.probe(node.pendingPeer(random), random.nextInt(20) == 0);
     } else {
       node.decides(random.nextInt(16));
     }
@@ -99,9 +99,9 @@ final class ModelNetwork {
 
   void roundOf(int index) {
     Node node = nodes.get(index);
-    node.heard.clear();
+    node.received.clear();
     for (Node other : nodes) {
-      node.hears(other, false);
+      node.probe(other, false);
     }
     node.decides(-1);
   }
@@ -232,7 +232,7 @@ final class ModelNetwork {
             peersAtTheTime.put(other, other.wipes);
           }
         }
-        node.witnesses = peersAtTheTime;
+        node.peersAtTheTime = peersAtTheTime;
         raftHasRun = true;
       }
     }
@@ -289,14 +289,14 @@ final class ModelNetwork {
       disk.wipe();
     }
 
-    Node awaited(SplittableRandom random) {
+    Node pendingPeer(SplittableRandom random) {
       List<Node> missing =
           nodes.stream().filter(other -> other != this && !received.containsKey(other.name)).toList();
       return missing.isEmpty() ? this : missing.get(random.nextInt(missing.size()));
     }
 
     /** Sends a probe and keeps the response until the node decides. */
-    void receives(Node other, boolean lost) {
+    void probe(Node other, boolean lost) {
       if (other == this || !up) {
         return;
       }

@@ -150,7 +150,7 @@ public final class FakeLog implements ReplicatedLog {
     synchronized (this) {
       waiting = held.remove(place);
     }
-    waiting.answer().complete(cluster.commit(waiting.entry()));
+    waiting.result().complete(cluster.commit(waiting.entry()));
   }
 
   /** Commits and acknowledges held entries in order until none is left. */

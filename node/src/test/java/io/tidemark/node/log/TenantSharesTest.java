@@ -71,7 +71,7 @@ final class TenantSharesTest {
     assertTrue(hasRoom(ACME, HALF));
     use(ACME, HALF - 1, HALF);
     assertFalse(hasRoom(ACME, HALF));
-    assertTrue(hasRoom(ACME, 7), "has it already");
+    assertTrue(hasRoom(ACME, 7), "the tenant already has this pool");
     assertTrue(hasRoom(OTHER, 0));
     use(OTHER, 0, HALF / 2);
     ticker.advanceMillis(10_000);
@@ -101,6 +101,6 @@ final class TenantSharesTest {
     use(ACME, 0, HALF);
     assertTrue(shares.hasRoom(TenantShares.POOLS, pool(ACME, HALF)));
     assertTrue(counting.size() == 1 && shares.hasRoom(TenantShares.POOLS, pool(ACME, HALF)));
-    assertTrue(counting.size() == 1, "counted once at a time");
+    assertTrue(counting.size() == 1, "only one count runs at a time");
   }
 }

@@ -35,7 +35,7 @@ final class PendingSubmissionsTest {
   @Test
   void theOutcomeIsUnknownOnceTheLeaderIsReplaced() {
     responses.poll(N2);
-    assertFalse(outstanding.isDone(), "its answer may be on its way");
+    assertFalse(outstanding.isDone(), "its response may still be in flight");
     responses.poll(N2);
     assertInstanceOf(Submission.Unknown.class, outstanding.join());
     coming.complete(new Submission.Refused("too late"));

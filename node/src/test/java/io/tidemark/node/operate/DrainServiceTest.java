@@ -48,7 +48,7 @@ final class DrainServiceTest {
 
     @Override
     public boolean pause(Problem reported, long millisMax) {
-      assertTrue(service.isDrained(), "it says that it drains before it does");
+      assertTrue(service.isDrained(), "the node reports draining before it drains");
       why = reported;
       done.add("pause");
       return quiet;
@@ -124,7 +124,7 @@ final class DrainServiceTest {
 
     assertEquals(DrainControl.DrainResult.done(""), done(service::resume));
     assertFalse(service.isDrained());
-    assertEquals(DrainControl.DrainResult.done(""), done(service::resume), "on duty already");
+    assertEquals(DrainControl.DrainResult.done(""), done(service::resume), "already serving");
     assertEquals(List.of("pause", "resume"), work.done);
   }
 
@@ -138,7 +138,7 @@ final class DrainServiceTest {
     DrainControl.DrainResult forced = done(() -> service.drain(true));
     assertEquals(DrainControl.Verdict.DONE, forced.verdict());
     assertTrue(forced.detail().contains("still the leader"), forced.detail());
-    assertEquals(List.of(), peers.drainRequests, "to nobody that is drained");
+    assertEquals(List.of(), peers.drainRequests, "never to a drained node");
   }
 
   @Test
@@ -159,7 +159,7 @@ final class DrainServiceTest {
     assertEquals(2, peers.drainRequests.size());
     done(service::resume);
     thread.passMillis(5_000);
-    assertEquals(2, peers.drainRequests.size(), "on duty it may lead");
+    assertEquals(2, peers.drainRequests.size(), "a serving node may lead");
   }
 
   @Test

@@ -41,7 +41,7 @@ final class ClockReportsTest {
     int before = reports();
     for (int interval = 1; interval <= 4; interval++) {
       pass(SOON_MILLIS);
-      assertEquals(before + interval, reports(), "not soon after the interval's begin");
+      assertEquals(before + interval, reports(), "not soon after the start of the interval");
       assertTrue(clock.millis() - proposer.lastDecidedMillis() <= SOON_MILLIS);
       pass(LIMITS.clockReportMillis() - SOON_MILLIS);
     }
@@ -99,7 +99,7 @@ final class ClockReportsTest {
     }
     assertEquals(before + 2, reports());
     pass(5_000);
-    assertEquals(before + 3, reports(), "asked once more since, and no more");
+    assertEquals(before + 3, reports(), "exactly one more report was triggered");
   }
 
   @Test

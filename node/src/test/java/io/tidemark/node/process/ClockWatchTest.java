@@ -53,7 +53,7 @@ final class ClockWatchTest {
         "its clock is 2 h 0 min behind the other voters'; check its time synchronisation",
         explained(NOW - 2 * HOUR, NOW, -1));
     assertEquals(ClockWatch.WINDOWLESS, explained(NOW, NOW + 5 * HOUR, NOW), "another one is off");
-    assertEquals(ClockWatch.WINDOWLESS, explained(NOW, -1, -1), "nobody to compare with");
+    assertEquals(ClockWatch.WINDOWLESS, explained(NOW, -1, -1), "no other clock to compare with");
     assertEquals(ClockWatch.WINDOWLESS, explained(NOW, NOW + 900, NOW - 900));
   }
 

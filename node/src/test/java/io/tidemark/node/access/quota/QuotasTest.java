@@ -136,7 +136,7 @@ final class QuotasTest {
       thread.join();
     }
     assertEquals(200, granted.get());
-    assertEquals(1, days.asked);
+    assertEquals(1, days.requested);
   }
 
   @Test
@@ -148,11 +148,11 @@ final class QuotasTest {
       assertTrue(isGranted(node.take(1)));
     }
     assertEquals(30, problem(node.take(1)).retryAfterSeconds());
-    int requested = days.asked;
+    int requested = days.requested;
     for (int i = 0; i < 100; i++) {
       assertEquals(Problem.Code.LIMIT_REACHED, problem(node.take(1)).code());
     }
-    assertEquals(requested, days.asked);
+    assertEquals(requested, days.requested);
     millis.addAndGet(30_000);
     assertNull(node.tryTake(1));
     assertTrue(isGranted(node.take(1)));
@@ -194,6 +194,6 @@ final class QuotasTest {
     assertEquals(Problem.Code.LIMIT_REACHED, problem(both.take(11)).code());
     assertTrue(isGranted(both.take(10)));
     both.refund(10, 0);
-    assertTrue(isGranted(both.take(10)), "given back to the day that it was taken from");
+    assertTrue(isGranted(both.take(10)), "returned to the day that it was taken from");
   }
 }

@@ -20,34 +20,34 @@ class ReadIndexesTest {
   void anIndexIsConfirmedOnceAMajorityIsAtNoLaterTerm() {
     CompletableFuture<Long> index = indexes.confirm(1_000);
     assertFalse(index.isDone());
-    raft.answer("n3", 5);
+    raft.respond("n3", 5);
     assertEquals(70, index.join());
   }
 
   @Test
   void aVoterThatIsStillAtAnEarlierTermAlsoConfirms() {
     CompletableFuture<Long> index = indexes.confirm(1_000);
-    raft.answer("n2", 4);
+    raft.respond("n2", 4);
     assertEquals(70, index.join());
   }
 
   @Test
   void aDeposedLeaderIsNotConfirmedThoughTheSameIndexWasBefore() {
     CompletableFuture<Long> before = indexes.confirm(1_000);
-    raft.answer("n2", 5);
+    raft.respond("n2", 5);
     assertEquals(70, before.join());
 
     CompletableFuture<Long> after = indexes.confirm(1_000);
-    raft.answer("n2", 6);
+    raft.respond("n2", 6);
     assertFalse(after.isDone());
-    raft.answer("n3", 6);
+    raft.respond("n3", 6);
     assertEquals(ReadIndexes.UNCONFIRMED, after.join());
   }
 
   @Test
   void silentVotersAndThoseThatDoNotRunRaftConfirmNothing() {
     CompletableFuture<Long> index = indexes.confirm(1_000);
-    raft.answer("n2", -1);
+    raft.respond("n2", -1);
     raft.fail("n3");
     assertEquals(ReadIndexes.UNCONFIRMED, index.join());
   }
@@ -56,7 +56,7 @@ class ReadIndexesTest {
   void theLastResponseCountsEvenIfTheOtherVoterFailedFirst() {
     CompletableFuture<Long> index = indexes.confirm(1_000);
     raft.fail("n2");
-    raft.answer("n3", 5);
+    raft.respond("n3", 5);
     assertEquals(70, index.join());
   }
 
@@ -70,8 +70,8 @@ class ReadIndexesTest {
   void aTermChangeDuringTheRoundConfirmsNothing() {
     CompletableFuture<Long> index = indexes.confirm(1_000);
     raft.term = 6;
-    raft.answer("n2", 5);
-    raft.answer("n3", 5);
+    raft.respond("n2", 5);
+    raft.respond("n3", 5);
     assertEquals(ReadIndexes.UNCONFIRMED, index.join());
   }
 
@@ -89,7 +89,7 @@ class ReadIndexesTest {
     int voters = 3;
     private SortedMap<NodeName, CompletableFuture<Inquiry.Response>> inquiries = new TreeMap<>();
 
-    void response(String voter, long itsTerm) {
+    void respond(String voter, long itsTerm) {
       inquiry(voter)
           .complete(
               new Inquiry.Response(

@@ -55,7 +55,7 @@ class ConnectionWatchTest {
     check(0);
     int first = reconnected.size();
     check(RECONNECT_INTERVAL);
-    assertEquals(first + 1, reconnected.size(), "an answer did not set it back");
+    assertEquals(first + 1, reconnected.size(), "a response did not reset the backoff");
   }
 
   @Test
