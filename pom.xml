@@ -34,7 +34,7 @@
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <!-- Defined here so that the formatter check can be skipped together with the tests. -->
     <skipTests>false</skipTests>
-    <!-- What the build says where there is no Git repository to ask. -->
+    <!-- The fallback for builds outside a Git repository. -->
     <git.commit.id.abbrev>unknown</git.commit.id.abbrev>
     <!-- "check" fails on a file that is not formatted; "apply" rewrites it. -->
     <format>check</format>
@@ -48,12 +48,12 @@
     <excludedGroups>slow,release</excludedGroups>
 
     <!--
-      What Ratis (through its shaded Netty) and LMDB need of the JVM. The tests run with it, and the
-      distribution carries it to the launcher in conf/jvm.options.
+      JVM options that Ratis (through its shaded Netty) and LMDB need. The tests use them,
+         and the launcher reads them from the distribution's conf/jvm.options.
     -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</jvm.flags>
 
-    <!-- That of the JDK that the build has found; see the profile "own-jdk". -->
+    <!-- Taken from the JDK that the build selected; see the profile "own-jdk". -->
     <java.command>java</java.command>
 
     <!-- Run time. Netty, Jackson, SLF4J, Logback, Micrometer and picocli come from the platform. -->
@@ -109,7 +109,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- lmdbjava's jnr-ffi asks for two versions of ASM at once. -->
+      <!-- lmdbjava's jnr-ffi depends on two different versions of ASM. -->
       <dependency>
         <groupId>org.ow2.asm</groupId>
         <artifactId>asm-bom</artifactId>
@@ -305,7 +305,7 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- What every module has. -->
+  <!-- Dependencies of every module. -->
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -368,7 +368,7 @@
           <artifactId>git-commit-id-maven-plugin</artifactId>
           <version>9.2.0</version>
         </plugin>
-        <!-- What programs depend on names no parent, so that they needn't fetch all that our build knows. -->
+        <!-- Published POMs have no parent, so that applications need not download our build's POMs. -->
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
@@ -427,7 +427,7 @@
           <version>3.15.0</version>
           <configuration>
             <parameters>true</parameters>
-            <!-- The toolchain's javac, with the doors open that Error Prone needs. -->
+            <!-- The toolchain's javac, with the exports that Error Prone needs. -->
             <fork>true</fork>
             <failOnWarning>true</failOnWarning>
             <showWarnings>true</showWarnings>
@@ -446,7 +446,7 @@
             </annotationProcessorPaths>
             <compilerArgs>
               <!--
-                Two lints can't hold here. "processing" complains of every annotation that no processor
+                Two lints are disabled. "processing" complains of every annotation that no processor
                 claims, which JUnit's and JSpecify's are meant to be. "classfile" complains of
                 annotations inside other people's jars whose classes they do not ship.
               -->
@@ -468,7 +468,7 @@
               <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
               <!-- Error Prone's own libraries use sun.misc.Unsafe; the JVM's note about it is not ours. -->
               <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-              <!-- A javac lives for seconds: the second compiler would take more time than it gives. -->
+              <!-- A javac lives for seconds: the C2 compiler would cost more time than it saves. -->
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
             </compilerArgs>
@@ -650,7 +650,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- No other JDK is looked for if Maven runs on this one, whatever "java" on the path is. -->
+      <!-- If Maven already runs on this JDK, use it, whichever "java" is on the path. -->
       <id>own-jdk</id>
       <activation>
         <jdk>[25,26)</jdk>

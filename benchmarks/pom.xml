@@ -10,7 +10,7 @@
 
   <artifactId>tidemark-benchmarks</artifactId>
   <name>Tidemark benchmarks</name>
-  <description>What issuing costs, beside what others do; no part of the distribution</description>
+  <description>Benchmarks of Tidemark and comparable systems; not part of the distribution</description>
 
   <dependencies>
     <dependency>
@@ -72,12 +72,12 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <annotationProcessorPaths combine.children="append">
-            <!-- Writes what runs the benchmarks. -->
+            <!-- Generates the JMH harness. -->
             <path>
               <groupId>org.openjdk.jmh</groupId>
               <artifactId>jmh-generator-annprocess</artifactId>
             </path>
-            <!-- Finds the routes of the framework's server. -->
+            <!-- Generates the routes of the Micronaut baseline server. -->
             <path>
               <groupId>io.micronaut</groupId>
               <artifactId>micronaut-inject-java</artifactId>

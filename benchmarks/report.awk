@@ -75,7 +75,7 @@ END {
       printf "\n## %s\n\n", group >md
       if (group == "raft") print "| contestant | Raft entries for a million IDs |\n| --- | ---: |" >md
       else if (group == "start") print "| contestant | milliseconds to the first ID of each | spread |\n| --- | ---: | ---: |" >md
-      else if (group == "jmh") print "| benchmark | a second, all threads | spread |\n| --- | ---: | ---: |" >md
+      else if (group == "jmh") print "| benchmark | per second, all threads | spread |\n| --- | ---: | ---: |" >md
       else print "| contestant | per second | spread | p50 | p99 | errors | server CPU time | on disk before the response |\n| --- | ---: | ---: | ---: | ---: | ---: | ---: | --- |" >md
     }
     rate = median(order[i], 3)

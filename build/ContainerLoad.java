@@ -67,7 +67,7 @@ final class ContainerLoad {
     private final URI address;
     private volatile boolean mayFail;
     private volatile long changes;
-    private volatile long answers;
+    private volatile long responses;
 
     Target(String argument) {
       int equals = argument.indexOf('=');
@@ -85,7 +85,7 @@ final class ContainerLoad {
       load.targets.put(target.name, target);
     }
     for (Target target : load.targets.values()) {
-      Thread.ofPlatform().daemon().start(() -> load.ask(target));
+      Thread.ofPlatform().daemon().start(() -> load.sendRequests(target));
     }
     System.exit(load.runCommands() ? 0 : 1);
   }
@@ -128,10 +128,10 @@ final class ContainerLoad {
     long deadline = System.nanoTime() + ANSWER_MAX.toNanos();
     for (int i = 1; i < words.length; i++) {
       Target target = targets.get(words[i]);
-      long before = target.answers;
-      while (target.answers == before) {
+      long before = target.responses;
+      while (target.responses == before) {
         if (System.nanoTime() - deadline > 0) {
-          throw new IOException("%s does not answer".formatted(target.name));
+          throw new IOException("%s does not respond".formatted(target.name));
         }
         LockSupport.parkNanos(PAUSE_NANOS);
       }
@@ -166,7 +166,7 @@ final class ContainerLoad {
     faults.clear();
   }
 
-  private void ask(Target target) {
+  private void sendRequests(Target target) {
     while (true) {
       for (Map.Entry<String, String> way : BODIES.entrySet()) {
         boolean wasExcused = target.mayFail;
@@ -176,7 +176,7 @@ final class ContainerLoad {
         long took = System.nanoTime() - begun;
         if (fault.isEmpty()) {
           calls.incrementAndGet();
-          target.answers++;
+          target.responses++;
           if (!wasExcused) {
             slowestNanos.accumulateAndGet(took, Math::max);
           }
@@ -209,11 +209,11 @@ final class ContainerLoad {
             .POST(HttpRequest.BodyPublishers.ofString(body))
             .build();
     try {
-      HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
-      if (answer.statusCode() != 200) {
-        return answer.statusCode() + " " + answer.body();
+      HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+      if (response.statusCode() != 200) {
+        return response.statusCode() + " " + response.body();
       }
-      answer.body().lines().forEach(id -> take(rule + " " + id));
+      response.body().lines().forEach(id -> take(rule + " " + id));
       return "";
     } catch (IOException e) {
       return e.toString();

@@ -10,20 +10,20 @@
 
   <artifactId>tidemark-client</artifactId>
   <name>Tidemark client</name>
-  <description>What Java programs get IDs by. Needs nothing but a JDK 17</description>
+  <description>The Java client. Requires only JDK 17</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
   </properties>
 
   <dependencies>
-    <!-- Annotations that compilers read: whoever uses the client does without. -->
+    <!-- Compile-time annotations; users of the client do not need them. -->
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- What our own reader of JSON is compared with. -->
+    <!-- The reference that tests compare our JSON parser with. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>

@@ -110,8 +110,8 @@ final class LeasedTsids implements AutoCloseable {
         request.header("Authorization", "Bearer " + KEY);
       }
       try {
-        HttpResponse<String> answer = client.send(request.build(), BodyHandlers.ofString());
-        Matcher leased = LEASE.matcher(answer.body());
+        HttpResponse<String> response = client.send(request.build(), BodyHandlers.ofString());
+        Matcher leased = LEASE.matcher(response.body());
         if (leased.find()) {
           take(
               Integer.parseInt(leased.group(1)),
@@ -119,7 +119,7 @@ final class LeasedTsids implements AutoCloseable {
               Instant.parse(leased.group(3)).toEpochMilli());
           return;
         }
-        System.err.println(answer.body());
+        System.err.println(response.body());
       } catch (IOException e) {
         System.err.println(node + ": " + e);
       } catch (InterruptedException e) {

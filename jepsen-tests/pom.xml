@@ -10,16 +10,16 @@
 
   <artifactId>tidemark-jepsen-tests</artifactId>
   <name>Tidemark jepsen-tests</name>
-  <description>Breaks a real cluster in every way, and proves that no ID repeats</description>
+  <description>Injects faults into a real cluster and checks that no ID is issued twice</description>
 
   <dependencies>
     <dependency>
-      <!-- To read the files that nodes leave behind; never to talk to a node. -->
+      <!-- Only for reading the nodes' files, never for talking to a node. -->
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-statemachine</artifactId>
     </dependency>
     <dependency>
-      <!-- So that what runs here is built first; what runs is the packaged distribution. -->
+      <!-- Ensures that the distribution under test is built first. -->
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-cluster-tools</artifactId>
       <version>${project.version}</version>

@@ -10,7 +10,7 @@
 
   <artifactId>tidemark-node</artifactId>
   <name>Tidemark node</name>
-  <description>One running member: formation, proposals, holdings, issuers</description>
+  <description>A running cluster member: formation, proposals, reserved ranges and ID issuing</description>
 
   <dependencies>
     <dependency>
@@ -51,7 +51,7 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
     </dependency>
-    <!-- By which receivers verify what a node signs. -->
+    <!-- The library that webhook receivers use to verify a node's signatures. -->
     <dependency>
       <groupId>com.standardwebhooks</groupId>
       <artifactId>standardwebhooks</artifactId>
@@ -61,7 +61,7 @@
 
   <build>
     <resources>
-      <!-- build.properties says which build this is. -->
+      <!-- build.properties holds the version and the commit. -->
       <resource>
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
@@ -91,8 +91,8 @@
 
   <profiles>
     <!--
-      A real authorization server for the tests. Its jars are those of a plugin, and so never meet this
-      module's class path and versions. Builds without tests don't fetch them.
+      A real authorization server for the tests. Its jars are plugin dependencies, which keeps them
+           off this module's class path. Builds without tests don't fetch them.
     -->
     <profile>
       <id>authorization-server</id>

@@ -10,7 +10,7 @@
 
   <artifactId>tidemark-spring-boot-starter</artifactId>
   <name>Tidemark Spring Boot starter</name>
-  <description>The client as a bean, and IDs of entities. For Spring Boot 3 and 4</description>
+  <description>Auto-configures the client and generates entity IDs, for Spring Boot 3 and 4</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
@@ -21,7 +21,7 @@
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-client</artifactId>
     </dependency>
-    <!-- What the application has, in its own versions. -->
+    <!-- Provided by the application, in its own versions. -->
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
@@ -51,7 +51,7 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- Describes the properties to editors. -->
+          <!-- Generates property metadata for IDEs. -->
           <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>org.springframework.boot</groupId>

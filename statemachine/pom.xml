@@ -10,7 +10,7 @@
 
   <artifactId>tidemark-statemachine</artifactId>
   <name>Tidemark statemachine</name>
-  <description>The replicated truth: a pure core, its stores, its encoding, and the Raft state machine around it</description>
+  <description>The replicated state: a pure core, its stores, its encoding, and the Raft state machine around it</description>
 
   <dependencies>
     <dependency>

@@ -9,7 +9,10 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Runs Spring Authorization Server as a separate process. Prints its port when ready, rotates its signing key for every input line, and exits at the end of its input. */
+/**
+ * Runs Spring Authorization Server as a separate process. Prints its port when ready, rotates its
+ * signing key for every input line, and exits at the end of its input.
+ */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 public class AuthorizationServer {

@@ -40,7 +40,7 @@ public class PrefetchingBenchmark {
       PrefetchedIds.start(
           "orders",
           PrefetchSettings.defaults(),
-          PrefetchingBenchmark::answer,
+          PrefetchingBenchmark::respond,
           WAIT_MILLIS_MAX,
           new Transport("", null));
   private final SegmentChainId chain = new SegmentChainId(new IdSegmentDistributor.Atomic());

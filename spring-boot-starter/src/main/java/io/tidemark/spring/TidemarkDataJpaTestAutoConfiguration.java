@@ -23,7 +23,9 @@ public class TidemarkDataJpaTestAutoConfiguration {
     return new InMemoryIds();
   }
 
-  /** Matches if the test enables it, or by default if it has neither URLs nor a client of its own. */
+  /**
+   * Matches if the test enables it, or by default if it has neither URLs nor a client of its own.
+   */
   static final class WithoutCluster implements Condition {
 
     @Override

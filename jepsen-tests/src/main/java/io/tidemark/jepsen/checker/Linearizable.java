@@ -49,7 +49,10 @@ public final class Linearizable implements Checker {
     JsonNode request = invoked.value();
     VersionedRegister.Call call =
         new VersionedRegister.Call(
-            invoked.f(), request.path("expected").asLong(), request.path("text").asText(), response);
+            invoked.f(),
+            request.path("expected").asLong(),
+            request.path("text").asText(),
+            response);
     if (call.isChange() || response != null) {
       registers
           .computeIfAbsent(request.path("key").asText(), key -> new ArrayList<>())

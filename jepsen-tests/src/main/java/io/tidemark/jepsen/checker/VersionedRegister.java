@@ -51,6 +51,8 @@ record VersionedRegister(long generation, String text) {
   private @Nullable VersionedRegister changed(String written, @Nullable JsonNode response) {
     boolean unchanged = generation > 0 && written.equals(text);
     VersionedRegister next = unchanged ? this : new VersionedRegister(generation + 1, written);
-    return response == null || response.path("generation").asLong() == next.generation() ? next : null;
+    return response == null || response.path("generation").asLong() == next.generation()
+        ? next
+        : null;
   }
 }

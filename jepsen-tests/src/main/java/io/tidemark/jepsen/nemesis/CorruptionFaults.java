@@ -103,7 +103,8 @@ final class CorruptionFaults {
     file.write(was ^ (1 << random.nextInt(8)));
   }
 
-  private static Injection damage(Node victim, DataFiles type, SplittableRandom random, FileDamage corruption) {
+  private static Injection damage(
+      Node victim, DataFiles type, SplittableRandom random, FileDamage corruption) {
     List<Path> files = type.of(victim);
     if (files.isEmpty()) {
       return missed(victim);

@@ -74,7 +74,8 @@ public final class Nemesis {
         return false;
       }
       note(
-          "recovered", describe(fault, injection.affected()).put("millis", (serving - healed) / 1_000_000));
+          "recovered",
+          describe(fault, injection.affected()).put("millis", (serving - healed) / 1_000_000));
       return true;
     } catch (IllegalStateException e) {
       note("lost", describe(fault, db.nodes()).put("why", String.valueOf(e.getMessage())));

@@ -230,12 +230,10 @@ public final class Network implements AutoCloseable {
   /** Returns a human-readable dump of a host's connections and packet filters. */
   public String state(String host) {
     StringBuilder state = new StringBuilder();
-    for (List<String> query :
-        List.of(List.of("ss", "-tnoi"), List.of("nft", "list", "ruleset"))) {
+    for (List<String> query : List.of(List.of("ss", "-tnoi"), List.of("nft", "list", "ruleset"))) {
       List<String> words = new ArrayList<>(on(host));
       words.addAll(query);
-      state.append(
-          "$ %s\n%s\n".formatted(String.join(" ", query), Shell.tryRun(words).output()));
+      state.append("$ %s\n%s\n".formatted(String.join(" ", query), Shell.tryRun(words).output()));
     }
     return state.toString();
   }

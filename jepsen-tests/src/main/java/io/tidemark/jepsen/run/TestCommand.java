@@ -137,7 +137,8 @@ public final class TestCommand implements Callable<Integer> {
             distribution.directory(),
             null);
     Path directory = store.newRun(workload + "-" + plan.faultsText());
-    System.out.printf("%s, %s, seed %d, in %s%n", workload, plan.faultsText(), chosenSeed, directory);
+    System.out.printf(
+        "%s, %s, seed %d, in %s%n", workload, plan.faultsText(), chosenSeed, directory);
     List<Verdict> verdicts = TestRun.run(plan, directory);
     verdicts.forEach(TestCommand::print);
     Report.write(store.directory(), directory);

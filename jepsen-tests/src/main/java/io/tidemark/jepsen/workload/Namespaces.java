@@ -104,7 +104,9 @@ final class Namespaces implements Workload {
     }
     long generation = body.path("generation").asLong();
     lastSeen.put(key, generation);
-    return request(key).put("generation", generation).put("text", body.path("description").asText());
+    return request(key)
+        .put("generation", generation)
+        .put("text", body.path("description").asText());
   }
 
   @Override

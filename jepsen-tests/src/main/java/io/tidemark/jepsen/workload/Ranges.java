@@ -79,7 +79,8 @@ final class Ranges implements Workload {
   /** Looks up an ID's origin. Every node must report the node that issued it. */
   private static void decode(Session session, ObjectNode request) {
     String path =
-        "/v1/ids/%s?namespace=%s".formatted(request.path("id").asText(), request.path("line").asText());
+        "/v1/ids/%s?namespace=%s"
+            .formatted(request.path("id").asText(), request.path("line").asText());
     session.call(
         "decode",
         request,

@@ -194,7 +194,8 @@ final class CheckersTest {
 
   @Test
   void aWrongOriginIsDetected() {
-    String response = "{'line':'range-a','id':'5','issued_by':'n1','first':'1','end':'11','node':'n1'}";
+    String response =
+        "{'line':'range-a','id':'5','issued_by':'n1','first':'1','end':'11','node':'n1'}";
     expect(Validity.VALID, new Origins(), history().ok(0, "n1", "decode", response));
     expect(Validity.VALID, new Origins(), history().ok(0, "n2", "decode", response));
     expect(

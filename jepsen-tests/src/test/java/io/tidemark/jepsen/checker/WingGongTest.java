@@ -16,7 +16,7 @@ final class WingGongTest {
   }
 
   private static void expect(Validity expected, HistoryBuilder history) {
-    Verdict verdict = history.judgedBy(new Linearizable());
+    Verdict verdict = history.checkedBy(new Linearizable());
     assertEquals(expected, verdict.validity(), verdict::toString);
   }
 

@@ -12,7 +12,9 @@ final class MutantsTest {
 
   private static final Path CHECKOUT = Path.of("").toAbsolutePath().getParent();
 
-  /** A mutant whose source snippet no longer matches would abort a long run, so check them early. */
+  /**
+   * A mutant whose source snippet no longer matches would abort a long run, so check them early.
+   */
   @Test
   void everyMutationMatchesTheCurrentSources() throws IOException {
     for (Mutant mutant : Mutants.all()) {

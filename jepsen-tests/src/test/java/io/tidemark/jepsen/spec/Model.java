@@ -38,7 +38,9 @@ enum Model {
     return configuration;
   }
 
-  /** The minimum number of distinct states. Fewer means that the bounds exclude intended behaviour. */
+  /**
+   * The minimum number of distinct states. Fewer means that the bounds exclude intended behaviour.
+   */
   long statesMin() {
     return statesMin;
   }

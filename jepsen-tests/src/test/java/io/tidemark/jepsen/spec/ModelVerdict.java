@@ -24,10 +24,10 @@ record ModelVerdict(
       Pattern.compile("(?m)^[\\d,]+ states generated, ([\\d,]+) distinct states found, ");
 
   /**
- * Parses TLC's output.
- *
- * @param exitCode TLC's exit code; 0 if it found no violation
- */
+   * Parses TLC's output.
+   *
+   * @param exitCode TLC's exit code; 0 if it found no violation
+   */
   static ModelVerdict of(int exitCode, String printed, Path output) {
     Matcher refuted = REFUTED.matcher(printed);
     Matcher total = TOTAL.matcher(printed);

@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
 import tlc2.TLC;
 
 /**
- * Runs TLC, the TLA+ model checker, with bounded heap and time. It needs a separate process because it exits the JVM and keeps the state of a run in static fields.
+ * Runs TLC, the TLA+ model checker, with bounded heap and time. It needs a separate process because
+ * it exits the JVM and keeps the state of a run in static fields.
  *
  * @param specifications the directory of the modules
  * @param work the directory in which each run gets a subdirectory
@@ -21,11 +22,11 @@ record Tlc(Path specifications, Path work) {
   private static final long RUN_SECONDS_MAX = 600;
 
   /**
- * Checks a module.
- *
- * @param run the name of the run and of its output files
- * @param configuration the text of TLC's configuration file
- */
+   * Checks a module.
+   *
+   * @param run the name of the run and of its output files
+   * @param configuration the text of TLC's configuration file
+   */
   ModelVerdict check(String run, String module, String configuration)
       throws IOException, InterruptedException {
     Path directory = Files.createDirectories(work.resolve(run));

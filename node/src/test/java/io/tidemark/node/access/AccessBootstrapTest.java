@@ -47,7 +47,8 @@ final class AccessBootstrapTest {
             NodeLimits.DEFAULT,
             new RecordedFaults(),
             1);
-    return new Founder(log, proposer, new AccessBootstrap(configured, proposer, state(log), scheduler));
+    return new Founder(
+        log, proposer, new AccessBootstrap(configured, proposer, state(log), scheduler));
   }
 
   private static StateReader state(FakeLog log) {

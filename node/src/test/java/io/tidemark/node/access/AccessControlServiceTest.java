@@ -178,7 +178,8 @@ final class AccessControlServiceTest {
   @Test
   void keysOfAnotherTenantAreInvisible() {
     granted(service.putTenant(root, ACME, TenantLimits.NONE));
-    RequestContext there = new RequestContext(granted(authorizer.switchTenant(root.caller(), ACME)), "");
+    RequestContext there =
+        new RequestContext(granted(authorizer.switchTenant(root.caller(), ACME)), "");
     KeyText theirs = granted(create(there, ISSUER)).key();
     KeyText ours = granted(create(root, ISSUER)).key();
     assertEquals(Problem.Code.KEY_NOT_FOUND, problem(service.key(root, theirs.id())).code());
@@ -222,7 +223,8 @@ final class AccessControlServiceTest {
   @Test
   void keyUsageIsReportedOnceAnHour() {
     KeyText key = granted(create(root, ISSUER)).key();
-    KeyUsageReporter use = new KeyUsageReporter(authorizer, new StoredAccess(stored()), node.proposer);
+    KeyUsageReporter use =
+        new KeyUsageReporter(authorizer, new StoredAccess(stored()), node.proposer);
     Caller caller = by(key).caller();
     assertEquals(key.id(), caller.principal().key().orElseThrow());
     use.report();
@@ -270,7 +272,8 @@ final class AccessControlServiceTest {
         .join();
     assertTrue(by(old).caller().may(Permission.OPERATE, null));
     assertEquals(
-        Problem.Code.NOT_ALLOWED, problem(service.rotateKey(there, old.id(), Duration.ZERO)).code());
+        Problem.Code.NOT_ALLOWED,
+        problem(service.rotateKey(there, old.id(), Duration.ZERO)).code());
     TokenService tokens =
         new TokenService(
             new ClientCommands(node.proposer, node.sight),

@@ -35,10 +35,10 @@ final class AuthorizationServerProcess implements AutoCloseable {
   private final URI address;
 
   /**
- * Starts the server.
- *
- * @param clients the registered clients; each id is the subject and audience of its tokens
- */
+   * Starts the server.
+   *
+   * @param clients the registered clients; each id is the subject and audience of its tokens
+   */
   AuthorizationServerProcess(String... clients) throws IOException {
     List<String> command =
         new ArrayList<>(

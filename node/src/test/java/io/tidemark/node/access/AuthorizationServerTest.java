@@ -61,7 +61,9 @@ final class AuthorizationServerTest {
             ""));
   }
 
-  /** Returns a new token. The node's clock is kept at or ahead of the server's, which is real time. */
+  /**
+   * Returns a new token. The node's clock is kept at or ahead of the server's, which is real time.
+   */
   private String token(AuthorizationServerProcess server, String client) throws Exception {
     String token = server.token(client);
     cluster.passMillis(Math.max(0, System.currentTimeMillis() - cluster.node.clock.millis()));

@@ -93,7 +93,7 @@ final class AuthorizerTest {
 
   @Test
   void aKeyJustCreatedOnAnotherNodeCostsOneLinearizableRead() {
-    KeyText key = state.generateKey();
+    KeyText key = state.draw();
     state.commit(
         () -> {
           state.put(FakeAccessState.record(key, TenantId.DEFAULT, ISSUER, 0, List.of()));
@@ -107,7 +107,7 @@ final class AuthorizerTest {
 
   @Test
   void aKeyIsNotReportedAsInvalidWhileNoQuorumIsAvailable() {
-    KeyText key = state.generateKey();
+    KeyText key = state.draw();
     state.reachable = false;
     Problem problem = problem(authorizer.authenticate(present(key)));
     assertEquals(Problem.Code.NO_QUORUM, problem.code());
@@ -159,7 +159,8 @@ final class AuthorizerTest {
     }
     assertEquals(50, state.linearizableReads);
     assertEquals(
-        Problem.Code.OVERLOADED, problem(authorizer.authenticate(present(state.rotated(key)))).code());
+        Problem.Code.OVERLOADED,
+        problem(authorizer.authenticate(present(state.rotated(key)))).code());
     assertNull(refusal(known(key)));
     ticker.advanceMillis(1_000);
     assertEquals(Problem.Code.CREDENTIALS_INVALID, refusal(identified(state.rotated(key))));
@@ -167,7 +168,7 @@ final class AuthorizerTest {
 
   @Test
   void aCachedKeyStillExpires() {
-    KeyText key = state.generateKey();
+    KeyText key = state.draw();
     state.put(
         FakeAccessState.record(key, TenantId.DEFAULT, ISSUER, START_MILLIS + HOUR, List.of()));
     assertNull(refusal(known(key)));
@@ -203,11 +204,13 @@ final class AuthorizerTest {
     KeyText key = state.make(TenantId.DEFAULT, ISSUER, "10.1.0.0/16", "2001:db8::/32");
     for (String from : List.of("10.1.255.1", "2001:db8::1")) {
       assertNull(
-          refusal(Objects.requireNonNull(authorizer.authenticateCached(present(key.reveal(), from)))),
+          refusal(
+              Objects.requireNonNull(authorizer.authenticateCached(present(key.reveal(), from)))),
           from);
     }
     for (String from : List.of("10.2.0.1", "2001:db9::1", "127.0.0.1")) {
-      Caller caller = Objects.requireNonNull(authorizer.authenticateCached(present(key.reveal(), from)));
+      Caller caller =
+          Objects.requireNonNull(authorizer.authenticateCached(present(key.reveal(), from)));
       assertEquals(Problem.Code.CREDENTIALS_INVALID, refusal(caller), from);
     }
   }
@@ -216,13 +219,15 @@ final class AuthorizerTest {
   void requestsWithoutPermissionPassUntilAccessIsEnforced() {
     state.in(AccessMode.OFF);
     authorizer.renew();
-    Caller anybody = Objects.requireNonNull(authorizer.authenticateCached(present(null, "10.1.2.3")));
+    Caller anybody =
+        Objects.requireNonNull(authorizer.authenticateCached(present(null, "10.1.2.3")));
     assertNull(refusal(anybody));
     assertEquals(List.of(), authorizer.denials());
 
     state.in(AccessMode.REPORT);
     authorizer.renew();
-    Caller reported = Objects.requireNonNull(authorizer.authenticateCached(present(null, "10.1.2.3")));
+    Caller reported =
+        Objects.requireNonNull(authorizer.authenticateCached(present(null, "10.1.2.3")));
     assertNull(refusal(reported));
     assertNull(refusal(reported));
     assertEquals(2, authorizer.denials().getFirst().times());
@@ -230,7 +235,8 @@ final class AuthorizerTest {
 
     state.in(AccessMode.ENFORCE);
     authorizer.renew();
-    Caller refused = Objects.requireNonNull(authorizer.authenticateCached(present(null, "10.1.2.3")));
+    Caller refused =
+        Objects.requireNonNull(authorizer.authenticateCached(present(null, "10.1.2.3")));
     assertEquals(Problem.Code.CREDENTIALS_REQUIRED, refusal(refused));
     KeyText key = state.make(TenantId.DEFAULT, ISSUER);
     assertNull(refusal(known(key)));
@@ -250,12 +256,15 @@ final class AuthorizerTest {
     assertEquals(ACME, known(acme).tenant());
     assertNull(refusal(known(acme)));
     assertNotNull(authorizer.refusal(known(acme), Permission.ISSUE, REFUNDS));
-    Caller anybody = Objects.requireNonNull(authorizer.authenticateCached(present(null, "10.1.2.3")));
+    Caller anybody =
+        Objects.requireNonNull(authorizer.authenticateCached(present(null, "10.1.2.3")));
     for (Caller caller : List.of(anybody, known(own))) {
       assertTrue(
-          authorizer.switchTenant(caller, ACME) instanceof Result.Failure<Caller>, caller::toString);
+          authorizer.switchTenant(caller, ACME) instanceof Result.Failure<Caller>,
+          caller::toString);
     }
-    assertTrue(authorizer.switchTenant(known(acme), TenantId.DEFAULT) instanceof Result.Failure<Caller>);
+    assertTrue(
+        authorizer.switchTenant(known(acme), TenantId.DEFAULT) instanceof Result.Failure<Caller>);
     assertTrue(
         authorizer.switchTenant(known(root), ACME) instanceof Result.Success<Caller>(Caller there)
             && there.tenant().equals(ACME));
@@ -271,8 +280,8 @@ final class AuthorizerTest {
     state.in(mode);
     state.put(ACME, TenantLimits.NONE);
     authorizer.renew();
-    KeyText revoked = state.generateKey();
-    KeyText expired = state.generateKey();
+    KeyText revoked = state.draw();
+    KeyText expired = state.draw();
     state.put(FakeAccessState.record(expired, ACME, ISSUER, START_MILLIS, List.of()));
     KeyText elsewhere = state.make(ACME, ISSUER, "192.0.2.0/24");
     for (KeyText key : List.of(revoked, expired, elsewhere)) {

@@ -130,7 +130,9 @@ final class ExternalTokensTest {
         issuer.sign(
             issuer.claims(now()).notBeforeTime(Date.from(Instant.ofEpochMilli(now() + 120_000)))),
         "yet");
-    assertWrong(TestingIssuer.sign(TestingIssuer.generateSigningKey("k1"), issuer.claims(now())), "signature");
+    assertWrong(
+        TestingIssuer.sign(TestingIssuer.generateSigningKey("k1"), issuer.claims(now())),
+        "signature");
   }
 
   @Test

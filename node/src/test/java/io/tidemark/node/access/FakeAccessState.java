@@ -42,7 +42,7 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
   int linearizableReads;
 
   /** A key generated for this cluster that is not stored yet. */
-  KeyText generateKey() {
+  KeyText draw() {
     return new ApiKeyGenerator(SECRET, random).generate();
   }
 
@@ -52,7 +52,7 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
 
   /** A key that this node knows. */
   KeyText make(TenantId tenant, Grants grants, String... networks) {
-    KeyText key = generateKey();
+    KeyText key = draw();
     put(record(key, tenant, grants, 0, List.of(networks)));
     return key;
   }

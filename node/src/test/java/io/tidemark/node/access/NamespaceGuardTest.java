@@ -53,7 +53,8 @@ final class NamespaceGuardTest {
           new TestingTicker(),
           new TestingClock());
   private final List<String> executed = new ArrayList<>();
-  private final Transactions transactions = new GuardedTransactions(fake(Transactions.class), authorizer);
+  private final Transactions transactions =
+      new GuardedTransactions(fake(Transactions.class), authorizer);
   private final Compensations compensations =
       new GuardedCompensations(fake(Compensations.class), fake(Transactions.class), authorizer);
   private Result<List<NamespaceName>> lookup = Result.of(BOTH);
@@ -94,7 +95,8 @@ final class NamespaceGuardTest {
     String key = state.make(TenantId.DEFAULT, grants).reveal();
     authorizer.renew();
     Credential credential = new Credential(key, InetAddress.getLoopbackAddress());
-    return new RequestContext(Objects.requireNonNull(authorizer.authenticateCached(credential)), "");
+    return new RequestContext(
+        Objects.requireNonNull(authorizer.authenticateCached(credential)), "");
   }
 
   /** Tries every operation, and returns the names of those that were allowed. */

@@ -53,7 +53,7 @@ final class TokenCluster {
     node.outcomeOf(new IncarnationCommand.ReportClock());
     authorizer = authorizer();
     service = service(authorizer);
-    root = generateKey();
+    root = draw();
     propose(Caller.ofDisk("n1"), new AccessCommand.ResetRootKey(root.id(), root.hash()));
     byRoot(new AccessCommand.SetAccessMode(AccessMode.ENFORCE));
   }
@@ -85,20 +85,21 @@ final class TokenCluster {
   }
 
   TokenService service(Authorizer withAuthorizer) {
-    return new TokenService(commands(), access, new StoredTokens(state), withAuthorizer, random, node.clock);
+    return new TokenService(
+        commands(), access, new StoredTokens(state), withAuthorizer, random, node.clock);
   }
 
   ClientCommands commands() {
     return new ClientCommands(node.proposer, node.sight);
   }
 
-  KeyText generateKey() {
+  KeyText draw() {
     return new ApiKeyGenerator(access.secret(), random).generate();
   }
 
   /** Creates a key that may generate IDs. */
   KeyText key(long lifeMillis) {
-    KeyText key = generateKey();
+    KeyText key = draw();
     byRoot(
         new AccessCommand.CreateKey(
             key.id(),
@@ -157,7 +158,8 @@ final class TokenCluster {
 
   /** Authenticates this credential, with a linearizable read if necessary. */
   static Caller caller(Authorizer withAuthorizer, String text) {
-    if (withAuthorizer.authenticate(present(text)) instanceof Result.Success<Caller>(Caller caller)) {
+    if (withAuthorizer.authenticate(present(text))
+        instanceof Result.Success<Caller>(Caller caller)) {
       return caller;
     }
     throw new AssertionError("authentication is unavailable");

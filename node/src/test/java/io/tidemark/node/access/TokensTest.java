@@ -43,7 +43,8 @@ final class TokensTest {
   private final Authorizer authorizer = cluster.authorizer;
 
   private Token token(KeyText key, Duration life) {
-    if (cluster.service.create(present(key.reveal()), life) instanceof Result.Success<Token>(var made)) {
+    if (cluster.service.create(present(key.reveal()), life)
+        instanceof Result.Success<Token>(var made)) {
       return made;
     }
     throw new AssertionError("no token was issued");
@@ -66,7 +67,8 @@ final class TokensTest {
       assertEquals(asKey.tenant(), asToken.tenant());
       assertEquals(asKey.grants(), asToken.grants());
     }
-    assertEquals(0, cluster.linearizableReads.get(), "a node asked the majority about what it knew");
+    assertEquals(
+        0, cluster.linearizableReads.get(), "a node asked the majority about what it knew");
   }
 
   @Test
@@ -114,7 +116,8 @@ final class TokensTest {
         problem(cluster.service.create(present(token), Duration.ofHours(1))).code());
     assertEquals(
         Problem.Code.CREDENTIALS_INVALID,
-        problem(cluster.service.create(present(cluster.generateKey().reveal()), Duration.ofHours(1))).code());
+        problem(cluster.service.create(present(cluster.draw().reveal()), Duration.ofHours(1)))
+            .code());
   }
 
   @Test

@@ -81,7 +81,8 @@ final class TrustedIssuersTest {
   }
 
   private Result<Changed<Entry>> put(String name, Role role, String subject, String jwks) {
-    return service.put(cluster.rootContext(), new IssuerName(name), trusted(role, "", subject), jwks);
+    return service.put(
+        cluster.rootContext(), new IssuerName(name), trusted(role, "", subject), jwks);
   }
 
   /** Stores an entry as an earlier version did, without validation. */
@@ -139,7 +140,8 @@ final class TrustedIssuersTest {
   }
 
   @Test
-  void amongStoredOverlapsTheClosestEntryAppliesAndAmbiguousTokensAreRefused() throws JOSEException {
+  void amongStoredOverlapsTheClosestEntryAppliesAndAmbiguousTokensAreRefused()
+      throws JOSEException {
     cluster.byRoot(new AccessCommand.PutTenant(BETA, TenantLimits.NONE));
     putAtLevel5("a", TenantId.DEFAULT, trusted(Role.ADMIN, ""));
     putAtLevel5("b", TenantId.DEFAULT, trusted(Role.READER, "", "shop/*", "tie", "same"));

@@ -105,7 +105,10 @@ final class CompensationCallsTest {
                         new DestinationRecord(url, WebhookSecret.of(new byte[24]), null, 0, 0)));
   }
 
-  /** Responds with the scripted statuses, then 200; 0 means no response. Slow calls wait until released. */
+  /**
+   * Responds with the scripted statuses, then 200; 0 means no response. Slow calls wait until
+   * released.
+   */
   private HttpPost.Response receive(CallAddress to, Map<String, String> headers, String body)
       throws IOException {
     if (to.host().startsWith("slow")) {

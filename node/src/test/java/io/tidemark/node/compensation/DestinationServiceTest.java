@@ -57,7 +57,8 @@ final class DestinationServiceTest {
                 new AccessCommand.ResetRootKey(KEY, SecretHash.of("s")), by(Principal.ofDisk("n1")))
             .join();
     assertInstanceOf(
-        Result.Success.class, service.put(ROOT, SHOP, "https://shop.example/undo", Optional.empty()));
+        Result.Success.class,
+        service.put(ROOT, SHOP, "https://shop.example/undo", Optional.empty()));
     node.log.next(Fate.LOSE_REPLY);
     assertEquals(Problem.Effect.UNKNOWN, TestingNode.problem(service.delete(ROOT, SHOP)).effect());
     assertEquals(

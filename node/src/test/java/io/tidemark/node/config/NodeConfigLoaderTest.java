@@ -32,7 +32,8 @@ final class NodeConfigLoaderTest {
     for (String secret : List.of("auth.token", "tls.key_password", "cluster_secret", "api_key")) {
       ConfigKey key = new ConfigKey(secret);
       assertEquals("(hidden)", EffectiveSetting.of(key, new Setting("s", "--x")).value(), secret);
-      assertEquals("", EffectiveSetting.ofDefault(key, "").value(), "an unset secret is not masked");
+      assertEquals(
+          "", EffectiveSetting.ofDefault(key, "").value(), "an unset secret is not masked");
     }
     for (ConfigKey key : ConfigKey.ALL) {
       assertEquals("v", EffectiveSetting.of(key, new Setting("v", "--x")).value());
@@ -276,7 +277,8 @@ final class NodeConfigLoaderTest {
 
   @Test
   void unknownVariablesWithThePrefixAreRefused() {
-    assertReported(refused("", FLAGS, Map.of("TIDEMARK_HTPP", "x")), "TIDEMARK_HTPP", "TIDEMARK_HTTP");
+    assertReported(
+        refused("", FLAGS, Map.of("TIDEMARK_HTPP", "x")), "TIDEMARK_HTPP", "TIDEMARK_HTTP");
   }
 
   @Test
@@ -302,7 +304,8 @@ final class NodeConfigLoaderTest {
 
   @Test
   void anUnknownLimitFlagIsRefused() {
-    assertReported(refused("", with("limits.nothing", "1"), Map.of()), "--limit nothing", "there are");
+    assertReported(
+        refused("", with("limits.nothing", "1"), Map.of()), "--limit nothing", "there are");
   }
 
   @Test
@@ -320,7 +323,8 @@ final class NodeConfigLoaderTest {
 
   @Test
   void thisNodeMustBeAmongThePeers() {
-    assertReported(refused("", with("name", "n9"), Map.of()), "name", "'n9'", "[n1, n2, n3]", "n9=");
+    assertReported(
+        refused("", with("name", "n9"), Map.of()), "name", "'n9'", "[n1, n2, n3]", "n9=");
   }
 
   @Test
@@ -397,7 +401,8 @@ final class NodeConfigLoaderTest {
         refused("", with("limits.demand_millis", "60001"), Map.of()),
         "limits.demand_millis",
         "at most limits.hold_millis_max");
-    assertReported(refused("", with("limits.window_ahead_millis", "60000"), Map.of()), "1000..59999");
+    assertReported(
+        refused("", with("limits.window_ahead_millis", "60000"), Map.of()), "1000..59999");
     assertReported(
         refused("", with("limits.window_ahead_millis", "40001"), Map.of()),
         "limits.window_ahead_millis (from --limit window_ahead_millis): 40001",
@@ -412,7 +417,8 @@ final class NodeConfigLoaderTest {
     assertReported(refused(file("http: h:1\nhttp: h:2\n"), FLAGS, Map.of()), ":2: ", "http");
     assertReported(refused(file("http:\n"), FLAGS, Map.of()), "http", ":1", "no value");
     assertReported(refused(file("http: [1]\n"), FLAGS, Map.of()), "http", ":1", "single value");
-    assertReported(refused(file("http: h:1\n---\nraft: h:2\n"), FLAGS, Map.of()), "one YAML document");
+    assertReported(
+        refused(file("http: h:1\n---\nraft: h:2\n"), FLAGS, Map.of()), "one YAML document");
     assertReported(refused(directory.toString(), FLAGS, Map.of()), "is a directory");
     List<String> unclosed = refused(file("http: {a: 1\n"), FLAGS, Map.of());
     assertReported(unclosed, "expected ',' or '}'");
@@ -422,7 +428,8 @@ final class NodeConfigLoaderTest {
       String messages = refused(file(broken), FLAGS, Map.of()).toString();
       assertFalse(messages.matches("(?s).*(<[a-z ]+>|reader|\\^|`).*"), messages);
     }
-    assertReported(refused(directory + "/absent.yaml", FLAGS, Map.of()), "absent.yaml", "no such file");
+    assertReported(
+        refused(directory + "/absent.yaml", FLAGS, Map.of()), "absent.yaml", "no such file");
     valid(file(""), FLAGS, Map.of());
   }
 

@@ -246,8 +246,7 @@ class TemplateDecodingTest {
     issued(10);
     LineStatus status = status();
     assertTrue(status.left() < 1_000);
-    long seconds =
-        (status.exhausted().orElseThrow().toEpochMilli() - node.clock.millis()) / 1_000;
+    long seconds = (status.exhausted().orElseThrow().toEpochMilli() - node.clock.millis()) / 1_000;
     assertTrue(seconds > 100 && seconds < 5_000, "forecast in " + seconds + " s");
   }
 

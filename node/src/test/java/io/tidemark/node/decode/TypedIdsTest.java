@@ -32,7 +32,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** IDs as people type them and as spreadsheets and documents alter them. Unambiguous input is accepted; anything else is rejected with the expected format. */
+/**
+ * IDs as people type them and as spreadsheets and documents alter them. Unambiguous input is
+ * accepted; anything else is rejected with the expected format.
+ */
 final class TypedIdsTest {
 
   private static final String UUID = "017f22e2-79b0-7cc3-98c4-dc0c0c07398f";
@@ -134,7 +137,8 @@ final class TypedIdsTest {
         "nanoid   | <V1StGXR8_Z5jdHi6B-myT>                       | V1StGXR8_Z5jdHi6B-myT",
         "snowflake| NumberLong(\"224311574827638784\")            | 224311574827638784"
       })
-  void unambiguousInputIsDecodedAndItsInterpretationReported(String namespace, String typed, String id) {
+  void unambiguousInputIsDecodedAndItsInterpretationReported(
+      String namespace, String typed, String id) {
     for (String text : List.of(typed, "\u00a0" + typed + "\u00ad ")) {
       List<Reading> readings = readings(text, namespace);
       assertEquals(1, readings.size());

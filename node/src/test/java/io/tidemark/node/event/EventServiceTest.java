@@ -158,7 +158,8 @@ final class EventServiceTest {
     RequestContext ann = new RequestContext(TenantId.DEFAULT, "token:corp:ann@example.com", "r-3");
     String name = node.log.store().read(v -> PersonRecord.nameOf(v.cluster(), ann.principal()));
     assertEquals(
-        Problem.Code.PERSON_NOT_FOUND, problem(get(later(() -> service.erase(CONTEXT, name)))).code());
+        Problem.Code.PERSON_NOT_FOUND,
+        problem(get(later(() -> service.erase(CONTEXT, name)))).code());
     granted(
         () ->
             new ClientCommands(node.proposer, node.sight)

@@ -17,7 +17,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Seeded simulation of cluster formation. The network loses and delays responses, and nodes are killed between any two writes. A failure prints the seed that replays it. */
+/**
+ * Seeded simulation of cluster formation. The network loses and delays responses, and nodes are
+ * killed between any two writes. A failure prints the seed that replays it.
+ */
 @Tag("slow")
 class FormationModelTest {
 
@@ -172,13 +175,16 @@ class FormationModelTest {
   void aRestoredNodeWaitsForASilentOneThatMayHaveSeenItRun() {
     FormationRules rules = ModelNetwork.rules("n2", "n1", "n2", "n3");
     SortedMap<NodeName, PeerObservation> observations =
-        ModelNetwork.observations("n1", new PeerObservation.At(new Stage.Formed("restored"), false));
+        ModelNetwork.observations(
+            "n1", new PeerObservation.At(new Stage.Formed("restored"), false));
     observations.put(new NodeName("n3"), new PeerObservation.Silent("refused"));
     Step step = rules.next(new Stage.Restored("restored"), observations);
     assertTrue(step instanceof Step.Wait(String reason) && reason.contains("n3"), step.toString());
-    observations.put(new NodeName("n3"), new PeerObservation.At(new Stage.Formed("restored"), true));
+    observations.put(
+        new NodeName("n3"), new PeerObservation.At(new Stage.Formed("restored"), true));
     assertInstanceOf(Step.Refuse.class, rules.next(new Stage.Restored("restored"), observations));
-    observations.put(new NodeName("n3"), new PeerObservation.At(new Stage.Formed("restored"), false));
+    observations.put(
+        new NodeName("n3"), new PeerObservation.At(new Stage.Formed("restored"), false));
     assertInstanceOf(Step.Form.class, rules.next(new Stage.Restored("restored"), observations));
   }
 
@@ -192,7 +198,8 @@ class FormationModelTest {
       ModelNetwork network = new ModelNetwork(random, size);
       for (int step = 0; step < STEPS; step++) {
         if (random.nextInt(20) == 0) {
-          network.restartWithRootKey(random.nextInt(size), keys.get(random.nextInt(keys.size())).orElse(null));
+          network.restartWithRootKey(
+              random.nextInt(size), keys.get(random.nextInt(keys.size())).orElse(null));
         }
         network.somethingHappens();
         network.requireOneRootKey("seed " + seed);
@@ -219,7 +226,8 @@ class FormationModelTest {
     Step step =
         rules.next(
             new Stage.Empty(),
-            ModelNetwork.observations("n2", new PeerObservation.Mismatch("was told of peers {n2, n3}")));
+            ModelNetwork.observations(
+                "n2", new PeerObservation.Mismatch("was told of peers {n2, n3}")));
     assertTrue(step instanceof Step.Wait(String reason) && reason.contains("was told of"));
   }
 }

@@ -18,7 +18,12 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes with fake disks on a fake network. A round of probes consists of many events: each peer responds from its disk at a different moment, responses may be delayed, and the probing node may be killed meanwhile. A killed node restarts with a new round. Nodes that are up and formed run Raft, so they cast votes and acknowledge entries, which they must never lose. */
+/**
+ * Nodes with fake disks on a fake network. A round of probes consists of many events: each peer
+ * responds from its disk at a different moment, responses may be delayed, and the probing node may
+ * be killed meanwhile. A killed node restarts with a new round. Nodes that are up and formed run
+ * Raft, so they cast votes and acknowledge entries, which they must never lose.
+ */
 final class ModelNetwork {
 
   /** Thrown by a disk when its process is killed just before or after a write. */
@@ -53,7 +58,8 @@ final class ModelNetwork {
     return new FormationRules(new NodeName(self), peers);
   }
 
-  static SortedMap<NodeName, PeerObservation> observations(String name, PeerObservation observation) {
+  static SortedMap<NodeName, PeerObservation> observations(
+      String name, PeerObservation observation) {
     SortedMap<NodeName, PeerObservation> observations = new TreeMap<>();
     observations.put(new NodeName(name), observation);
     return observations;
@@ -198,7 +204,10 @@ final class ModelNetwork {
     return raftHasRun;
   }
 
-  /** Checks that a node that ran Raft and was wiped does not rejoin while a disk from that time remains, and that two cluster ids never run at the same time. */
+  /**
+   * Checks that a node that ran Raft and was wiped does not rejoin while a disk from that time
+   * remains, and that two cluster ids never run at the same time.
+   */
   void requireNoRaftStateLost(String context) {
     if (clusterIds().size() > 1) {
       throw new AssertionError("%s: clusters %s".formatted(context, clusterIds()));
@@ -291,7 +300,9 @@ final class ModelNetwork {
 
     Node pendingPeer(SplittableRandom random) {
       List<Node> missing =
-          nodes.stream().filter(other -> other != this && !received.containsKey(other.name)).toList();
+          nodes.stream()
+              .filter(other -> other != this && !received.containsKey(other.name))
+              .toList();
       return missing.isEmpty() ? this : missing.get(random.nextInt(missing.size()));
     }
 
@@ -302,7 +313,9 @@ final class ModelNetwork {
       }
       received.put(
           other.name,
-          other.up && !lost ? observation(other) : new PeerObservation.Silent("connection refused"));
+          other.up && !lost
+              ? observation(other)
+              : new PeerObservation.Silent("connection refused"));
     }
 
     private PeerObservation observation(Node other) {
@@ -312,7 +325,9 @@ final class ModelNetwork {
           : new PeerObservation.At(stage, other.saw.contains(name));
     }
 
-    /** Takes the step that a complete round allows. Is killed at the write with this number, if any. */
+    /**
+     * Takes the step that a complete round allows. Is killed at the write with this number, if any.
+     */
     void decides(int killedAtWrite) {
       if (!up || received.size() < nodes.size() - 1) {
         return;

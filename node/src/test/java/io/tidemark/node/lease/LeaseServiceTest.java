@@ -73,7 +73,8 @@ final class LeaseServiceTest {
   }
 
   private Result<?> claim(TenantId tenant, String pool) {
-    return requested(() -> service.claimNumber(context(tenant), new NamespaceName(pool), "me", 10, LIFE));
+    return requested(
+        () -> service.claimNumber(context(tenant), new NamespaceName(pool), "me", 10, LIFE));
   }
 
   private static <T> Result<T> requested(Supplier<Result<T>> call) {

@@ -25,7 +25,11 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** An in-memory replicated log over the real replicated state. A {@link Fate} decides the outcome of each entry; the default is {@link Fate#COMMIT}. Several nodes may share one cluster: see {@link #sharing}. Thread-safe. */
+/**
+ * An in-memory replicated log over the real replicated state. A {@link Fate} decides the outcome of
+ * each entry; the default is {@link Fate#COMMIT}. Several nodes may share one cluster: see {@link
+ * #sharing}. Thread-safe.
+ */
 public final class FakeLog implements ReplicatedLog {
 
   /** The id of every fake cluster. */
@@ -141,10 +145,10 @@ public final class FakeLog implements ReplicatedLog {
   }
 
   /**
- * Commits and acknowledges one held entry.
- *
- * @param place its position; 0 is the oldest
- */
+   * Commits and acknowledges one held entry.
+   *
+   * @param place its position; 0 is the oldest
+   */
   public void release(int place) {
     Waiting waiting;
     synchronized (this) {

@@ -29,7 +29,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Damages the files of a stopped node, one at a time, on real disks. Either the node refuses to start with a clear message, or the damage is harmless and the node reaches the same state as the others. {@code -Dtidemark.test.seed} replays a run. */
+/**
+ * Damages the files of a stopped node, one at a time, on real disks. Either the node refuses to
+ * start with a clear message, or the damage is harmless and the node reaches the same state as the
+ * others. {@code -Dtidemark.test.seed} replays a run.
+ */
 @Timeout(300)
 @Tag("slow")
 class DiskDamageTest {

@@ -65,7 +65,9 @@ public final class LocalNode implements AutoCloseable, SelfReport, DrainControl,
     this(name, dataDir, peers, null);
   }
 
-  /** @param join the existing cluster to join; null to form a new one */
+  /**
+   * @param join the existing cluster to join; null to form a new one
+   */
   LocalNode(NodeName name, Path dataDir, Map<NodeName, HostPort> peers, @Nullable String join) {
     this.name = name;
     HostPort raft = peers.get(name);

@@ -101,7 +101,8 @@ class PeerTlsTest {
         cluster.awaitRegistered(node);
         cluster.nodes.forEach(PeerTlsTest::requireCommits);
       }
-      for (MemberStatus member : cluster.node(1).member().peers().statuses(REQUEST_TIMEOUT_MILLIS).join()) {
+      for (MemberStatus member :
+          cluster.node(1).member().peers().statuses(REQUEST_TIMEOUT_MILLIS).join()) {
         assertEquals(mode.toString(), tls(member).mode());
         assertTrue(tls(member).certificateEndMillis() > System.currentTimeMillis());
       }
@@ -147,7 +148,13 @@ class PeerTlsTest {
           .atMost(LocalCluster.WAIT_MAX)
           .until(
               () ->
-                  cluster.leader().member().roster().change(add, REQUEST_TIMEOUT_MILLIS).join().verdict()
+                  cluster
+                          .leader()
+                          .member()
+                          .roster()
+                          .change(add, REQUEST_TIMEOUT_MILLIS)
+                          .join()
+                          .verdict()
                       == MemberChange.Verdict.DONE);
       cluster.awaitRegistered(joining);
       requireCommits(joining);

@@ -184,7 +184,10 @@ class SkippedEntryTest {
             new NamespaceName(name), NamespaceRule.of(Kind.UUID4), Precondition.none()));
   }
 
-  /** Restarts nodes as a supervisor would. The leader applies the entry first and halts before the others learn that it was committed, so they fail one after the other. */
+  /**
+   * Restarts nodes as a supervisor would. The leader applies the entry first and halts before the
+   * others learn that it was committed, so they fail one after the other.
+   */
   private void restartUntilAllFailed() {
     Map<LocalNode, CompletableFuture<RaftMember>> starts = new HashMap<>();
     Awaitility.await()

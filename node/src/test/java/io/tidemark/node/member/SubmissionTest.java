@@ -24,7 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares the outcomes reported to a submitter with what was applied, while leaders are killed. */
+/**
+ * Compares the outcomes reported to a submitter with what was applied, while leaders are killed.
+ */
 @Timeout(120)
 @Tag("slow")
 class SubmissionTest {
@@ -41,7 +43,8 @@ class SubmissionTest {
   private volatile boolean stopped;
 
   @Test
-  void refusedEntriesAreNeverAppliedAndCommittedOnesExactlyOnceDespiteLeaderFailure() throws Exception {
+  void refusedEntriesAreNeverAppliedAndCommittedOnesExactlyOnceDespiteLeaderFailure()
+      throws Exception {
     try (LocalCluster cluster = new LocalCluster(root, 3)) {
       cluster.startAll();
       List<Thread> submitters = new ArrayList<>();

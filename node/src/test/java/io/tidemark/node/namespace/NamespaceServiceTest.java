@@ -449,7 +449,8 @@ final class NamespaceServiceTest {
             IdQuota.UNLIMITED);
     RequestContext context = new RequestContext(reader, "request-1");
     Page first = granted(run(() -> service.list(context, 2, Optional.empty(), Consistency.LOCAL)));
-    Page last = granted(run(() -> service.list(context, 2, first.nextPageToken(), Consistency.LOCAL)));
+    Page last =
+        granted(run(() -> service.list(context, 2, first.nextPageToken(), Consistency.LOCAL)));
     assertEquals(
         List.of("orders-a", "orders-b", "orders-c"),
         Stream.concat(first.namespaces().stream(), last.namespaces().stream())

@@ -200,7 +200,8 @@ final class TransactionServiceTest {
     committed("a");
     assertEquals(Problem.Code.TRANSACTION_ENDED, code(() -> service.annul(CONTEXT, "a", "")));
     assertEquals(
-        TransactionState.CANCELLED, granted(() -> service.cancel(CONTEXT, "a", "sent back")).state());
+        TransactionState.CANCELLED,
+        granted(() -> service.cancel(CONTEXT, "a", "sent back")).state());
     assertEquals(Problem.Code.TRANSACTION_ENDED, code(() -> service.commit(CONTEXT, "a", false)));
   }
 
@@ -210,8 +211,11 @@ final class TransactionServiceTest {
         Problem.Code.TRANSACTION_NOT_FOUND, code(() -> service.commit(CONTEXT, "never", false)));
     assertEquals(
         Problem.Code.TRANSACTION_FORGOTTEN,
-        code(() -> service.commit(CONTEXT, "tx_%012x%016x".formatted(1_700_000_000_000L, 7), false)));
-    assertEquals(TransactionState.VOIDED, granted(() -> service.annul(CONTEXT, "never", "")).state());
+        code(
+            () ->
+                service.commit(CONTEXT, "tx_%012x%016x".formatted(1_700_000_000_000L, 7), false)));
+    assertEquals(
+        TransactionState.VOIDED, granted(() -> service.annul(CONTEXT, "never", "")).state());
     assertEquals(
         Problem.Code.TRANSACTION_ENDED,
         code(() -> service.reserve(CONTEXT, opening(new Name.Given("never"), false))));
@@ -266,7 +270,8 @@ final class TransactionServiceTest {
     long stale = attempt - 1;
     assertEquals(
         Problem.Code.TRANSACTION_ENDED, code(() -> service.commit(CONTEXT, "a", false, stale)));
-    assertEquals(Problem.Code.TRANSACTION_ENDED, code(() -> service.annul(CONTEXT, "a", "", stale)));
+    assertEquals(
+        Problem.Code.TRANSACTION_ENDED, code(() -> service.annul(CONTEXT, "a", "", stale)));
     assertEquals(
         Problem.Code.TRANSACTION_NOT_FOUND, code(() -> service.annul(CONTEXT, "b", "", stale)));
     assertEquals(attempt, granted(() -> service.commit(CONTEXT, "a", false, attempt)).attempt());

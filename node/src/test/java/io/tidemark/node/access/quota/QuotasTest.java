@@ -189,8 +189,7 @@ final class QuotasTest {
     TestingTicker ticker = new TestingTicker();
     AtomicLong millis = new AtomicLong();
     Days days = new Days(10, millis);
-    IdQuota both =
-        CombinedQuota.of(new RateQuota("key k", 20, ticker), quota(10, millis, days));
+    IdQuota both = CombinedQuota.of(new RateQuota("key k", 20, ticker), quota(10, millis, days));
     assertEquals(Problem.Code.LIMIT_REACHED, problem(both.take(11)).code());
     assertTrue(isGranted(both.take(10)));
     both.refund(10, 0);

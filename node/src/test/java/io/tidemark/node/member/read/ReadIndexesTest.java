@@ -81,7 +81,9 @@ class ReadIndexesTest {
     assertEquals(70, indexes.confirm(1_000).join());
   }
 
-  /** The leader n1 of term 5 with commit index 70, and two voters whose responses the test controls. */
+  /**
+   * The leader n1 of term 5 with commit index 70, and two voters whose responses the test controls.
+   */
   private static final class FakeRaft implements ReadIndexes.Raft {
 
     boolean leaderReady = true;
