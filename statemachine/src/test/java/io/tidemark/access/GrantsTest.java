@@ -28,19 +28,19 @@ final class GrantsTest {
     "orders*, order, false",
     "*, anything, true"
   })
-  void aPatternNamesOneNamespaceOrAllThatBeginAlike(String pattern, String name, boolean matches) {
+  void aPatternMatchesOneNamespaceOrAPrefix(String pattern, String name, boolean matches) {
     assertEquals(matches, new NamePattern(pattern).matches(name));
   }
 
   @ParameterizedTest
   @CsvSource({"''", "or*ers", "**", "Orders", "-a", "a b", "ordérs"})
-  void anythingElseIsNoPattern(String text) {
+  void invalidPatternsAreRejected(String text) {
     assertFalse(NamePattern.isValid(text));
     assertThrows(IllegalArgumentException.class, () -> new NamePattern(text));
   }
 
   @Test
-  void aRoleCountsOnlyForTheNamespacesOfItsGrant() {
+  void aRoleAppliesOnlyToTheNamespacesOfItsGrant() {
     Grants issuer = grants(Role.ISSUER, "orders*", "invoices");
 
     assertTrue(issuer.allow(Permission.ISSUE, "orders.eu"));
@@ -52,7 +52,7 @@ final class GrantsTest {
   }
 
   @Test
-  void whatIsAboutAWholeTenantNeedsAllOfItsNamespaces() {
+  void tenantWideOperationsNeedAGrantOnAllNamespaces() {
     assertTrue(grants(Role.ADMIN, "*").allow(Permission.KEYS, null));
     assertFalse(grants(Role.ADMIN, "orders*").allow(Permission.KEYS, null));
     assertThrows(IllegalArgumentException.class, () -> grants(Role.OPERATOR, "orders*"));
@@ -60,13 +60,13 @@ final class GrantsTest {
 
   @ParameterizedTest
   @EnumSource(Permission.class)
-  void rootMayDoEverything(Permission permission) {
+  void rootHasEveryPermission(Permission permission) {
     assertTrue(Grants.ROOT.allow(permission, "any"));
     assertTrue(Grants.ROOT.isRoot());
   }
 
   @Test
-  void nobodyGivesAwayMoreThanHeHas() {
+  void aCallerCannotGrantMoreThanItHas() {
     Grants admin = grants(Role.ADMIN, "*");
 
     assertTrue(admin.cover(grants(Role.ISSUER, "orders*")));

@@ -13,9 +13,11 @@ import org.junit.jupiter.api.Test;
 final class KeyTextTest {
   private static final KeyId ID = new KeyId("k3ztq8x0w1abcdef");
 
-  /** The form is published, and scanners know it. */
+  /**
+   * The format is published, and secret scanners rely on it.
+   */
   @Test
-  void aKeyIsAlwaysWrittenInTheSameWay() {
+  void theKeyFormatIsStable() {
     byte[] zeros = new byte[KeyText.SECRET_BYTES];
     byte[] ones = new byte[KeyText.SECRET_BYTES];
     Arrays.fill(ones, (byte) 0xFF);
@@ -29,7 +31,7 @@ final class KeyTextTest {
   }
 
   @Test
-  void whatWasWrittenIsReadAndAnythingElseIsNot() {
+  void validKeysRoundTripAndOtherTextIsRejected() {
     Random random = new Random(7);
     for (int i = 0; i < 300; i++) {
       byte[] bytes = new byte[KeyText.SECRET_BYTES];
@@ -47,7 +49,7 @@ final class KeyTextTest {
   }
 
   @Test
-  void theSecretIsInNoMessage() {
+  void theSecretNeverAppearsInMessages() {
     KeyText key = KeyText.of(ID, new byte[KeyText.SECRET_BYTES]);
 
     assertFalse(key.toString().contains("000"), key::toString);
@@ -55,7 +57,7 @@ final class KeyTextTest {
   }
 
   @Test
-  void aSecretIsKnownByItsHash() {
+  void aSecretIsVerifiedAgainstItsHash() {
     KeyText key = KeyText.of(ID, new byte[KeyText.SECRET_BYTES]);
     byte[] other = new byte[KeyText.SECRET_BYTES];
     other[31] = 1;

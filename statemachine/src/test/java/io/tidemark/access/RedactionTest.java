@@ -42,7 +42,7 @@ final class RedactionTest {
         "/v1/namespaces?page_token=abc",
         "'--api-key-file', 'root.key'"
       })
-  void otherTextStays(String text) {
+  void otherTextIsUnchanged(String text) {
     assertEquals(text, Redaction.apply(text));
   }
 }

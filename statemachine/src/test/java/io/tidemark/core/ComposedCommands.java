@@ -16,9 +16,7 @@ import io.tidemark.core.value.NamespaceName;
 import java.util.List;
 
 /**
- * The real core, which also knows a command made of others: a reservation that is granted only
- * together with one from a second namespace, as one document may take two numbers. It is refused
- * when the first range is already written.
+ * The real core plus a composite command: a reservation that is granted only together with one from a second namespace, like a document that takes two numbers. It can be rejected after the first range has been written.
  */
 public final class ComposedCommands {
 
@@ -26,7 +24,9 @@ public final class ComposedCommands {
 
   private ComposedCommands() {}
 
-  /** The request id that makes a reservation take as much from another namespace. */
+  /**
+   * The request id that makes a reservation also take the same count from another namespace.
+   */
   public static String and(NamespaceName second) {
     return AND + second;
   }
@@ -42,7 +42,9 @@ public final class ComposedCommands {
     return ReplicatedState.apply(tables, position, entry, ComposedCommands::decide);
   }
 
-  /** As {@link #apply}, but what a refused command has written stays. */
+  /**
+   * Like {@link #apply}, but doesn't roll back the writes of a rejected command.
+   */
   public static List<Reply> applyWithoutUndo(Tables tables, LogPosition position, Entry entry) {
     return ReplicatedState.apply(
         tables,

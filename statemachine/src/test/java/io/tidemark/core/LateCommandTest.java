@@ -15,8 +15,7 @@ import io.tidemark.core.window.WorkerClass;
 import org.junit.jupiter.api.Test;
 
 /**
- * Commands that stand in the log late or twice: the proposer gave up on them, or a retry found a
- * server that had forgotten the first attempt. Found by the simulation.
+ * Commands that reach the log late or twice, because the proposer timed out or a retry missed the server's retry cache. The simulation found these cases.
  */
 class LateCommandTest {
 
@@ -25,7 +24,7 @@ class LateCommandTest {
   private final TestProcess other = cluster.start("n2");
 
   @Test
-  void aReleaseAppliedAgainDoesNotTakeAwayANumberClaimedSince() {
+  void aDuplicateReleaseDoesNotFreeANumberThatWasClaimedAgain() {
     WorkerClaimed first = process.granted(WorkerClaimed.class, claim());
     long releaseNonce = cluster.nextNonce();
     Command release =
@@ -58,7 +57,7 @@ class LateCommandTest {
   }
 
   @Test
-  void anExtensionOvertakenByAClaimNeitherMovesTheWindowNorMakesAReleaseGood() {
+  void anExtensionOvertakenByAClaimNeitherMovesTheWindowNorValidatesAStaleRelease() {
     WorkerClaimed first = process.granted(WorkerClaimed.class, claim());
     long extendNonce = cluster.nextNonce();
     long releaseNonce = cluster.nextNonce();
@@ -80,7 +79,7 @@ class LateCommandTest {
   }
 
   @Test
-  void aClaimAppliedAgainDoesNotMakeAnOldReleaseGood() {
+  void aDuplicateClaimDoesNotValidateAStaleRelease() {
     long claimNonce = cluster.nextNonce();
     WorkerClaimed first =
         assertInstanceOf(WorkerClaimed.class, process.propose(claimNonce, claim()));

@@ -26,13 +26,13 @@ class MembershipTest {
   private final TestCluster cluster = new TestCluster();
 
   @Test
-  void nobodyVotesAndListensAtOnce() {
+  void aNodeCannotBeBothVoterAndListener() {
     assertThrows(
         IllegalArgumentException.class, () -> Membership.of(Set.of(N1, N2), Set.of(N2), Map.of()));
   }
 
   @Test
-  void theProcessOfARemovedNodeIsServedNoMore() {
+  void commandsFromARemovedNodeAreRejected() {
     TestProcess removed = cluster.start("n3");
     cluster.changeVoters("n1", "n2");
     Outcome outcome =
@@ -45,7 +45,7 @@ class MembershipTest {
   }
 
   @Test
-  void aNodeThatComesBackUnderItsNameGetsAnotherNumberAndItsOldProcessIsFenced() {
+  void aNodeThatRejoinsGetsANewIncarnationAndItsOldProcessIsFenced() {
     TestProcess old = cluster.start("n3");
     cluster.changeVoters("n1", "n2");
     cluster.changeVoters("n1", "n2", "n3");
@@ -58,7 +58,7 @@ class MembershipTest {
   }
 
   @Test
-  void aListenerProposesAndItsClockMovesNothing() {
+  void aListenerCanProposeButItsClockIsIgnored() {
     cluster.changeMembers(Membership.of(Set.of(N1), Set.of(N4), Map.of()));
     TestProcess listener = cluster.start("n4");
     listener.granted(IncarnationOutcome.ClockReported.class, new IncarnationCommand.ReportClock());
@@ -76,7 +76,7 @@ class MembershipTest {
   }
 
   @Test
-  void aNameKeepsItsAddressOnRecordAfterItLeft() {
+  void theAddressOfARemovedNodeStaysOnRecord() {
     cluster.changeMembers(Membership.of(Set.of(N1, N2), Set.of(), Map.of(N1, "a:1", N2, "b:1")));
     cluster.changeMembers(Membership.of(Set.of(N1, N3), Set.of(), Map.of(N1, "a:1", N3, "c:1")));
     Membership members = cluster.cluster().members();

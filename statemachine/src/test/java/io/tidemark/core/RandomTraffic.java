@@ -63,8 +63,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What three nodes might propose, drawn from one seed: mostly sensible commands that build on the
- * replies, some repeated, stale or wrong ones. Deterministic: same seed and replies, same entries.
+ * Generates the entries that three nodes might propose: mostly valid commands that build on earlier replies, plus some duplicate, stale or invalid ones. The same seed and replies produce the same entries.
  */
 public final class RandomTraffic {
 
@@ -95,7 +94,9 @@ public final class RandomTraffic {
   private final Map<NodeName, WorkerKey> workers = new HashMap<>();
   private final List<LineCommand.SealRange> ranges = new ArrayList<>();
 
-  /** How often those that are known were called. */
+  /**
+   * The number of calls made for each known compensation.
+   */
   private final Map<CompensationKey, Integer> compensations = new TreeMap<>();
 
   private List<Envelope> sent = List.of();
@@ -106,7 +107,9 @@ public final class RandomTraffic {
     this.random = new Random(seed);
   }
 
-  /** Fills an empty store and names the voters. */
+  /**
+   * Initializes an empty store and sets the voters.
+   */
   public void begin(Tables tables) {
     ReplicatedState.begin(tables, CLUSTER_ID);
     ReplicatedState.changeMembers(tables, nextPosition(), Membership.ofVoters(Set.copyOf(NODES)));
@@ -140,7 +143,9 @@ public final class RandomTraffic {
     return new Entry(envelopes);
   }
 
-  /** Takes note of the replies to the last entry. */
+  /**
+   * Records the replies to the last entry.
+   */
   public void learn(List<Reply> replies) {
     for (int i = 0; i < replies.size(); i++) {
       learn(sent.get(i), replies.get(i).outcome());
@@ -266,7 +271,9 @@ public final class RandomTraffic {
     };
   }
 
-  /** Voided transactions don't begin anew, so that others have to follow. */
+  /**
+   * A voided transaction can't be reopened, so the ids have to change over time.
+   */
   private String nextId() {
     return "t%d-%d".formatted(index / 50, random.nextInt(5));
   }
@@ -310,7 +317,9 @@ public final class RandomTraffic {
     };
   }
 
-  /** One of few, so that some come again. */
+  /**
+   * Picks from a small set, so that values repeat.
+   */
   private RequestHash nextHash() {
     return new RequestHash("%040x".formatted(random.nextInt(4)));
   }
@@ -331,7 +340,9 @@ public final class RandomTraffic {
     };
   }
 
-  /** A class of two numbers only, so that they run out. */
+  /**
+   * A worker class with only two numbers, so that they run out.
+   */
   private static WorkerClass tiny() {
     return new WorkerClass(1_000, 1);
   }

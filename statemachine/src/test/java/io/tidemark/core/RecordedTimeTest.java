@@ -80,7 +80,7 @@ final class RecordedTimeTest {
 
   @ParameterizedTest
   @ValueSource(longs = {0, 30_000, HOUR, -HOUR})
-  void anActionHasTheTrueTimeEverywhereWhateverTheProposersClock(long error) {
+  void anActionIsRecordedWithTheCorrectTimeRegardlessOfTheProposersClock(long error) {
     NamespaceRecord invoices =
         cluster.start("n1").put("invoices", new SequenceRule(SequenceMode.GAPLESS, 1, 1, 99, 1, 9));
     Wanted early =
@@ -108,26 +108,26 @@ final class RecordedTimeTest {
 
   @ParameterizedTest
   @ValueSource(longs = {HOUR, -HOUR, Long.MAX_VALUE, Long.MIN_VALUE})
-  void oneWrongClockAmongTheOthersDecidesNothing(long wrongMillis) {
+  void oneWrongClockAmongThePeersHasNoEffect(long wrongMillis) {
     apply(cluster, NOW, Map.of(N2, NOW + wrongMillis, N3, NOW), ACQUIRE);
     assertEquals(NOW, cluster.cluster().replicatedTimeMillis());
   }
 
   @Test
-  void neitherTheProposerCountsTwiceNorANodeThatDoesNotVote() {
+  void theProposersClockCountsOnceAndNonVotersAreIgnored() {
     apply(cluster, NOW, Map.of(N1, NOW, new NodeName("listener"), NOW), ACQUIRE);
     assertEquals(BEGIN_MILLIS, cluster.cluster().replicatedTimeMillis());
   }
 
   @Test
-  void aProposerThatIsAheadLengthensALeaseByASecondAtMost() {
+  void aProposerWithAFastClockExtendsALeaseByAtMostASecond() {
     Outcome outcome = apply(cluster, NOW + HOUR, CORRECT, ACQUIRE);
     assertEquals(
         NOW + 6_000, assertInstanceOf(LeaseOutcome.Leased.class, outcome).lease().endMillis());
   }
 
   @Test
-  void aLeaseDoesNotEndEarlyIfTheOtherClocksAreUnknownOrBehind() {
+  void aLeaseDoesNotExpireEarlyIfTheOtherClocksAreUnknownOrBehind() {
     Outcome outcome = apply(cluster, NOW, Map.of(N2, NOW - HOUR), ACQUIRE);
     assertEquals(
         NOW + 5_000, assertInstanceOf(LeaseOutcome.Leased.class, outcome).lease().endMillis());
@@ -148,7 +148,7 @@ final class RecordedTimeTest {
   }
 
   @Test
-  void everyFounderGetsOneStartEvent() {
+  void everyInitialMemberGetsOneStartEvent() {
     List<EventRecord> events = rows(cluster, EventRecord.TABLE);
     assertEquals(3, events.size());
     for (int i = 1; i <= 3; i++) {

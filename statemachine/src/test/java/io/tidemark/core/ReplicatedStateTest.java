@@ -65,7 +65,7 @@ final class ReplicatedStateTest {
   }
 
   @Test
-  void aCommandOfALaterVersionIsRefusedByValue() {
+  void aCommandOfALaterVersionIsRejectedWithoutThrowing() {
     TestCluster cluster = TestCluster.withTime();
     TestProcess n1 = cluster.start("n1");
     cluster.assertRejectedWithoutTrace(
@@ -124,9 +124,11 @@ final class ReplicatedStateTest {
     }
   }
 
-  /** The promises of {@link ReplicatedState}, over logs that no rule was written for. */
+  /**
+   * Checks the invariants of {@link ReplicatedState} on randomly generated logs.
+   */
   @Property(tries = 200)
-  void noLogMakesRangesOrWindowsOverlap(@ForAll long seed) {
+  void rangesAndWindowsNeverOverlapInRandomLogs(@ForAll long seed) {
     try (MemoryStore store = new MemoryStore()) {
       RandomTraffic traffic = new RandomTraffic(seed);
       store.writeOnly(traffic::begin);

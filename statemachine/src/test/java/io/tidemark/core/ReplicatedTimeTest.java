@@ -41,7 +41,7 @@ final class ReplicatedTimeTest {
   }
 
   @Test
-  void oneWildClockMovesNothing() {
+  void oneFaultyClockDoesNotMoveTime() {
     report(n1, T);
     report(n2, T);
     report(n3, T + 3_600_000);
@@ -52,7 +52,7 @@ final class ReplicatedTimeTest {
   }
 
   @Test
-  void aClockThatWasWildOnceDoesNotCountAfterItsNextReport() {
+  void aFaultyClockReadingIsReplacedByTheNextReport() {
     report(n1, T);
     report(n2, T);
     report(n3, T + 3_600_000);
@@ -72,7 +72,7 @@ final class ReplicatedTimeTest {
   }
 
   @Test
-  void aValueThatIsNoClockIsNotCounted() {
+  void anInvalidClockReadingIsIgnored() {
     report(n1, T);
     report(n2, -1);
     report(n3, Long.MIN_VALUE);
@@ -85,7 +85,7 @@ final class ReplicatedTimeTest {
   }
 
   @Test
-  void aNodeThatDoesNotVoteIsNotCounted() {
+  void theClockOfANonVoterIsIgnored() {
     cluster.changeMembers(
         Membership.of(cluster.cluster().voters(), Set.of(new NodeName("n9")), new TreeMap<>()));
     TestProcess listener = silent("n9");
@@ -96,7 +96,7 @@ final class ReplicatedTimeTest {
   }
 
   @Test
-  void theClockOfAFormerVoterIsForgotten() {
+  void theClockOfAFormerVoterIsDiscarded() {
     report(n1, T);
     report(n2, T + 100);
     report(n3, T + 100);
@@ -109,7 +109,7 @@ final class ReplicatedTimeTest {
   }
 
   @Test
-  void aSupersededProcessIsNotCounted() {
+  void theClockOfASupersededProcessIsIgnored() {
     report(n1, T);
     silent("n2");
     report(n2, T + 50);
@@ -117,7 +117,7 @@ final class ReplicatedTimeTest {
   }
 
   @Test
-  void ofFiveVotersTwoMayBeWild() {
+  void fiveVotersTolerateTwoFaultyClocks() {
     cluster.changeVoters("n1", "n2", "n3", "n4", "n5");
     report(n1, T + 1);
     report(n2, T + 2);
@@ -128,7 +128,7 @@ final class ReplicatedTimeTest {
   }
 
   @Test
-  void ofFourVotersOnlyOneMayBeWild() {
+  void fourVotersTolerateOnlyOneFaultyClock() {
     cluster.changeVoters("n1", "n2", "n3", "n4");
     report(n1, T + 9_000_000);
     report(n2, T + 1);
@@ -138,7 +138,7 @@ final class ReplicatedTimeTest {
   }
 
   @Test
-  void eachReplyTellsTheTimeAfterItsCommand() {
+  void eachReplyCarriesTheTimeAfterItsCommand() {
     report(n1, T);
     Reply reply =
         cluster.apply(
@@ -147,7 +147,9 @@ final class ReplicatedTimeTest {
     assertEquals(T, reply.replicatedTimeMillis());
   }
 
-  /** A process whose registration told no clock that counts. */
+  /**
+   * A process that registered without a valid clock reading.
+   */
   private TestProcess silent(String node) {
     NodeName name = new NodeName(node);
     Reply reply =

@@ -35,7 +35,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A replicated state with voters n1, n2 and n3, to which processes propose one by one. */
+/**
+ * A replicated state with voters n1, n2 and n3. Processes propose to it one at a time.
+ */
 public final class TestCluster {
 
   public static final String ID = "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab";
@@ -64,7 +66,9 @@ public final class TestCluster {
     return nowMillis;
   }
 
-  /** Lets time pass on every node, and every voter report it. */
+  /**
+   * Advances the clock of every node, and has every voter report it.
+   */
   public void passMillis(long millis) {
     nowMillis += millis;
     for (NodeName voter : cluster().voters()) {
@@ -142,7 +146,9 @@ public final class TestCluster {
     return apply(List.of(envelope)).get(0);
   }
 
-  /** Applies one entry; what the record counts must be what the tables hold. */
+  /**
+   * Applies one entry, and checks that the row counts in the cluster record match the tables.
+   */
   public List<Reply> apply(List<Envelope> envelopes) {
     List<Reply> replies =
         store.write(tables -> ReplicatedState.apply(tables, nextPosition(), new Entry(envelopes)));
@@ -154,30 +160,37 @@ public final class TestCluster {
     return store.read(View::cluster);
   }
 
-  /** What the query finds, if anything. */
+  /**
+   * Returns the result of the query, if there is one.
+   */
   public <R> Optional<R> find(Function<View, @Nullable R> query) {
     return store.read(view -> Optional.ofNullable(query.apply(view)));
   }
 
-  /** Breaks the state on purpose. */
+  /**
+   * Corrupts the state on purpose.
+   */
   public void corrupt(Consumer<Tables> change) {
     store.writeOnly(change);
   }
 
-  /** Lowers the limit of rows until the state is nearly full. */
+  /**
+   * Lowers the row limit until the state is nearly full.
+   */
   public void fillUp() {
     long rows = cluster().rows();
     changeCluster(rows, Math.max(5, rows));
   }
 
-  /** Raises the limit of rows again. */
+  /**
+   * Restores the row limit.
+   */
   public void makeRoom() {
     changeCluster(cluster().rows(), 1_000_000);
   }
 
   /**
-   * Lowers the limit of rows until one more row makes the state nearly full; the rows must be one
-   * less than a multiple of four.
+   * Lowers the row limit so that one more row makes the state nearly full. The row count must be one less than a multiple of four.
    */
   public void fillUpButForOneRow() {
     long rows = cluster().rows();
@@ -185,7 +198,9 @@ public final class TestCluster {
     assertFalse(cluster().isNearlyFull());
   }
 
-  /** As in a cluster that older versions formed. */
+  /**
+   * Sets the feature level, as in a cluster formed by an older version.
+   */
   public void changeFeatureLevel(int level) {
     ClusterRecord c = cluster();
     corrupt(
@@ -256,7 +271,9 @@ public final class TestCluster {
     assertEquals(reason, assertInstanceOf(Rejected.class, outcome, outcome::toString).reason());
   }
 
-  /** Whatever the case is about, a rejection must have changed no row. */
+  /**
+   * Also checks that a rejected command changed no row.
+   */
   public Outcome assertRejectedWithoutTrace(RejectionReason reason, Supplier<Outcome> proposal) {
     Map<String, String> before = dump();
     Outcome outcome = proposal.get();
@@ -265,7 +282,9 @@ public final class TestCluster {
     return outcome;
   }
 
-  /** How many rows share the cluster's limit. */
+  /**
+   * The number of rows that count towards the cluster's row limit.
+   */
   private long rows() {
     return store.read(
         view ->
@@ -280,7 +299,9 @@ public final class TestCluster {
     return store.read(TestCluster::dump);
   }
 
-  /** All rows but the cluster's record, as text. */
+  /**
+   * All rows except the cluster record, as text.
+   */
   static Map<String, String> dump(View view) {
     Map<String, String> rows = new TreeMap<>();
     for (TableEncoding<?, ?> table : Schema.CURRENT.tables()) {

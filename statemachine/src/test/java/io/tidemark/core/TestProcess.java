@@ -19,14 +19,18 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
 
-/** A process that proposes to a {@link TestCluster}; its clock is the cluster's. */
+/**
+ * A process that proposes to a {@link TestCluster} and uses that cluster's clock.
+ */
 public record TestProcess(TestCluster cluster, NodeName node, IncarnationNumber incarnation) {
 
   public Outcome propose(Command command) {
     return propose(cluster.nextNonce(), command);
   }
 
-  /** Proposes with a nonce of its own: the same again is a retry. */
+  /**
+   * Proposes with the given nonce. Reusing a nonce makes the proposal a retry.
+   */
   public Outcome propose(long nonce, Command command) {
     return cluster.apply(envelope(nonce, command)).outcome();
   }

@@ -4,12 +4,16 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.LogPosition;
 import java.util.Collections;
 
-/** What a refused command may not change of the cluster's record: all but place and time. */
+/**
+ * The part of the cluster record that a rejected command must not change.
+ */
 public final class Timeless {
 
   private Timeless() {}
 
-  /** The record without the place in the log, the clocks and replicated time. */
+  /**
+   * Returns the record without its log position, clocks and replicated time.
+   */
   public static ClusterRecord of(ClusterRecord cluster) {
     return new ClusterRecord(
         cluster.clusterId(),

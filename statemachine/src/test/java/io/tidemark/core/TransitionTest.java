@@ -38,7 +38,9 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** A command does all of it or nothing. */
+/**
+ * Commands are atomic.
+ */
 final class TransitionTest {
 
   private static final NamespaceName ORDERS = new NamespaceName("orders");
@@ -52,7 +54,7 @@ final class TransitionTest {
   }
 
   @Property(tries = 100)
-  void aRefusedCommandChangesNothingButClocks(@ForAll long seed) {
+  void aRejectedCommandChangesOnlyClocks(@ForAll long seed) {
     try (MemoryStore store = new MemoryStore()) {
       RandomTraffic traffic = new RandomTraffic(seed);
       store.writeOnly(traffic::begin);
@@ -70,14 +72,16 @@ final class TransitionTest {
     }
   }
 
-  /** Writes all that the command writes, and then thinks better of it. */
+  /**
+   * Performs all of the command's writes, and then rejects it.
+   */
   private static Outcome refuseInTheEnd(Transition transition, Envelope envelope) {
     Dispatcher.decide(transition, envelope);
     return Rejected.of(RejectionReason.BAD_COMMAND, "on purpose");
   }
 
   @Test
-  void aCommandMadeOfTwoLeavesNothingIfTheSecondIsRefused() {
+  void aCompositeCommandIsRolledBackIfItsSecondPartIsRejected() {
     TestCluster cluster = TestCluster.withTime();
     TestProcess n1 = cluster.start("n1");
     n1.propose(put(ORDERS));
@@ -92,7 +96,7 @@ final class TransitionTest {
   }
 
   @Test
-  void whatAnEarlierCommandOfTheEntryWroteStays() {
+  void aRollbackKeepsTheWritesOfEarlierCommandsInTheEntry() {
     TestCluster cluster = TestCluster.withTime();
     TestProcess n1 = cluster.start("n1");
     List<Reply> replies =
@@ -124,7 +128,7 @@ final class TransitionTest {
   }
 
   @Test
-  void aTableWithABudgetFillsUpByItself() {
+  void aTableWithItsOwnRowBudgetFillsUpIndependently() {
     try (MemoryStore store = new MemoryStore(Notes.SCHEMA)) {
       store.writeOnly(
           tables -> {

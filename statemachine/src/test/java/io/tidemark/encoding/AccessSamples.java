@@ -24,7 +24,9 @@ import io.tidemark.core.command.Outcome;
 import java.util.Arrays;
 import java.util.List;
 
-/** One value of each type that is about access, with no two fields alike. */
+/**
+ * One sample of each access type. No two fields have the same value.
+ */
 final class AccessSamples {
 
   static final KeyId KEY = new KeyId("4k2j9x0s7dq1mzbe");
@@ -122,7 +124,9 @@ final class AccessSamples {
         new TokenOutcome.TokenIssuerDeleted(ISSUER));
   }
 
-  /** Every role and mode that came with a feature level has its word. */
+  /**
+   * Includes every role and mode that a feature level added, to pin their encoded names.
+   */
   static List<Command> everyWord(int level) {
     return java.util.stream.Stream.concat(
             Arrays.stream(Role.values())

@@ -60,8 +60,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Any value of each type, drawn from one seed, with a liking for the edges. Rules are as wild as a
- * client may send them.
+ * Generates seeded random values of each type, biased towards edge cases. Rules can be as invalid as a client might send them.
  */
 final class AnyValue {
 
@@ -320,7 +319,9 @@ final class AnyValue {
     return new NamespaceName(name());
   }
 
-  /** Names of few letters, so that one is often the beginning of another. */
+  /**
+   * Uses a small alphabet, so that one name is often a prefix of another.
+   */
   private String name() {
     StringBuilder name = new StringBuilder(random.nextBoolean() ? "a" : "0");
     int length = random.nextInt(10) == 0 ? 62 : random.nextInt(3);

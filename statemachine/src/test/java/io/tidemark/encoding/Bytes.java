@@ -4,12 +4,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
 
-/** Damage done to bytes on purpose. */
+/**
+ * Corrupts bytes on purpose.
+ */
 final class Bytes {
 
   private Bytes() {}
 
-  /** Replaces the first place where the text stands by another of the same length. */
+  /**
+   * Replaces the first occurrence of the text with another text of the same length.
+   */
   static byte[] replaceText(byte[] bytes, String text, String other) {
     String all = new String(bytes, StandardCharsets.ISO_8859_1);
     int at = all.indexOf(text);
@@ -20,7 +24,9 @@ final class Bytes {
         .getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  /** Changes, cuts off or appends some bytes, as the seed says. */
+  /**
+   * Randomly changes, truncates or appends some bytes.
+   */
   static byte[] damage(byte[] bytes, long seed) {
     Random random = new Random(seed);
     byte[] damaged =

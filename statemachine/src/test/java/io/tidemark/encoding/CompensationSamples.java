@@ -16,7 +16,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** One value of each type that is about compensations, with no two fields alike. */
+/**
+ * One sample of each compensation type. No two fields have the same value.
+ */
 final class CompensationSamples {
 
   static final CompensationKey KEY =
@@ -71,7 +73,9 @@ final class CompensationSamples {
         new CompensationCommand.DeleteDestination(Samples.ORDERS));
   }
 
-  /** A compensation in every state that there is, and the others. */
+  /**
+   * A compensation in every state, and the other outcomes.
+   */
   static List<Outcome> outcomes() {
     List<Outcome> outcomes = new ArrayList<>();
     for (CompensationState state : CompensationState.values()) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 final class EntryEncodingTest {
 
   @Property
-  void anEntryIsReadAsItWasWritten(@ForAll long seed) {
+  void anEntryRoundTrips(@ForAll long seed) {
     Entry entry = new AnyValue(seed).entry();
     assertEquals(entry, EntryEncoding.decode(EntryEncoding.encode(entry)));
   }
@@ -32,7 +32,7 @@ final class EntryEncodingTest {
   }
 
   @Test
-  void anEntryOfALaterVersionIsRefusedWithTheWayOut() {
+  void anEntryOfALaterVersionIsRefusedWithAnUpgradeHint() {
     byte[] later = CborWriter.encode(out -> out.array(3).number(2).array(0).end().flag(true).end());
     UnsupportedVersionException refused =
         assertThrows(UnsupportedVersionException.class, () -> EntryEncoding.decode(later));
@@ -42,7 +42,7 @@ final class EntryEncodingTest {
   }
 
   @Test
-  void fieldsThatALaterVersionAppendedArePassedOver() {
+  void fieldsThatALaterVersionAppendedAreSkipped() {
     Entry entry = new Entry(List.of(Samples.envelope(new IncarnationCommand.ReportClock())));
     byte[] appended =
         CborWriter.encode(
@@ -79,7 +79,7 @@ final class EntryEncodingTest {
   }
 
   @Test
-  void aWordForAValueThatThisVersionDoesNotKnowIsNoGuess() {
+  void anUnknownEnumNameIsRejected() {
     byte[] bytes =
         EntryEncoding.encode(
             new Entry(Samples.commands().stream().map(Samples::envelope).toList()));

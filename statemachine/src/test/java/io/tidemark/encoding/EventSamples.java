@@ -11,7 +11,9 @@ import io.tidemark.core.state.EventHead;
 import io.tidemark.core.value.PeriodLabel;
 import java.util.List;
 
-/** One value of each type that is about events, with no two fields alike. */
+/**
+ * One sample of each event type. No two fields have the same value.
+ */
 final class EventSamples {
 
   static final EventRecord EVENT =

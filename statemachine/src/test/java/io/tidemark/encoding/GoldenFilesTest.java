@@ -56,9 +56,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Today's writer gives exactly the bytes of the golden files, and today's reader reads them. With
- * {@code -Dgolden.write=true} missing files are written, existing ones never, and the test fails so
- * that somebody looks at the new ones. To change a file on purpose, delete it first.
+ * Checks that the current writer produces exactly the bytes of the golden files, and that the current reader reads them. With {@code -Dgolden.write=true}, missing files are written and the test fails so that they get reviewed. Existing files are never overwritten: to change one on purpose, delete it first.
  */
 final class GoldenFilesTest {
 
@@ -66,8 +64,8 @@ final class GoldenFilesTest {
   private static final boolean WRITE_MISSING = Boolean.getBoolean("golden.write");
 
   /**
-   * @param comment what the file says of itself
-   * @param hex what today's writer gives for the value
+   * @param comment the description at the top of the file
+   * @param hex the current writer's output for the value
    */
   private record Golden<T>(
       String name, String comment, T value, String hex, Function<byte[], T> reader) {
@@ -79,7 +77,7 @@ final class GoldenFilesTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> the_writer_gives_the_golden_bytes_and_the_reader_reads_them()
+  Stream<DynamicTest> theWriterProducesTheGoldenBytesAndTheReaderReadsThem()
       throws IOException {
     return goldens().stream().map(golden -> dynamicTest(golden.name(), golden::check));
   }
@@ -91,7 +89,7 @@ final class GoldenFilesTest {
             .map(golden -> golden.name() + ".hex")
             .collect(Collectors.toCollection(TreeSet::new));
     checked.add(UNKNOWN_COMMAND + ".hex");
-    checked.add("state-of-level-1.hex"); // By OlderStateTest.
+    checked.add("state-of-level-1.hex"); // Checked by OlderStateTest.
     try (Stream<Path> files = Files.list(GoldenFile.directory())) {
       assertEquals(
           checked,

@@ -12,7 +12,9 @@ import io.tidemark.core.lease.PoolRecord;
 import io.tidemark.core.value.NamespaceKey;
 import java.util.List;
 
-/** One value of each type that is about leases, with no two fields alike. */
+/**
+ * One sample of each lease type. No two fields have the same value.
+ */
 final class LeaseSamples {
 
   static final NamespaceKey KEY = new NamespaceKey(Samples.TENANT, Samples.ORDERS);

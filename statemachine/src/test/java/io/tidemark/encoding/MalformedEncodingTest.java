@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whatever the bytes are, a reader gives a value or throws {@link EncodingException}. */
+/**
+ * For any input, a reader returns a value or throws {@link EncodingException}.
+ */
 final class MalformedEncodingTest {
 
   private static final List<Function<byte[], ?>> READERS =
@@ -61,7 +63,7 @@ final class MalformedEncodingTest {
   }
 
   @Test
-  void anEntryThatWasCutOffAnywhereIsRefused() {
+  void anEntryTruncatedAtAnyOffsetIsRefused() {
     byte[] bytes =
         EntryEncoding.encode(
             new Entry(Samples.commands().stream().map(Samples::envelope).toList()));
@@ -72,7 +74,7 @@ final class MalformedEncodingTest {
   }
 
   @Test
-  void bytesAfterTheEndAreRefused() {
+  void trailingBytesAreRefused() {
     byte[] bytes = EntryEncoding.encode(new Entry(List.of()));
     byte[] longer = Arrays.copyOf(bytes, bytes.length + 1);
     assertThrows(MalformedEncodingException.class, () -> EntryEncoding.decode(longer));
@@ -97,12 +99,12 @@ final class MalformedEncodingTest {
         "8201f6", // null where a list should be
         "8201a0", // a map where a list should be
         "a20101", // a map
-        "9f01", // an array without end
-        "ff", // an end without array
+        "9f01", // an unterminated array
+        "ff", // a terminator without an array
         "", // nothing
-        "80" // an array of nothing
+        "80" // an empty array
       })
-  void bytesMadeToHurtAreRefusedWithoutTakingMemoryOrTime(String hex) {
+  void maliciousInputIsRefusedInBoundedMemoryAndTime(String hex) {
     byte[] bytes = HexFormat.of().parseHex(hex);
     assertTimeoutPreemptively(
         Duration.ofSeconds(10),
@@ -110,11 +112,11 @@ final class MalformedEncodingTest {
   }
 
   @Test
-  void arraysNestedWithoutEndAreRefusedWithoutADeepStack() {
+  void deeplyNestedArraysAreRefusedWithoutAStackOverflow() {
     byte[] nested = new byte[EntryEncoding.ENTRY_BYTES_MAX];
     Arrays.fill(nested, (byte) 0x81);
     assertThrows(MalformedEncodingException.class, () -> EntryEncoding.decode(nested));
-    // The same where it would be passed over, as a field of a later version.
+    // The same nesting in a field of a later version, which the reader skips.
     nested[0] = (byte) 0x83;
     nested[1] = 0x01;
     nested[2] = (byte) 0x80;
@@ -125,10 +127,10 @@ final class MalformedEncodingTest {
     for (Function<byte[], ?> reader : READERS) {
       try {
         if (reader.apply(bytes) == null) {
-          fail("a reader gave null");
+          fail("a reader returned null");
         }
       } catch (EncodingException expected) {
-        // One of the two things that a reader may do; any other exception fails the test.
+        // This is the only exception that a reader may throw. Any other fails the test.
       }
     }
   }

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** A table that no version has, made of nothing but what a new table needs. */
+/**
+ * A test-only table, with the minimum that a new table needs.
+ */
 public final class Notes {
 
   public record Key(TenantId tenant, String title) implements Comparable<Key> {
@@ -31,7 +33,9 @@ public final class Notes {
           Notes::write,
           Notes::read);
 
-  /** Today's tables, and this one. */
+  /**
+   * The current tables plus this one.
+   */
   public static final Schema SCHEMA = schema();
 
   private Notes() {}

@@ -36,8 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A snapshot that the version before feature level 2 wrote (three nodes, a sequence with its mark
- * at 301, a time window, a worker) is loaded, and the cluster goes on where it was.
+ * Loads a snapshot written at feature level 1 (three nodes, a sequence with its mark at 301, a time window and a worker), and checks that the cluster continues from it.
  */
 class OlderStateTest {
 
@@ -77,7 +76,7 @@ class OlderStateTest {
   }
 
   @Test
-  void itIsReadAsItWasMeant() throws IOException {
+  void theSnapshotLoadsWithTheExpectedContent() throws IOException {
     load();
     ClusterRecord cluster = store.read(View::cluster);
     assertEquals(1, cluster.featureLevel());
@@ -87,7 +86,7 @@ class OlderStateTest {
   }
 
   @Test
-  void itsLinesGoOnAboveTheirMarks() throws IOException {
+  void itsLinesContinueAboveTheirMarks() throws IOException {
     load();
     Outcome outcome = apply(new LineCommand.ReserveRange(ORDERS, 1, PeriodLabel.NONE, 1, 10));
     assertEquals(
@@ -96,7 +95,7 @@ class OlderStateTest {
   }
 
   @Test
-  void rulesThatItsMembersMayNotKnowAreRefused() throws IOException {
+  void rulesThatItsMembersMayNotSupportAreRefused() throws IOException {
     load();
     Outcome outcome =
         apply(

@@ -18,7 +18,9 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
 import java.util.List;
 
-/** One value of each type that is about what takes effect once, with no two fields alike. */
+/**
+ * One sample of each idempotency type. No two fields have the same value.
+ */
 final class OnceSamples {
 
   static final RequestHash REQUEST = new RequestHash("0123456789abcdef0123".repeat(2));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class ReplyEncodingTest {
 
   @Property
-  void repliesAreReadAsTheyWereWritten(@ForAll long seed) {
+  void repliesRoundTrip(@ForAll long seed) {
     List<Reply> replies = new AnyValue(seed).replies();
     byte[] bytes = ReplyEncoding.encode(replies);
     assertEquals(replies, ReplyEncoding.decode(bytes));
@@ -24,7 +24,7 @@ final class ReplyEncodingTest {
   }
 
   @Test
-  void anOutcomeOfALaterVersionIsRefusedWithTheWayOut() {
+  void anOutcomeOfALaterVersionIsRefusedWithAnUpgradeHint() {
     byte[] bytes =
         Bytes.replaceText(
             ReplyEncoding.encode(List.of(Samples.reply(new LineOutcome.RangeSealed()))),

@@ -56,7 +56,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** One value of each stored type, with no two fields alike. Golden files are made of them. */
+/**
+ * One sample of each stored type, for the golden files. No two fields have the same value.
+ */
 final class Samples {
 
   static final NamespaceName ORDERS = new NamespaceName("orders");
@@ -134,7 +136,9 @@ final class Samples {
           SECRET,
           CLUSTER.lineage());
 
-  /** A cluster that knows where its members are, and were. */
+  /**
+   * A cluster with the addresses of its current and former members.
+   */
   static final ClusterRecord LOCATED =
       new ClusterRecord(
           CLUSTER.clusterId(),
@@ -199,7 +203,9 @@ final class Samples {
           FLOORED.lineage(),
           new EpochFloor(8_640_000, 1_800_086_520_000L, true));
 
-  /** A new name in a restored cluster, of which an operator vouched that it is new. */
+  /**
+   * A new namespace in a restored cluster that an operator declared never issued.
+   */
   static final NamespaceRecord VOUCHED =
       new NamespaceRecord(
           TENANT, ORDERS, 12, 1, RULE, false, false, -55, INCARNATION, 1_800_000_000_123L, 0, true);
@@ -282,7 +288,9 @@ final class Samples {
             12, new PeriodLabel("2026-11-22"), new IdRange(1_000, 26_000, 5), 3, DAY));
   }
 
-  /** Rules of feature level 2: kinds and forms, by the names of their files. */
+  /**
+   * Rules of feature level 2 (kinds and forms), keyed by golden file name.
+   */
   static SortedMap<String, NamespaceRule> formedRules() {
     SortedMap<String, NamespaceRule> rules = new TreeMap<>();
     for (Kind kind : List.of(Kind.SNOWFLAKE53, Kind.KSUID, Kind.NANOID, Kind.OBJECTID)) {
@@ -305,7 +313,9 @@ final class Samples {
     return rules;
   }
 
-  /** Rules of feature level 4, by the names of their files. */
+  /**
+   * Rules of feature level 4, keyed by golden file name.
+   */
   static SortedMap<String, NamespaceRule> dutifulRules() {
     SequenceRule quarterly =
         SEQUENCE.withTemplate("{date:yyyy'Q'Q}-{seq:6}", Reset.QUARTERLY, "Europe/Berlin");
@@ -327,7 +337,9 @@ final class Samples {
   static final Command LATE_RESERVATION =
       new LineCommand.ReserveRange(ORDERS, 3, new PeriodLabel("2026-11-22"), 1, 1, DAY, true);
 
-  /** A namespace of which lines may have been forgotten before its periods were kept open. */
+  /**
+   * A namespace whose old lines may have been deleted before its rule kept periods open.
+   */
   static final NamespaceRecord CLOSED_NAMESPACE =
       new NamespaceRecord(
           TENANT,
@@ -366,7 +378,9 @@ final class Samples {
             List.of(new FieldFault("step", "0 is not within 1..10"))));
   }
 
-  /** Of the reasons that the first release knew. */
+  /**
+   * One rejection for each reason of the first release.
+   */
   static List<Outcome> everyRejection() {
     return rejections(RejectionReason.UNKNOWN_FEATURE, RejectionReason.INCARNATIONS_EXHAUSTED);
   }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 final class TableEncodingTest {
 
   @Property
-  void rowsAreReadAsTheyWereWritten(@ForAll long seed) {
+  void rowsRoundTrip(@ForAll long seed) {
     AnyValue any = new AnyValue(seed);
     checkRow(TableEncoding.NAMESPACES, any.namespaceKey(), any.namespaceRecord());
     checkRow(TableEncoding.LINES, any.lineKey(), any.lineRecord());
@@ -40,7 +40,7 @@ final class TableEncodingTest {
   }
 
   @Property(tries = 5_000)
-  void theOrderOfTheBytesIsTheOrderOfTheKeys(@ForAll long seed) {
+  void encodedKeysSortLikeTheKeys(@ForAll long seed) {
     AnyValue any = new AnyValue(seed);
     checkOrder(TableEncoding.NAMESPACES, any, AnyValue::namespaceKey);
     checkOrder(TableEncoding.LINES, any, AnyValue::lineKey);
@@ -50,7 +50,7 @@ final class TableEncodingTest {
   }
 
   @Test
-  void aNameSortsBeforeTheNamesThatItBegins() {
+  void aNameSortsBeforeTheNamesThatItIsAPrefixOf() {
     byte[] shorter = key("a", "z");
     byte[] longer = key("a-b", "a");
     assertTrue(Arrays.compareUnsigned(shorter, longer) < 0);
@@ -67,7 +67,7 @@ final class TableEncodingTest {
   }
 
   @Test
-  void noTenantCanTakeThePlaceOfTheCluster() {
+  void noTenantKeyCollidesWithTheClusterKey() {
     assertEquals(0, TableEncoding.INCARNATIONS.encodeKey(Samples.INCARNATION)[0]);
     assertEquals(0, TableEncoding.WORKERS.encodeKey(Samples.WORKER)[0]);
     assertEquals(0, RecordEncoding.clusterKey()[0]);

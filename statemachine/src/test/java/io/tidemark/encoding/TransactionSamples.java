@@ -19,7 +19,9 @@ import io.tidemark.core.value.IdRange;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One value of each type that is about transactions, with no two fields alike. */
+/**
+ * One sample of each transaction type. No two fields have the same value.
+ */
 final class TransactionSamples {
 
   static final TransactionKey KEY = new TransactionKey(Samples.TENANT, "order-8812.A_1");
@@ -47,7 +49,9 @@ final class TransactionSamples {
 
   static final TransactionRecord RECORD = record(TransactionState.COMMITTED);
 
-  /** One that has compensations. */
+  /**
+   * A transaction with compensations.
+   */
   static final TransactionRecord UNDOABLE =
       new TransactionRecord(
           KEY.id(),
@@ -65,7 +69,9 @@ final class TransactionSamples {
   private static final IssueScope SCOPE =
       new IssueScope(List.of(new NamePattern("orders"), new NamePattern("inv*")));
 
-  /** One that two callers voided before it was opened. */
+  /**
+   * A transaction that two callers voided before it was opened.
+   */
   static final TransactionRecord VOIDED_EARLY =
       new TransactionRecord(
           KEY.id(),
@@ -122,7 +128,9 @@ final class TransactionSamples {
         new TransactionCommand.Cancel(KEY.id(), "zurückgeschickt"));
   }
 
-  /** Opens one that has compensations. */
+  /**
+   * Opens a transaction with compensations.
+   */
   static Command undoable() {
     return new TransactionCommand.Reserve(
         KEY.id(),
@@ -132,14 +140,18 @@ final class TransactionSamples {
         List.of(CompensationSamples.CALL));
   }
 
-  /** In every state that there is. */
+  /**
+   * A transaction in every state.
+   */
   static List<Outcome> outcomes() {
     return Stream.of(TransactionState.values())
         .<Outcome>map(state -> new TransactionOutcome.TransactionStored(record(state), true))
         .toList();
   }
 
-  /** Of every cause that there is. */
+  /**
+   * A gap for every cause.
+   */
   static List<GapRecord> gaps() {
     return Stream.of(GapRecord.Cause.values()).map(TransactionSamples::gap).toList();
   }

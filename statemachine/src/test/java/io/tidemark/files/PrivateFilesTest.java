@@ -30,7 +30,7 @@ final class PrivateFilesTest {
   }
 
   @Test
-  void aReaderOfALeftoverDoesNotSeeTheNewContent() throws IOException {
+  void aReaderOfALeftoverFileDoesNotSeeTheNewContent() throws IOException {
     Path file = set(Files.createFile(root.resolve("part")), "rw-r--r--");
     try (InputStream reader = Files.newInputStream(file)) {
       Files.writeString(PrivateFiles.recreate(file), "secret");
@@ -40,7 +40,7 @@ final class PrivateFilesTest {
   }
 
   @Test
-  void tighteningATreeFollowsNoLinkInsideIt() throws IOException {
+  void restrictingPermissionsOnATreeDoesNotFollowSymlinks() throws IOException {
     Path outside = set(Files.createFile(root.resolve("outside")), "rw-r--r--");
     Path tree = set(Files.createDirectory(root.resolve("tree")), "rwxr-xr-x");
     Path inside = set(Files.createFile(tree.resolve("inside")), "rw-rw-r--");

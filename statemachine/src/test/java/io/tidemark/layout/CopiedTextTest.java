@@ -35,11 +35,11 @@ class CopiedTextTest {
         "`A-1`",
         "#A-1",
         "ObjectId(\"A-1\")",
-        "A\u20131", // a dash of a word processor
+        "A\u20131", // a typographic dash
         "A\u22121",
         "\uff21\uff0d\uff11" // fullwidth
       })
-  void whatSurroundsATextAndWhatIsInvisibleIsTakenAway(String text) {
+  void surroundingAndInvisibleCharactersAreStripped(String text) {
     assertEquals("A-1", CopiedText.forms(text).getLast());
   }
 
@@ -73,21 +73,21 @@ class CopiedTextTest {
         "1.23456E+5|123456",
         "1.234567E+5|",
         "1.2345670E+6|1234567",
-        "1E5|", // a number of another base
-        "1E+15|", // whose digits are lost
+        "1E5|", // a number in another base
+        "1E+15|", // digits were lost
         "1.00E+05|",
         "1.23457E+15|",
         "-5|",
         "1001 1002|",
         "|"
       })
-  void aNumberIsReadAsSpreadsheetsWriteIt(String form, String numbers) {
+  void spreadsheetNumberFormatsAreParsed(String form, String numbers) {
     Set<String> expected = numbers == null ? Set.of() : Set.of(numbers.split(" ", -1));
     assertEquals(expected, CopiedText.numbers(form == null ? "" : form));
   }
 
   @Property
-  void aNumberInGroupsIsFoundAndNoOther(@ForAll @LongRange(min = 0) long number) {
+  void onlyNumbersWithGroupedDigitsAreDetected(@ForAll @LongRange(min = 0) long number) {
     String grouped = "%,d".formatted(number);
     Set<String> numbers = CopiedText.numbers(grouped);
     assertTrue(numbers.contains(Long.toString(number)), grouped);
@@ -96,7 +96,7 @@ class CopiedTextTest {
   }
 
   @Property
-  void anyTextHasFormsAndIdsStayAsTheyAre(
+  void anyTextIsAcceptedAndValidIdsAreUnchanged(
       @ForAll @StringLength(max = 60) String text, @ForAll long random, @ForAll long more) {
     List<String> forms = CopiedText.forms(text);
     forms.forEach(CopiedText::numbers);

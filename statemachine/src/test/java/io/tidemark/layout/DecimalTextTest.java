@@ -14,12 +14,12 @@ import net.jqwik.api.constraints.LongRange;
 class DecimalTextTest {
 
   @Property
-  void everyValueReadsBack(@ForAll @LongRange(max = Long.MAX_VALUE) long value) {
+  void everyValueRoundTrips(@ForAll @LongRange(max = Long.MAX_VALUE) long value) {
     assertEquals(OptionalLong.of(value), DecimalText.parse(DecimalText.format(value)));
   }
 
   @Property
-  void whatIsWrittenIsWhatIsFormatted(@ForAll @LongRange(max = Long.MAX_VALUE) long value) {
+  void writingBytesMatchesFormatting(@ForAll @LongRange(max = Long.MAX_VALUE) long value) {
     assertWritten(value);
   }
 

@@ -14,7 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The examples of the page that people choose a kind by are IDs of that kind. */
+/**
+ * Checks that each example in the documentation's table of formats is an ID of its kind.
+ */
 class FormatsTableTest {
 
   private static final Pattern LINE =

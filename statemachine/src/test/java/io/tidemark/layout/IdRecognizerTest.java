@@ -31,7 +31,7 @@ class IdRecognizerTest {
   private final IdRecognizer recognition = new IdRecognizer(instanceField);
 
   @Property
-  void aUuid7TellsItsIncarnation(
+  void aUuid7RevealsItsIncarnation(
       @ForAll @LongRange(max = MILLIS_MAX) long millis,
       @ForAll @IntRange(max = COUNTER_MAX) int counter,
       @ForAll @IntRange(max = INCARNATION_MAX) int incarnation,
@@ -46,7 +46,7 @@ class IdRecognizerTest {
   }
 
   @Property
-  void aUlidTellsItsIncarnation(
+  void aUlidRevealsItsIncarnation(
       @ForAll @LongRange(max = MILLIS_MAX) long millis,
       @ForAll @IntRange(max = COUNTER_MAX) int counter,
       @ForAll @IntRange(max = INCARNATION_MAX) int incarnation,
@@ -129,7 +129,7 @@ class IdRecognizerTest {
   }
 
   @Property
-  void aKsuidAndAnObjectidTellTheirIncarnation(
+  void aKsuidAndAnObjectidRevealTheirIncarnation(
       @ForAll @IntRange(max = COUNTER_MAX) int counter,
       @ForAll @IntRange(max = INCARNATION_MAX) int incarnation,
       @ForAll long random) {

@@ -21,7 +21,7 @@ class InstanceFieldTest {
   }
 
   @Property
-  void aFieldLeadsBackToItsIncarnationUnderEveryKey(
+  void aFieldDecodesToItsIncarnationUnderEveryKey(
       @ForAll @Size(InstanceField.KEY_BYTES) byte[] key,
       @ForAll @IntRange(max = NUMBER_MAX) int incarnation) {
     InstanceField field = new InstanceField(key);
@@ -55,7 +55,7 @@ class InstanceFieldTest {
   @Example
   void twoClustersNumberTheirFirstIncarnationsDifferently() {
     InstanceField one = keyed("00000000000000000000000000000000");
-    // One bit apart, in either half of the key.
+    // The keys differ by one bit, in either half.
     InstanceField two = keyed("00000000000000010000000000000000");
     InstanceField three = keyed("00000000000000000000000000000001");
     int equal = 0;
@@ -84,8 +84,7 @@ class InstanceFieldTest {
   }
 
   /**
-   * IDs of a running cluster depend on it: another permutation may repeat an older field. The
-   * numbers were computed by a second implementation, in Python.
+   * The IDs of running clusters depend on this permutation: another one could repeat an older field. The expected values come from a second implementation, in Python.
    */
   @Example
   void thePermutationIsFrozen() {

@@ -34,7 +34,7 @@ class KsuidTest {
   }
 
   @Property
-  void everyFieldComesBack(
+  void everyFieldRoundTrips(
       @ForAll @LongRange(max = 4_294_967_295_999L) long sinceStart,
       @ForAll @IntRange(max = COUNTER_MAX) int counter,
       @ForAll @IntRange(max = INSTANCE_MAX) int instance,
@@ -48,7 +48,7 @@ class KsuidTest {
   }
 
   @Property
-  void aLaterStampGivesALargerTextWhateverTheOtherBitsAre(
+  void aLaterStampSortsHigherRegardlessOfTheOtherBits(
       @ForAll @LongRange(max = 4_294_967_295_998L) long sinceStart,
       @ForAll @IntRange(max = COUNTER_MAX - 1) int counter,
       @ForAll boolean nextMillisecond,
@@ -93,7 +93,9 @@ class KsuidTest {
     assertEquals(Instant.ofEpochSecond(millis / 1_000), judged.getInstant());
   }
 
-  /** Inspected in the reference implementation's own documentation. */
+  /**
+   * The example from the reference implementation's documentation.
+   */
   @Example
   void theDocumentedExampleIsReadAndWritten() {
     KsuidText.Parts ksuid = parts("0ujtsYcgvSTl8PAuAdqWYSMnLOv");

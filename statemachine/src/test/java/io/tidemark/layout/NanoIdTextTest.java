@@ -25,7 +25,7 @@ class NanoIdTextTest {
   }
 
   @Property
-  void aTextHasTheLengthAndTheSymbolsOfTheLibrary(@ForAll long first, @ForAll long next) {
+  void lengthAndAlphabetMatchTheReferenceLibrary(@ForAll long first, @ForAll long next) {
     String text = NanoIdText.format(first, next);
 
     assertEquals(NanoIdUtils.DEFAULT_SIZE, text.length());

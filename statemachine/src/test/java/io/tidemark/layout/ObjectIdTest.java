@@ -28,7 +28,7 @@ class ObjectIdTest {
   }
 
   @Property
-  void everyFieldComesBackInEitherCase(
+  void everyFieldRoundTripsInUpperAndLowerCase(
       @ForAll @LongRange(max = SECONDS_MAX) long seconds,
       @ForAll @IntRange(max = INSTANCE_MAX) int instance,
       @ForAll @IntRange(max = MARK_MAX) int mark,
@@ -44,7 +44,7 @@ class ObjectIdTest {
   }
 
   @Property
-  void theLibraryOfMongodbReadsTheSameTimeAndWritesTheSameText(
+  void theMongodbLibraryReadsTheSameTimeAndWritesTheSameText(
       @ForAll @LongRange(max = SECONDS_MAX) long seconds,
       @ForAll @IntRange(max = INSTANCE_MAX) int instance,
       @ForAll @IntRange(max = MARK_MAX) int mark,
@@ -59,7 +59,7 @@ class ObjectIdTest {
   }
 
   @Property
-  void ofOneProcessALaterStampGivesALargerText(
+  void aLaterStampSortsHigherWithinOneProcess(
       @ForAll @LongRange(max = SECONDS_MAX - 1) long seconds,
       @ForAll @IntRange(max = COUNTER_MAX - 1) int counter,
       @ForAll @IntRange(max = INSTANCE_MAX) int instance,

@@ -42,7 +42,7 @@ class SnowflakeLayoutTest {
   }
 
   @Property
-  void everyPartComesBackAndNoIdIsNegative(
+  void everyPartRoundTripsAndNoIdIsNegative(
       @ForAll("layouts") SnowflakeLayout layout,
       @ForAll long anyTick,
       @ForAll int anyWorker,
@@ -84,7 +84,7 @@ class SnowflakeLayoutTest {
   }
 
   @Property
-  void aTickContainsTheMomentThatItWasAskedFor(
+  void theTickOfAnInstantContainsThatInstant(
       @ForAll("layouts") SnowflakeLayout layout,
       @ForAll @LongRange(min = -4_000_000_000_000L, max = 8_000_000_000_000L) long moment) {
     long tick = layout.tickAt(moment);
@@ -104,7 +104,7 @@ class SnowflakeLayoutTest {
   }
 
   @Property
-  void anIdOfTsidCreatorShowsItsTimeAndNode(
+  void anIdFromTsidCreatorDecodesToItsTimeAndNode(
       @ForAll @LongRange(max = (1L << 41) - 1) long tick, @ForAll @IntRange(max = 1023) int node) {
     long millis = DEFAULT.millisAt(tick);
     long id =
@@ -130,7 +130,7 @@ class SnowflakeLayoutTest {
   }
 
   @Property
-  void ticksAreThoseSince1970CountedFromTheEpoch(
+  void ticksAreAlignedTo1970AndCountedFromTheEpoch(
       @ForAll("layouts") SnowflakeLayout layout,
       @ForAll @LongRange(max = 8_000_000_000_000L) long moment) {
     assertEquals(
@@ -148,7 +148,7 @@ class SnowflakeLayoutTest {
 
   /** As {@code allocate} of the library: seconds, then worker, then sequence. */
   @Property
-  void anIdAsBaidusHas28BitsOfSeconds(
+  void theBaiduLayoutHas28BitsOfSeconds(
       @ForAll @LongRange(max = (1L << 28) - 1) long tick,
       @ForAll @IntRange(max = (1 << 22) - 1) int worker,
       @ForAll @IntRange(max = 8_191) int sequence) {
@@ -187,7 +187,7 @@ class SnowflakeLayoutTest {
 
   /** As the function {@code next_id} that Instagram published. */
   @Property
-  void anIdAsInstagramsHasTheTimeAbove23Bits(
+  void theInstagramLayoutHasTheTimeAboveTheLow23Bits(
       @ForAll @LongRange(max = (1L << 40) - 1) long tick,
       @ForAll @IntRange(max = 8_191) int shard,
       @ForAll @IntRange(max = 1_023) int sequence) {

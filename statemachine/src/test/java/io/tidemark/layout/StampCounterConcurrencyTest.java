@@ -26,7 +26,9 @@ class StampCounterConcurrencyTest {
   /** Narrow, so that nearly every block carries into a new tick. */
   private static final int COUNTER_BITS = 3;
 
-  /** As many races between poisoning and dealing as catch a poisoning that can lose one. */
+  /**
+   * Enough races between poisoning and issuing to detect a poisoning that gets lost.
+   */
   private static final int POISONINGS = 1_000;
 
   private static final int DEALERS = 2;
@@ -58,7 +60,7 @@ class StampCounterConcurrencyTest {
 
   @Test
   @Timeout(60)
-  void noCallMadeAfterPoisoningReturnedDealsAStamp() throws Exception {
+  void noCallIssuesAStampAfterPoisoningHasReturned() throws Exception {
     try (ExecutorService threads = Executors.newFixedThreadPool(DEALERS)) {
       for (int round = 0; round < POISONINGS; round++) {
         StampCounter counter = new StampCounter(IdBits.COUNTER_BITS, 0);
@@ -94,7 +96,9 @@ class StampCounterConcurrencyTest {
     return blocks;
   }
 
-  /** Returns the last stamp; fails if a call that began after poisoning was still dealt one. */
+  /**
+   * Returns the last stamp. Fails if a call that began after the poisoning still got a stamp.
+   */
   private static long dealUntilPoisoned(
       StampCounter counter, CountDownLatch allDealing, AtomicBoolean poisoned) {
     long last = -1;

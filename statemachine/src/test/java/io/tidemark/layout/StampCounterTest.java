@@ -24,10 +24,14 @@ class StampCounterTest {
   /** One call of {@link StampCounter#next}. */
   record Call(long now, long floor, long end, int count, long randomStart) {}
 
-  /** One stamp taken apart. */
+  /**
+   * The parts of one stamp.
+   */
   record Stamp(long tick, int counter) {}
 
-  /** The counter as the invariants tell it: one stamp after the other, in two separate numbers. */
+  /**
+   * A reference model of the counter. It issues one stamp at a time, and keeps tick and count separately.
+   */
   static final class Model {
     private final int counterEnd;
     private final long origin;
@@ -65,7 +69,9 @@ class StampCounterTest {
     }
   }
 
-  /** Clocks, floors and ends that jump both ways, some of them to the ends of time. */
+  /**
+   * Generates clocks, floors and window ends that jump in both directions, some to extreme values.
+   */
   @Provide
   Arbitrary<List<Call>> calls() {
     Arbitrary<Long> ticks =
@@ -93,15 +99,14 @@ class StampCounterTest {
   }
 
   @Property
-  void everyBlockIsTheOneThatTheInvariantsTell(
+  void everyBlockMatchesTheReferenceModel(
       @ForAll @IntRange(min = 1, max = 6) int counterBits,
       @ForAll @LongRange(max = 30) long origin,
       @ForAll("calls") List<Call> calls) {
     StampCounter counter = new StampCounter(counterBits, origin);
     Model model = new Model(counterBits, origin);
     for (Call call : calls) {
-      // A clock at the end of time meets no window end in the model, but the horizon in the
-      // counter.
+      // With an extreme clock value, the counter hits its horizon, which the model doesn't have.
       List<Stamp> expected = call.now == Long.MAX_VALUE ? List.of() : model.next(call);
 
       long first = counter.next(call.now, call.floor, call.end, call.count, call.randomStart);
@@ -115,7 +120,7 @@ class StampCounterTest {
   }
 
   @Property
-  void noStampIsDealtTwiceAndNoneOutsideItsWindow(
+  void noStampIsIssuedTwiceOrOutsideItsWindow(
       @ForAll @IntRange(min = 1, max = 6) int counterBits,
       @ForAll @LongRange(max = 30) long origin,
       @ForAll("calls") List<Call> calls) {

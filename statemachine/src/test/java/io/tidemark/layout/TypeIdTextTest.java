@@ -78,7 +78,7 @@ class TypeIdTextTest {
   }
 
   @Property
-  void aPrefixIsOneByTheExpressionOfTheSpecification(
+  void prefixValidationMatchesTheRegexOfTheSpecification(
       @ForAll @StringLength(max = 65) @CharRange(from = '^', to = 'b') String any) {
     boolean byExpression = any.matches("([a-z]([a-z_]*[a-z])?)?") && any.length() <= 63;
 

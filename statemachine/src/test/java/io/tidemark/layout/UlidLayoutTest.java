@@ -28,7 +28,7 @@ class UlidLayoutTest {
   }
 
   @Property
-  void everyFieldComesBack(
+  void everyFieldRoundTrips(
       @ForAll @LongRange(max = MILLIS_MAX) long millis,
       @ForAll @IntRange(max = COUNTER_MAX) int counter,
       @ForAll @IntRange(max = INSTANCE_MAX) int instance,
@@ -42,7 +42,7 @@ class UlidLayoutTest {
   }
 
   @Property
-  void aLaterStampGivesALargerTextWhateverTheOtherBitsAre(
+  void aLaterStampSortsHigherRegardlessOfTheOtherBits(
       @ForAll @LongRange(max = 2) long millis,
       @ForAll @IntRange(max = COUNTER_MAX - 1) int counter,
       @ForAll boolean nextMillisecond,

@@ -16,7 +16,7 @@ import net.jqwik.api.Property;
 class UlidTextTest {
 
   @Property
-  void theTextIsUlidCreatorsAndReadsBackInEitherCase(@ForAll long most, @ForAll long least) {
+  void theTextMatchesUlidCreatorAndRoundTripsInUpperAndLowerCase(@ForAll long most, @ForAll long least) {
     String text = UlidText.format(most, least);
 
     assertEquals(new Ulid(most, least).toString(), text);
@@ -26,7 +26,7 @@ class UlidTextTest {
   }
 
   @Property
-  void bitsAndTextsHaveOneOrder(
+  void textsSortLikeTheirBits(
       @ForAll long most, @ForAll long least, @ForAll long otherMost, @ForAll long otherLeast) {
     int byBits = new Bits128(most, least).compareTo(new Bits128(otherMost, otherLeast));
     int byText = UlidText.format(most, least).compareTo(UlidText.format(otherMost, otherLeast));

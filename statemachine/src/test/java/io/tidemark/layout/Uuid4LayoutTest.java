@@ -21,7 +21,7 @@ class Uuid4LayoutTest {
   }
 
   @Property
-  void everyOtherBitIsTheGivenOne(@ForAll long first, @ForAll long second) {
+  void allOtherBitsAreTakenFromTheInput(@ForAll long first, @ForAll long second) {
     assertEquals(0, (Uuid4Layout.most(first) ^ first) & 0xFFFF_FFFF_FFFF_0FFFL);
     assertEquals(0, (Uuid4Layout.least(second) ^ second) & 0x3FFF_FFFF_FFFF_FFFFL);
   }

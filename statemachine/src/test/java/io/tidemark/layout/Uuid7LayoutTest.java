@@ -29,7 +29,7 @@ class Uuid7LayoutTest {
   }
 
   @Property
-  void everyFieldComesBack(
+  void everyFieldRoundTrips(
       @ForAll @LongRange(max = MILLIS_MAX) long millis,
       @ForAll @IntRange(max = COUNTER_MAX) int counter,
       @ForAll @IntRange(max = INSTANCE_MAX) int instance,
@@ -43,7 +43,7 @@ class Uuid7LayoutTest {
   }
 
   @Property
-  void aLaterStampGivesALargerTextWhateverTheOtherBitsAre(
+  void aLaterStampSortsHigherRegardlessOfTheOtherBits(
       @ForAll @LongRange(max = 2) long millis,
       @ForAll @IntRange(max = COUNTER_MAX - 1) int counter,
       @ForAll boolean nextMillisecond,

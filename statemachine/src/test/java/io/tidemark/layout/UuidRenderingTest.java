@@ -32,7 +32,7 @@ class UuidRenderingTest {
   }
 
   @Property
-  void everyRenderingIsThatOfUuidCreatorAndReadsBack(@ForAll long most, @ForAll long least) {
+  void everyRenderingMatchesUuidCreatorAndRoundTrips(@ForAll long most, @ForAll long least) {
     for (UuidRendering rendering : UuidRendering.values()) {
       String text = rendering.format(most, least);
 
@@ -43,7 +43,7 @@ class UuidRenderingTest {
   }
 
   @Property
-  void bitsAndTextsHaveOneOrder(
+  void textsSortLikeTheirBits(
       @ForAll long most, @ForAll long least, @ForAll long otherMost, @ForAll long otherLeast) {
     int byBits = new Bits128(most, least).compareTo(new Bits128(otherMost, otherLeast));
     for (UuidRendering rendering : UuidRendering.values()) {

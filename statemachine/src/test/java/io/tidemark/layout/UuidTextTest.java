@@ -15,7 +15,7 @@ import net.jqwik.api.Property;
 class UuidTextTest {
 
   @Property
-  void theTextIsTheJdksAndReadsBackInEitherCase(@ForAll long most, @ForAll long least) {
+  void theTextMatchesTheJdkAndRoundTripsInUpperAndLowerCase(@ForAll long most, @ForAll long least) {
     String text = UuidText.format(most, least);
 
     assertEquals(new UUID(most, least).toString(), text);
@@ -25,7 +25,7 @@ class UuidTextTest {
   }
 
   @Property
-  void bitsAndTextsHaveOneOrder(
+  void textsSortLikeTheirBits(
       @ForAll long most, @ForAll long least, @ForAll long otherMost, @ForAll long otherLeast) {
     int byBits = new Bits128(most, least).compareTo(new Bits128(otherMost, otherLeast));
     int byText = UuidText.format(most, least).compareTo(UuidText.format(otherMost, otherLeast));

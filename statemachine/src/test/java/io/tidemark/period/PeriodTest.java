@@ -31,7 +31,7 @@ class PeriodTest {
     "MONTHLY, 2024-02-29, 3, 2024-02",
     "YEARLY, 2026-12-31, 23, 2026"
   })
-  void aLabelIsWrittenAsIso8601HasIt(Reset reset, LocalDate day, int hour, String label) {
+  void labelsFollowIso8601(Reset reset, LocalDate day, int hour, String label) {
     assertEquals(label, reset.periodOf(day, hour).label());
   }
 
@@ -59,7 +59,7 @@ class PeriodTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"4-1", "04-29", "13-01", "00-10", "04-00", "04-1x", "2026-04-01", ""})
-  void aDayThatNoYearCanBeginOnIsNotRead(String text) {
+  void anInvalidYearStartIsRejected(String text) {
     assertEquals(Optional.empty(), YearStart.parse(text));
   }
 
@@ -82,12 +82,12 @@ class PeriodTest {
     "QUARTERLY, 2026-27-Q1",
     "NONE, 2026"
   })
-  void whatIsNoLabelOfTheResetIsNotRead(Reset reset, String label) {
+  void aLabelThatDoesNotMatchTheResetIsRejected(Reset reset, String label) {
     assertEquals(Optional.empty(), Period.parse(Recurrence.of(reset), label));
   }
 
   @Property
-  void aLabelIsReadBackAndSortsAsItsPeriod(
+  void aLabelRoundTripsAndSortsLikeItsPeriod(
       @ForAll Reset reset,
       @ForAll @IntRange(min = 1, max = 12) int yearMonth,
       @ForAll @IntRange(min = 1, max = YearStart.DAY_MAX) int yearDay,
@@ -107,7 +107,7 @@ class PeriodTest {
   }
 
   @Test
-  void aPeriodMayBeginWhereverSomeZoneHasItsMidnight() {
+  void aPeriodMayBeginAtMidnightInAnyZone() {
     Period day = Reset.DAILY.periodOf(LocalDate.of(2026, 11, 22), 0);
     long utc = LocalDate.of(2026, 11, 22).atStartOfDay().toInstant(ZoneOffset.UTC).toEpochMilli();
     assertTrue(day.mayBeginAt(utc - Period.OFFSET_MILLIS_MAX));
@@ -119,7 +119,7 @@ class PeriodTest {
   }
 
   @Test
-  void theLastYearHasNoNextOneButAnEnd() {
+  void theLastYearHasAnEndButNoSuccessor() {
     Period last = Reset.YEARLY.periodOf(LocalDate.of(9999, 6, 1), 0);
     assertFalse(last.mayEndAt(0));
     assertThrows(IllegalArgumentException.class, last::next);

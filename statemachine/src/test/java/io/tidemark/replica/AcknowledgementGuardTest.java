@@ -36,12 +36,12 @@ class AcknowledgementGuardTest {
   private final AcknowledgementGuard guard = new AcknowledgementGuard(member, later::add);
 
   @Test
-  void anAnswerWaitsForAllRequestsThatCameBeforeIt() throws IOException {
+  void aReplyWaitsForAllEarlierRequests() throws IOException {
     CompletableFuture<AppendEntriesReplyProto> first = underWay();
     CompletableFuture<AppendEntriesReplyProto> second = underWay();
     CompletableFuture<AppendEntriesReplyProto> firstAnswer = guard.append(entries());
     CompletableFuture<AppendEntriesReplyProto> secondAnswer = guard.append(entries());
-    member.forced = 9; // Before a truncation that the first brought is done.
+    member.forced = 9; // The truncation caused by the first request has not finished yet.
     second.complete(reply(AppendResult.SUCCESS, 7));
     assertFalse(secondAnswer.isDone());
     member.forced = 7;
@@ -50,9 +50,11 @@ class AcknowledgementGuardTest {
     assertEquals(7, secondAnswer.join().getMatchIndex());
   }
 
-  /** As of a leader that was deposed before its own disk had them. */
+  /**
+   * For example, the entries of a leader that was deposed before it fsynced them.
+   */
   @Test
-  void anAnswerWaitsUntilWhatNoRequestBroughtIsForced() throws IOException {
+  void aReplyWaitsUntilEntriesAlreadyInTheLogAreFsynced() throws IOException {
     underWay().complete(reply(AppendResult.SUCCESS, 7));
     member.forced = 6;
     CompletableFuture<AppendEntriesReplyProto> answer = guard.append(entries());
@@ -64,7 +66,9 @@ class AcknowledgementGuardTest {
     assertTrue(later.isEmpty());
   }
 
-  /** A failed write never gets forced; that the earlier request has ended does not help. */
+  /**
+   * A failed write is never fsynced, even though the earlier request has completed.
+   */
   @Test
   void entriesWhoseFirstRequestFailedAreNotAcknowledged() throws IOException {
     CompletableFuture<AppendEntriesReplyProto> first = underWay();
@@ -85,7 +89,9 @@ class AcknowledgementGuardTest {
     assertTrue(cause.getMessage().startsWith("entry 7 is in the log"), cause::getMessage);
   }
 
-  /** This member may have voted, by a log without these entries, while they were on their way. */
+  /**
+   * While these entries were in flight, this member may have voted based on a log without them.
+   */
   @Test
   void nothingIsAcknowledgedToALeaderWhoseTermIsOver() throws IOException {
     CompletableFuture<AppendEntriesReplyProto> pending = underWay();
@@ -103,19 +109,23 @@ class AcknowledgementGuardTest {
   }
 
   @Test
-  void noVoteIsGivenWhileARequestIsOnItsWayToTheLog() throws Exception {
+  void noVoteIsGrantedWhileAnAppendIsInFlight() throws Exception {
     assertWaitsForTheLog(() -> guard.vote(RequestVoteRequestProto.getDefaultInstance()));
   }
 
-  /** It may tell that other entries than those of the request are committed. */
+  /**
+   * The newer leader may report that entries other than those of the request are committed.
+   */
   @Test
-  void noNewerLeaderIsHeardWhileARequestIsOnItsWayToTheLog() throws Exception {
+  void aNewerLeaderIsNotAcceptedWhileAnAppendIsInFlight() throws Exception {
     assertWaitsForTheLog(() -> guard.append(heartbeat(TERM + 1)));
   }
 
-  /** Else a request that it makes void would be waited for, and for ever. */
+  /**
+   * Otherwise the guard would wait forever for a request that the snapshot made obsolete.
+   */
   @Test
-  void noSnapshotIsInstalledWhileARequestIsOnItsWayToTheLog() throws Exception {
+  void noSnapshotIsInstalledWhileAnAppendIsInFlight() throws Exception {
     assertWaitsForTheLog(() -> guard.install(member.others::incrementAndGet, installed -> false));
   }
 
@@ -142,9 +152,11 @@ class AcknowledgementGuardTest {
     }
   }
 
-  /** Ratis never answers what it drops when a snapshot takes the log's place. */
+  /**
+   * Ratis never replies to the requests that it drops when a snapshot replaces the log.
+   */
   @Test
-  void anAnswerDoesNotWaitForWhatASnapshotMadeVoid() throws IOException {
+  void aReplyDoesNotWaitForRequestsThatASnapshotMadeObsolete() throws IOException {
     underWay();
     CompletableFuture<AppendEntriesReplyProto> first = guard.append(entries());
     underWay().complete(reply(AppendResult.SUCCESS, 7));
@@ -160,7 +172,7 @@ class AcknowledgementGuardTest {
   }
 
   @Test
-  void whatAcknowledgesNothingWaitsForNothing() throws IOException {
+  void aReplyThatAcknowledgesNothingDoesNotWait() throws IOException {
     underWay();
     guard.append(entries());
     assertTrue(guard.append(heartbeat(TERM)).isDone());
@@ -171,7 +183,7 @@ class AcknowledgementGuardTest {
   }
 
   @Test
-  void aRequestThatIsRefusedHoldsUpNoneBehindIt() throws IOException {
+  void aRejectedRequestDoesNotBlockLaterOnes() throws IOException {
     member.onAppend =
         () -> {
           throw new IOException("not ready");
@@ -211,7 +223,9 @@ class AcknowledgementGuardTest {
         .build();
   }
 
-  /** Of the term before, as Ratis answers the first request of a new leader. */
+  /**
+   * The reply has the previous term, as Ratis's reply to a new leader's first request does.
+   */
   private static AppendEntriesReplyProto reply(AppendResult result, long matchIndex) {
     return AppendEntriesReplyProto.newBuilder()
         .setTerm(TERM - 1)

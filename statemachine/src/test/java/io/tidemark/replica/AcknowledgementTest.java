@@ -33,7 +33,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a follower says that it has, it has, and on its disk. */
+/**
+ * Every entry that a follower acknowledges is on its disk.
+ */
 @Timeout(120)
 @Tag("slow")
 class AcknowledgementTest {
@@ -45,7 +47,9 @@ class AcknowledgementTest {
   @TempDir Path home;
   private long callId;
 
-  /** A leader sends again, and more than before, while the first request is under way. */
+  /**
+   * A leader resends with more entries while the first request is in flight.
+   */
   @Test
   void entriesThatALongerRequestAddsAreStoredBeforeTheyAreAcknowledged() throws Exception {
     try (TestCluster cluster = new TestCluster(home, 3)) {
@@ -63,16 +67,15 @@ class AcknowledgementTest {
         }
         first = follower.division().getRaftLog().getNextIndex();
       }
-      assertTrue(first >= ROUNDS * ENTRIES, "entries were stored at all: " + first);
+      assertTrue(first >= ROUNDS * ENTRIES, "some entries were stored: " + first);
     }
   }
 
   /**
-   * As after a stream that broke, or after a change of leaders. Within one stream Ratis answers in
-   * order.
+   * This happens after a broken stream or a leader change. Within one stream, Ratis replies in order.
    */
   @Test
-  void entriesThatAreInMemoryAreForcedBeforeTheyAreAcknowledged() throws Exception {
+  void entriesInMemoryAreFsyncedBeforeTheyAreAcknowledged() throws Exception {
     try (TestCluster cluster = new TestCluster(home, 3)) {
       Member follower = cluster.member(1);
       follower.start(cluster.group());
@@ -93,8 +96,7 @@ class AcknowledgementTest {
   }
 
   /**
-   * Ratis refuses its pieces by their term, and takes the configuration that they bring all the
-   * same.
+   * Ratis rejects the chunks because of their term, but still applies the configuration in them.
    */
   @Test
   void aDeposedLeadersSnapshotDoesNotBringBackItsConfiguration() throws Exception {
@@ -119,7 +121,9 @@ class AcknowledgementTest {
     }
   }
 
-  /** Else another cluster's leader would be told of a term that is not its own, and step down. */
+  /**
+   * Otherwise another cluster's leader would see a foreign term and step down.
+   */
   @Test
   void requestsForAnotherGroupAreRefusedAsRatisRefusesThem() throws Exception {
     try (TestCluster cluster = new TestCluster(home, 3)) {
@@ -180,7 +184,7 @@ class AcknowledgementTest {
     long forced = follower.forcedIndex();
     assertTrue(
         reply.getMatchIndex() <= forced,
-        () -> "acknowledged %d, and has forced %d".formatted(reply.getMatchIndex(), forced));
+        () -> "acknowledged %d, but fsynced %d".formatted(reply.getMatchIndex(), forced));
   }
 
   private static void requireStored(Member follower, AppendEntriesReplyProto reply)
@@ -188,7 +192,7 @@ class AcknowledgementTest {
     long stored = follower.division().getRaftLog().getNextIndex() - 1;
     assertTrue(
         reply.getResult() != AppendResult.SUCCESS || reply.getMatchIndex() <= stored,
-        () -> "acknowledged %d, and has %d".formatted(reply.getMatchIndex(), stored));
+        () -> "acknowledged %d, but stored %d".formatted(reply.getMatchIndex(), stored));
   }
 
   private AppendEntriesRequestProto request(TestCluster cluster, long first, int count) {

@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The log stays bounded, and who was away for long catches up from a snapshot. */
+/**
+ * The log stays bounded, and a member that was down for long catches up from a snapshot.
+ */
 @Timeout(3_600)
 @Tag("slow")
 class BoundedLogTest {
@@ -69,7 +71,7 @@ class BoundedLogTest {
     assertTrue(leader.listener().snapshots().size() > 3, "snapshots by bytes");
     assertTrue(leader.machine().applied().index() < BOUNDS.entriesMin(), "not by entries");
 
-    // Under load, as the others go on.
+    // The other members stay under load meanwhile.
     down.start(cluster.group(), BOUNDS);
     cluster.register(10_000, 50);
     await().atMost(TestCluster.PATIENCE).until(() -> !down.listener().replaced().isEmpty());
@@ -78,15 +80,14 @@ class BoundedLogTest {
   }
 
   /**
-   * Many small ranges of one line, a thousand to an entry; {@code -Dtidemark.test.reservations}
-   * makes them five million.
+   * Reserves many small ranges of one line, a thousand per entry. Use {@code -Dtidemark.test.reservations} to raise the count to five million.
    */
   @Test
-  void reservationsWithoutEndLeaveABoundedLogAndNoValueIsGivenTwice() throws Exception {
+  void continuousReservationsKeepTheLogBoundedAndNeverOverlap() throws Exception {
     cluster.close();
     SnapshotBounds bounds = new SnapshotBounds(Long.MAX_VALUE, 256 << 10, 10_000, 128 << 10);
     int segmentBytes = 128 << 10;
-    // One entry of a thousand reservations may come on top of each part of the bound.
+    // Each part of the bound may be exceeded by one entry of a thousand reservations.
     long logBytesMax = bounds.logBytesMax(segmentBytes, 0) + 5 * 70_000;
     for (Member member : cluster.members()) {
       member.useSegmentsOf(segmentBytes);
@@ -127,7 +128,7 @@ class BoundedLogTest {
   }
 
   @Test
-  void aSnapshotIsTakenWhenItIsAskedFor() throws Exception {
+  void aSnapshotIsTakenOnRequest() throws Exception {
     cluster.register(0, 5);
     Member leader = cluster.leader();
     LogPosition taken =
@@ -139,10 +140,12 @@ class BoundedLogTest {
     assertFalse(again.index() < taken.index());
   }
 
-  /** A snapshot is written beside the log, and what it covers goes with a later entry. */
+  /**
+   * Snapshots are written in the background, and the log is purged when a later entry arrives.
+   */
   private void awaitBound(Member member) {
     soon()
-        .pollInterval(Duration.ofMillis(100)) // Each look makes the log longer.
+        .pollInterval(Duration.ofMillis(100)) // Each poll appends to the log.
         .until(
             () -> {
               cluster.propose(large());
@@ -150,7 +153,9 @@ class BoundedLogTest {
             });
   }
 
-  /** Looks at once, and often: most of the time there is nothing to wait for. */
+  /**
+   * Polls immediately and often, because the condition usually holds already.
+   */
   private static ConditionFactory soon() {
     return await()
         .atMost(TestCluster.PATIENCE)
@@ -163,16 +168,20 @@ class BoundedLogTest {
     return Proposal.registration("process-0", "x".repeat(LARGE_BYTES));
   }
 
-  /** One entry may come on top of each part of the bound. */
+  /**
+   * Each part of the bound may be exceeded by one entry.
+   */
   private static long bound(Member member) throws IOException {
     long snapshot = 0;
     for (Path file : DurableFiles.list(member.replicaDirectory().resolve("snapshots"))) {
-      snapshot = Math.max(snapshot, file.toFile().length()); // 0 if it has gone meanwhile.
+      snapshot = Math.max(snapshot, file.toFile().length()); // Returns 0 if the file has been deleted meanwhile.
     }
     return BOUNDS.logBytesMax(Member.SEGMENT_BYTES, snapshot) + 5 * (LARGE_BYTES + 200);
   }
 
-  /** A segment that goes meanwhile counts for nothing. */
+  /**
+   * Ignore a segment that was deleted concurrently.
+   */
   private static long logBytes(Member member) throws IOException {
     Path current =
         member

@@ -18,7 +18,9 @@ import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member joins: first it listens, then it votes. */
+/**
+ * A member joins as a listener, and is then promoted to voter.
+ */
 class ConfigurationTest {
 
   @TempDir Path home;
@@ -30,7 +32,7 @@ class ConfigurationTest {
         Member listener = new Member(joining, home.resolve("n2"))) {
       Member first = cluster.leader();
       cluster.register(0, 3);
-      // Takes part in nothing before the leader tells it who else is there.
+      // It stays passive until the leader sends it the configuration.
       listener.start(RaftGroup.valueOf(TestCluster.GROUP_ID));
       change(
           first,

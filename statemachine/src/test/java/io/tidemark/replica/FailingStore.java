@@ -24,7 +24,9 @@ final class FailingStore implements Store {
     failure = exception;
   }
 
-  /** A snapshot that is begun waits until the latch is down. */
+  /**
+   * New snapshots block until the latch is released.
+   */
   void stallSnapshots(CountDownLatch latch) {
     stall = latch;
   }

@@ -33,7 +33,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What halts a node. The handler of these tests returns, so that what follows is seen, too. */
+/**
+ * Faults that halt a node. The fault handler in these tests returns, so they can also check what happens afterwards.
+ */
 @Tag("slow")
 class FaultTest {
 
@@ -80,7 +82,9 @@ class FaultTest {
     await().atMost(TestCluster.PATIENCE).until(() -> member.hasNamespace("filler-599"));
   }
 
-  /** The member may have closed itself already; then nothing more reaches it, which is as good. */
+  /**
+   * The member may have closed itself already. That is fine too: no more entries reach it.
+   */
   private CompletableFuture<RaftClientReply> submitLate(Entry entry) {
     try {
       return cluster.submitTo(member, entry);
@@ -90,20 +94,20 @@ class FaultTest {
   }
 
   @Test
-  void anEntryThatIsNoneHalts() {
+  void aMalformedEntryHalts() {
     assertThrows(IllegalStateException.class, () -> apply(next(), new byte[] {1, 2, 3}));
     assertHaltedBy(Cause.STATE_BROKEN);
   }
 
   @Test
-  void anEntryThatComesTwiceHalts() {
+  void aDuplicateEntryHalts() {
     byte[] entry = EntryEncoding.encode(Proposal.registration(1));
     assertThrows(IllegalStateException.class, () -> apply(member.applied(), entry));
     assertHaltedBy(Cause.STATE_BROKEN);
   }
 
   @Test
-  void whatShouldNotBePossibleHalts() {
+  void anUnexpectedExceptionHalts() {
     store.failWith(new IllegalStateException("a bug"));
     assertThrows(
         IllegalStateException.class,
@@ -135,7 +139,7 @@ class FaultTest {
   }
 
   @Test
-  void aCloseThatWasAnnouncedIsNoFaultAndLeavesTheWitness() throws Exception {
+  void anOrderlyShutdownIsNotAFaultAndWritesTheDurabilityMarker() throws Exception {
     LogPosition applied = member.applied();
     member.stop();
     assertEquals(List.of(), member.faults().all());
@@ -159,7 +163,9 @@ class FaultTest {
     return new LogPosition(applied.term(), applied.index() + 1);
   }
 
-  /** Applies as Ratis does for an entry of the log. */
+  /**
+   * Applies a log entry the way Ratis does.
+   */
   private void apply(LogPosition position, byte[] content) {
     LogEntryProto entry =
         LogEntryProto.newBuilder()
@@ -179,7 +185,9 @@ class FaultTest {
                     .build());
   }
 
-  /** Fails with what the reply carries, or with what the future carries. */
+  /**
+   * Throws the exception of the reply or of the future.
+   */
   private static void succeed(CompletableFuture<RaftClientReply> submitted) throws Exception {
     RaftClientReply reply = submitted.get(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
     if (!reply.isSuccess()) {

@@ -31,10 +31,14 @@ class LiveStoreTest {
   private final List<Store> opened = new ArrayList<>();
   private LiveStore live;
 
-  /** Stores close when it is down. */
+  /**
+   * Closing a store blocks until this latch is released.
+   */
   private volatile CountDownLatch closing = new CountDownLatch(0);
 
-  /** A store whose end takes time. */
+  /**
+   * A store that is slow to close.
+   */
   private final class SlowlyClosed implements Store {
 
     private final Store store;
@@ -88,7 +92,7 @@ class LiveStoreTest {
   }
 
   @Test
-  void aReaderKeepsItsStoreWhileAnotherIsPutInPlaceAndDoesNotWaitForItsEnd() throws Exception {
+  void aReaderKeepsItsStoreDuringASwapAndDoesNotWaitForItToClose() throws Exception {
     live.replace(store -> begin(store, "a"));
     CountDownLatch reading = new CountDownLatch(1);
     CountDownLatch replaced = new CountDownLatch(1);
@@ -118,7 +122,7 @@ class LiveStoreTest {
   }
 
   @Test
-  void aStoreThatCanNotBeFilledDoesNotComeIntoPlace() throws IOException {
+  void aStoreThatFailsToLoadIsNotSwappedIn() throws IOException {
     live.replace(store -> begin(store, "a"));
     assertThrows(
         IllegalArgumentException.class,
@@ -132,7 +136,7 @@ class LiveStoreTest {
   }
 
   @Test
-  void whatAnEarlierProcessLeftIsDeleted() throws IOException {
+  void leftoversOfAnEarlierProcessAreDeleted() throws IOException {
     Path left = home.resolve("live/1/data.mdb");
     live.replace(store -> begin(store, "a"));
     assertTrue(Files.exists(left));

@@ -24,7 +24,9 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
-/** One real Ratis server over gRPC on loopback with its replica; may be stopped and started. */
+/**
+ * A real Ratis server with its replica, using gRPC on loopback. It can be stopped and restarted.
+ */
 final class Member implements AutoCloseable {
 
   static final int SEGMENT_BYTES = 2_000;
@@ -46,7 +48,9 @@ final class Member implements AutoCloseable {
     this.home = home;
   }
 
-  /** Small limits, so that a handful of entries makes segments, snapshots and purges. */
+  /**
+   * Small limits, so that a few entries cause segment rolls, snapshots and purges.
+   */
   private RaftSettings settings(int members) {
     int electionMillisMin = members == 1 ? 100 : 600;
     return new RaftSettings(
@@ -57,7 +61,9 @@ final class Member implements AutoCloseable {
     segmentBytes = bytes;
   }
 
-  /** Settings other than the usual ones. */
+  /**
+   * Overrides for the default settings.
+   */
   void useProperties(Consumer<RaftProperties> changing) {
     changes = changing;
   }
@@ -66,7 +72,9 @@ final class Member implements AutoCloseable {
     stores = factory;
   }
 
-  /** Starts as a new process would: with nothing but the directory. */
+  /**
+   * Starts from the directory only, as a new process would.
+   */
   void start(RaftGroup group) throws IOException {
     start(group, BOUNDS);
   }
@@ -96,7 +104,9 @@ final class Member implements AutoCloseable {
     server.start();
   }
 
-  /** Ends in good order. */
+  /**
+   * Shuts down gracefully.
+   */
   void stop() throws IOException {
     if (server != null) {
       machine().expectClose();
@@ -187,7 +197,9 @@ final class Member implements AutoCloseable {
     return machine().read(view -> view.cluster().voters());
   }
 
-  /** The state at the index that it stands for, so that members can be compared. */
+  /**
+   * The state and its log index, for comparing members.
+   */
   StateAt state() {
     return machine()
         .read(view -> new StateAt(view.cluster().applied().index(), StateHash.of(view)));

@@ -18,7 +18,7 @@ class PendingConfigurationsTest {
   private final PendingConfigurations seen = new PendingConfigurations();
 
   @Test
-  void aConfigurationIsInForceWhenTheLogReachesIt() {
+  void aConfigurationTakesEffectWhenTheLogReachesIt() {
     seen.add(at(1, 5), TWO);
     assertNull(seen.take(at(1, 4)));
     assertEquals(TWO, seen.take(at(1, 5)));
@@ -26,7 +26,7 @@ class PendingConfigurationsTest {
   }
 
   @Test
-  void oneThatAnInstallationBringsDoesNotDisplaceTheOneBeingApplied() {
+  void aConfigurationFromASnapshotDoesNotReplaceTheOneBeingApplied() {
     seen.add(at(1, 5), ONE);
     seen.add(at(1, 9), TWO);
     assertEquals(ONE, seen.take(at(1, 5)));
@@ -34,13 +34,13 @@ class PendingConfigurationsTest {
   }
 
   @Test
-  void oneThatAnotherLeaderOverwroteIsNeverInForce() {
+  void aConfigurationOverwrittenByAnotherLeaderNeverTakesEffect() {
     seen.add(at(1, 9), TWO);
     assertNull(seen.take(at(2, 9)));
   }
 
   @Test
-  void whatTheLogHasPassedIsForgotten() {
+  void configurationsThatTheLogHasPassedAreDiscarded() {
     seen.add(at(1, 3), ONE);
     assertNull(seen.take(at(1, 7)));
     assertNull(seen.take(at(1, 3)));

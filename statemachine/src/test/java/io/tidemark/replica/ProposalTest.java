@@ -19,7 +19,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of requests, on one member. */
+/**
+ * How a single member handles requests.
+ */
 class ProposalTest {
 
   @TempDir static Path home;
@@ -39,16 +41,16 @@ class ProposalTest {
   }
 
   @Test
-  void aProposalTakesOnePlaceInTheLogAndItsReplyTellsTheOutcome() throws Exception {
+  void aProposalTakesOneLogIndexAndItsReplyCarriesTheOutcome() throws Exception {
     long before = member.applied().index();
     List<Reply> replies = cluster.propose(Proposal.registration("reply", ""));
-    assertEquals(before + 1, member.applied().index(), "an entry more than the proposal");
+    assertEquals(before + 1, member.applied().index(), "the proposal added more than one entry");
     assertEquals(1, replies.getFirst().nonce());
     assertInstanceOf(IncarnationOutcome.IncarnationRegistered.class, replies.getFirst().outcome());
   }
 
   @Test
-  void tooLargeAnEntryIsRefusedAndTheLeaderGoesOn() throws Exception {
+  void anOversizedEntryIsRefusedAndTheLeaderContinues() throws Exception {
     long before = member.applied().index();
     RaftClientReply reply = cluster.submit(new byte[ReplicaStateMachine.ENTRY_BYTES_MAX + 1]);
     assertFalse(reply.isSuccess());
@@ -57,12 +59,12 @@ class ProposalTest {
   }
 
   @Test
-  void theLargestEntryPassesBelowTheLimitsOfRatis() {
+  void theLargestEntryFitsWithinTheLimitsOfRatis() {
     assertTrue(ReplicaStateMachine.ENTRY_BYTES_MAX + (64 << 10) < RaftSettings.APPEND_BYTES_MAX);
   }
 
   @Test
-  void bytesThatAreNoEntryAreRefusedAndTheLeaderGoesOn() throws Exception {
+  void aMalformedEntryIsRefusedAndTheLeaderContinues() throws Exception {
     long before = member.applied().index();
     RaftClientReply reply = cluster.submit(new byte[] {1, 2, 3});
     assertFalse(reply.isSuccess());
@@ -72,7 +74,7 @@ class ProposalTest {
 
   /** The reason why a node never uses a pair of client id and call id for two entries. */
   @Test
-  void anotherEntryUnderAUsedCallIdIsAnsweredWithTheFirstOnesReply() throws Exception {
+  void anEntryThatReusesACallIdGetsTheReplyOfTheFirstEntry() throws Exception {
     ClientId client = ClientId.randomId();
     RaftClientReply first =
         submit(Proposal.write(member.id(), client, 7, Proposal.registration("first", "")));
@@ -85,7 +87,7 @@ class ProposalTest {
   }
 
   @Test
-  void aReadIsAnsweredWithTheAppliedPlace() throws Exception {
+  void aReadReturnsTheAppliedPosition() throws Exception {
     cluster.propose(Proposal.registration("read", ""));
     RaftClientReply reply = cluster.read(member);
     assertEquals(member.applied(), PositionMessage.decode(reply.getMessage()));

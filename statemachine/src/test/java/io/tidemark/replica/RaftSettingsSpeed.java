@@ -25,10 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Measures what each setting of Raft's library does to entries that are on disk of two of three
- * members before they are answered: one at a time, and many under way. The settings take turns in
- * rounds, each with a cluster of its own in this process. No part of the gate, because its name is
- * not a test's: run it with {@code -Dtest=RaftSettingsSpeed}.
+ * Measures how each Ratis setting affects commits that are fsynced on two of three members, both one at a time and with many in flight. The settings alternate in rounds, each with its own in-process cluster. The build skips this class because its name doesn't end in Test. Run it with {@code -Dtest=RaftSettingsSpeed}.
  */
 final class RaftSettingsSpeed {
 
@@ -51,13 +48,13 @@ final class RaftSettingsSpeed {
     for (int round = 0; round <= ROUNDS; round++) {
       for (Map.Entry<String, Consumer<RaftProperties>> setting : settings.entrySet()) {
         Speed speed = measure(setting.getValue());
-        if (round > 0) { // The first one compiles what all of them run.
+        if (round > 0) { // The first run warms up the JIT compiler.
           measured.computeIfAbsent(setting.getKey(), name -> new ArrayList<>()).add(speed);
         }
       }
     }
     List<Speed> usual = measured.values().iterator().next();
-    System.out.println("| setting | one at a time, p50 | as it is | 64 under way | as it is |");
+    System.out.println("| setting | one at a time, p50 | vs. baseline | 64 in flight | vs. baseline |");
     System.out.println("| --- | ---: | ---: | ---: | ---: |");
     measured.forEach(
         (name, speeds) ->
@@ -72,7 +69,7 @@ final class RaftSettingsSpeed {
 
   private static Map<String, Consumer<RaftProperties>> settings() {
     Map<String, Consumer<RaftProperties>> settings = new LinkedHashMap<>();
-    settings.put("as `RaftSettings` has it", properties -> {});
+    settings.put("baseline (`RaftSettings`)", properties -> {});
     settings.put(
         "without `AcknowledgementGuard` (unsafe)",
         properties -> RaftConfigKeys.Rpc.setType(properties, SupportedRpcType.GRPC));
@@ -169,7 +166,9 @@ final class RaftSettingsSpeed {
     return sorted[sorted.length / 2];
   }
 
-  /** The median over the rounds of the ratio in one round. */
+  /**
+   * The median of the per-round ratios.
+   */
   private static double ratio(
       List<Speed> speeds, List<Speed> usual, ToDoubleFunction<Speed> figure) {
     double[] ratios = new double[speeds.size()];

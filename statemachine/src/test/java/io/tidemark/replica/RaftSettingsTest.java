@@ -38,13 +38,13 @@ class RaftSettingsTest {
   }
 
   @Test
-  void nothingLiesUnderTheDirectoryForTemporaryFiles() {
+  void nothingIsStoredInTheTempDirectory() {
     assertEquals(List.of(new File("/data/raft")), RaftServerConfigKeys.storageDir(PROPERTIES));
     assertEquals(new File("/data/raft/removed"), RaftServerConfigKeys.removedGroupsDir(PROPERTIES));
   }
 
   @Test
-  void requestsForVotesOutlastTheElectionTimeout() {
+  void voteRequestsOutlastTheElectionTimeout() {
     RaftProperties fast =
         new RaftSettings(Path.of("/data/raft"), 600, 1_200, 16 << 20).toProperties();
     assertEquals(3_000, Rpc.requestTimeout(fast).toLong(TimeUnit.MILLISECONDS));
@@ -54,7 +54,7 @@ class RaftSettingsTest {
   }
 
   @Test
-  void aReadHangsOnAMajorityAndOnNoClock() {
+  void readsDependOnAQuorumAndNotOnClocks() {
     assertEquals(Read.Option.LINEARIZABLE, Read.option(PROPERTIES));
     assertFalse(Read.leaderLeaseEnabled(PROPERTIES));
     assertTrue(Read.leaderHeartbeatCheckEnabled(PROPERTIES));
@@ -69,7 +69,7 @@ class RaftSettingsTest {
   }
 
   @Test
-  void aLeaderThatLostItsMajorityIsBackBeforeTheOthersHaveWaitedLong() {
+  void aLeaderThatLostItsQuorumCanRunForElectionAgainSoon() {
     long stepDown =
         RaftServerConfigKeys.LeaderElection.leaderStepDownWaitTime(PROPERTIES)
             .toLong(TimeUnit.MILLISECONDS);
@@ -77,9 +77,11 @@ class RaftSettingsTest {
     assertTrue(RaftServerConfigKeys.LeaderElection.preVote(PROPERTIES));
   }
 
-  /** Ratis waits for as long as all pieces together may take that are on their way. */
+  /**
+   * Ratis waits for the combined timeout of all chunks in flight.
+   */
   @Test
-  void aTransferThatBreaksHoldsUpTheLeaderOnlyForSeconds() {
+  void aBrokenTransferBlocksTheLeaderOnlyForSeconds() {
     int pieces = GrpcConfigKeys.Server.installSnapshotRequestElementLimit(PROPERTIES);
     long pieceMillis =
         GrpcConfigKeys.Server.installSnapshotRequestTimeout(PROPERTIES)
@@ -97,7 +99,7 @@ class RaftSettingsTest {
 
   @ParameterizedTest
   @CsvSource({"0, 600, 1", "600, 600, 1", "600, 500, 1", "300, 600, 0"})
-  void boundsThatContradictThemselvesAreRefused(
+  void inconsistentBoundsAreRefused(
       int electionMin, int electionMax, int segmentBytes) {
     assertThrows(
         IllegalArgumentException.class,
@@ -105,7 +107,7 @@ class RaftSettingsTest {
   }
 
   @Test
-  void theReplicaAloneDecidesWhenASnapshotIsDueAndWhatIsKept() {
+  void onlyTheReplicaControlsSnapshotTimingAndRetention() {
     assertEquals(1, Snapshot.autoTriggerThreshold(PROPERTIES));
     assertEquals(0, Log.purgePreservationLogNum(PROPERTIES));
     assertEquals(1, Log.purgeGap(PROPERTIES));

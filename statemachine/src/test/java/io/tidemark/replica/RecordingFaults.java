@@ -5,7 +5,9 @@ import io.tidemark.core.fault.FaultHandler;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Remembers faults and, unlike the real handler, returns. */
+/**
+ * Records faults and, unlike the real handler, returns.
+ */
 final class RecordingFaults implements FaultHandler {
 
   private final List<Fault> faults = new CopyOnWriteArrayList<>();

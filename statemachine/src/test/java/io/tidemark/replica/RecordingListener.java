@@ -14,7 +14,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers what a replica reports. */
+/**
+ * Records what a replica reports.
+ */
 final class RecordingListener implements AppliedListener, RaftEvents {
 
   private final List<LogPosition> applied = new CopyOnWriteArrayList<>();
@@ -27,12 +29,16 @@ final class RecordingListener implements AppliedListener, RaftEvents {
   private volatile Runnable whileReported = () -> {};
   private volatile Consumer<LogPosition> whileAdvanced = position -> {};
 
-  /** Is run while an applied entry is reported. */
+  /**
+   * Runs while an applied entry is being reported.
+   */
   void whileReported(Runnable look) {
     whileReported = look;
   }
 
-  /** Is run while a position is told. */
+  /**
+   * Runs while a position is being reported.
+   */
   void whileAdvanced(Consumer<LogPosition> look) {
     whileAdvanced = look;
   }
@@ -82,22 +88,30 @@ final class RecordingListener implements AppliedListener, RaftEvents {
     return refusedSnapshots.get();
   }
 
-  /** Where the applied entries stood that carried commands, in the order of the calls. */
+  /**
+   * The positions of the applied entries that had commands, in callback order.
+   */
   List<LogPosition> applied() {
     return List.copyOf(applied);
   }
 
-  /** The states that were put in place. */
+  /**
+   * The states that were installed.
+   */
   List<ClusterRecord> replaced() {
     return List.copyOf(replaced);
   }
 
-  /** The configurations that came into force. */
+  /**
+   * The configurations that took effect.
+   */
   List<Membership> members() {
     return List.copyOf(members);
   }
 
-  /** The leaders that became known; the empty name stands for none. */
+  /**
+   * The reported leaders. An empty name means that there was no leader.
+   */
   List<String> leaders() {
     return List.copyOf(leaders);
   }

@@ -26,13 +26,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Starts a member on a directory that something has happened to. */
+/**
+ * Starts a member on a damaged or modified directory.
+ */
 @Tag("slow")
 class RecoveryTest {
 
   private static final int REGISTERED = 60;
 
-  /** So many entries make one snapshot due, and twice as many two. */
+  /**
+   * This many entries trigger one snapshot, and twice as many trigger two.
+   */
   private static final int PAST_A_SNAPSHOT = 22;
 
   @TempDir static Path kept;
@@ -69,7 +73,9 @@ class RecoveryTest {
     await().atMost(TestCluster.PATIENCE).until(() -> listener.snapshots().size() > taken);
   }
 
-  /** What is done to the directory of a member that was stopped. */
+  /**
+   * A change to the directory of a stopped member.
+   */
   @FunctionalInterface
   interface Damage {
     void to(Path member) throws IOException;
@@ -79,10 +85,10 @@ class RecoveryTest {
     return Stream.of(
         damage("the live store is gone", m -> DurableFiles.deleteTree(live(m))),
         damage(
-            "an installation was cut off between its renames",
+            "an installation was interrupted between its renames",
             m -> Files.move(snapshots(m), snapshots(m).resolveSibling("snapshots.tmp20261122"))),
         damage(
-            "all that an interrupted run may leave",
+            "every leftover of an interrupted run",
             m -> {
               write(live(m).resolve("1/data.mdb"), "torn");
               write(incoming(m).resolve("snapshot-1/snapshot.9_998"), "half of it");
@@ -99,7 +105,7 @@ class RecoveryTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("harmless")
-  void aStartIsHarmlessAfter(String what, Damage damage) throws Exception {
+  void startupSucceedsAfter(String what, Damage damage) throws Exception {
     try (TestCluster cluster = afterDamage(damage)) {
       Member member = cluster.only();
       member.start(cluster.group());
@@ -112,7 +118,7 @@ class RecoveryTest {
   static Stream<Arguments> fatal() {
     return Stream.of(
         refused(
-            "the newest snapshot is flipped", "snapshot", m -> flipByte(snapshotsOf(m).getLast())),
+            "the newest snapshot has a flipped bit", "snapshot", m -> flipByte(snapshotsOf(m).getLast())),
         refused(
             "the newest snapshot is gone",
             "the newest snapshot ends at",
@@ -122,7 +128,7 @@ class RecoveryTest {
             "there is no snapshot of what came before",
             m -> DurableFiles.deleteTree(snapshots(m))),
         refused(
-            "a snapshot has another's name",
+            "a snapshot has the wrong name",
             "its name and this node say",
             m ->
                 Files.move(
@@ -156,14 +162,14 @@ class RecoveryTest {
             "the configuration is garbage",
             "can't be rebuilt",
             m -> write(current(m).resolve("raft-meta.conf"), "garbage")),
-        refused("the witness is gone", "the witness file is gone", m -> Files.delete(witness(m))),
-        refused("the witness is torn", "not a witness", m -> write(witness(m), "tidemark wit")),
-        refused("the witness is flipped", "not a witness", m -> flipByte(witness(m))));
+        refused("the durability marker is gone", "the witness file is gone", m -> Files.delete(witness(m))),
+        refused("the durability marker is torn", "not a witness", m -> write(witness(m), "tidemark wit")),
+        refused("the durability marker has a flipped bit", "not a witness", m -> flipByte(witness(m))));
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("fatal")
-  void aStartIsRefusedAfter(String what, String detail, Damage damage) throws Exception {
+  void startupIsRefusedAfter(String what, String detail, Damage damage) throws Exception {
     try (TestCluster cluster = afterDamage(damage)) {
       Member member = cluster.only();
       assertThrows(CompletionException.class, () -> member.start(cluster.group()));
@@ -175,7 +181,7 @@ class RecoveryTest {
   }
 
   @Test
-  void aStartIsRefusedInTheDirectoryOfAnotherCluster() throws Exception {
+  void startupIsRefusedInTheDirectoryOfAnotherCluster() throws Exception {
     try (TestCluster cluster = afterDamage(member -> {})) {
       Member member = cluster.only();
       RaftGroup other =
@@ -189,7 +195,7 @@ class RecoveryTest {
   }
 
   @Test
-  void aStartLoadsTheNewestSnapshotAndReplaysTheLogAfterIt() throws Exception {
+  void startupLoadsTheNewestSnapshotAndReplaysTheLogAfterIt() throws Exception {
     try (TestCluster cluster = afterDamage(member -> {})) {
       Member member = cluster.only();
       member.start(cluster.group());

@@ -33,7 +33,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A replica without a Raft server: the test is the log. */
+/**
+ * A replica without a Raft server. The test supplies the log entries.
+ */
 class ReplicaTest {
 
   private static final String CLUSTER = TestCluster.GROUP_ID.getUuid().toString();
@@ -77,7 +79,7 @@ class ReplicaTest {
   }
 
   @Test
-  void anEntryCountsAsAppliedOnlyOnceTheListenerKnows() {
+  void anEntryCountsAsAppliedOnlyAfterTheListenerIsNotified() {
     List<LogPosition> seen = new ArrayList<>();
     listener.whileReported(() -> seen.add(replica.applied()));
     LogPosition position = new LogPosition(1, 0);
@@ -89,7 +91,7 @@ class ReplicaTest {
   }
 
   @Test
-  void whoeverIsWokenByAPositionFindsItTold() {
+  void aPositionIsReportedToTheListenerBeforeItsWaitersWakeUp() {
     List<LogPosition> told = new ArrayList<>();
     listener.whileAdvanced(
         position -> {
@@ -165,7 +167,7 @@ class ReplicaTest {
   }
 
   @Test
-  void aSnapshotThatFailsIsReportedAndTriedAgainSomeEntriesLater() throws Exception {
+  void aFailedSnapshotIsReportedAndRetriedSomeEntriesLater() throws Exception {
     advance(10);
     Files.delete(directory.outgoing());
     replica.snapshot();
@@ -203,7 +205,7 @@ class ReplicaTest {
   }
 
   @Test
-  void theNameOfASegmentIsForcedOnceAndBeforeWhatItHoldsIsAcknowledged() throws Exception {
+  void aSegmentsDirectoryEntryIsFsyncedOnceBeforeItsEntriesAreAcknowledged() throws Exception {
     Path current = storage.getStorageDir().getCurrentDir().toPath();
     replica.syncSegments();
     forced.clear();
@@ -217,7 +219,7 @@ class ReplicaTest {
   }
 
   @Test
-  void aSegmentThatReplacesOneOfTheSameNameIsForcedToo() throws Exception {
+  void aSegmentThatReplacesOneOfTheSameNameIsFsyncedToo() throws Exception {
     Path current = storage.getStorageDir().getCurrentDir().toPath();
     Path open = Files.createFile(current.resolve("log_inprogress_10"));
     replica.syncSegments();
@@ -231,14 +233,14 @@ class ReplicaTest {
   }
 
   @Test
-  void aVoteIsForcedEachTime() {
+  void everyVoteIsFsynced() {
     replica.syncVote();
     replica.syncVote();
     assertEquals(2, forced.size());
   }
 
   @Test
-  void aDiskThatCanNotKeepANameHalts() {
+  void aFailedDirectoryFsyncHalts() {
     diskFails = true;
     assertThrows(IllegalStateException.class, replica::syncVote);
     assertEquals(List.of(Fault.Cause.LOG_FAILED), faults.causes());

@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three members. */
+/**
+ * Replication among three members.
+ */
 @Tag("slow")
 class ReplicationTest {
 
@@ -42,14 +44,14 @@ class ReplicationTest {
   }
 
   @Test
-  void everyMemberHasTheSameStateAtTheSamePlace() {
+  void everyMemberHasTheSameStateAtTheSamePosition() {
     cluster.awaitEqual();
     assertEquals(Set.of(31L), each(Member::nextIncarnation));
     assertEquals(Set.of(Set.of(node("n1"), node("n2"), node("n3"))), each(Member::voters));
   }
 
   @Test
-  void everyMemberReportsTheSameEntriesInTheLogsOrder() {
+  void everyMemberReportsTheSameEntriesInLogOrder() {
     cluster.awaitEqual();
     Set<List<LogPosition>> reported = each(member -> member.listener().applied().subList(0, 30));
     assertEquals(1, reported.size());
@@ -79,7 +81,7 @@ class ReplicationTest {
   }
 
   @Test
-  void commitsGoOnWhicheverFollowerStops(@TempDir Path other) throws Exception {
+  void commitsContinueWhicheverFollowerStops(@TempDir Path other) throws Exception {
     try (TestCluster own = new TestCluster(other, 3).started()) {
       int registered = 0;
       List<Member> followers = new ArrayList<>(own.members());
@@ -97,7 +99,9 @@ class ReplicationTest {
     }
   }
 
-  /** So quickly that one follower is spare. A registration that is repeated counts once. */
+  /**
+   * Proposes fast enough that one follower isn't needed for the quorum. Retrying a registration is idempotent.
+   */
   private static void registerWithoutPause(TestCluster cluster, int first, int count)
       throws Exception {
     Member leader = cluster.leader();
@@ -107,7 +111,7 @@ class ReplicationTest {
           .submitTo(leader, Proposal.registration(i))
           .get(1, TimeUnit.MINUTES)
           .isSuccess()) {
-        assertTrue(++refusals < 1_000, "no leader takes the entry");
+        assertTrue(++refusals < 1_000, "no leader accepts the entry");
         leader = cluster.leader();
       }
     }

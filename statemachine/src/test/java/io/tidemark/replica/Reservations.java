@@ -21,7 +21,9 @@ import io.tidemark.core.value.TenantId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reserves from one line through a real cluster, and checks that nothing is given twice. */
+/**
+ * Reserves from one line through a real cluster, and checks that no value is reserved twice.
+ */
 final class Reservations {
 
   private static final NamespaceName ORDERS = new NamespaceName("orders");
@@ -69,7 +71,9 @@ final class Reservations {
     return made;
   }
 
-  /** So many reservations as one entry. */
+  /**
+   * Proposes the given number of reservations in one entry.
+   */
   void make(int count) throws Exception {
     List<Envelope> envelopes = new ArrayList<>();
     for (int i = 0; i < count; i++) {

@@ -34,7 +34,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A group that begins with the state of a backup. */
+/**
+ * A Raft group that starts from the state of a backup.
+ */
 @Tag("slow")
 class RestoredReplicaTest {
 
@@ -79,7 +81,7 @@ class RestoredReplicaTest {
   }
 
   @Test
-  void itsLogGoesOnThroughRestartsAndAnInstallation() throws Exception {
+  void itsLogContinuesAcrossRestartsAndASnapshotInstallation() throws Exception {
     try (TestCluster cluster = new TestCluster(home, 3)) {
       for (Member member : cluster.members()) {
         restore(member.replicaDirectory());
@@ -133,7 +135,7 @@ class RestoredReplicaTest {
   }
 
   @Test
-  void aBackupThatChangedSinceItWasLookedAtIsNotRestored() {
+  void aBackupThatChangedAfterInspectionIsNotRestored() {
     String other = "0".repeat(64);
     assertThrows(
         IOException.class,

@@ -16,14 +16,14 @@ final class SendingPaceTest {
   private final SendingPace pace = new SendingPace(PAUSE_NANOS_MAX, nanos::get);
 
   @Test
-  void aFollowerOfTheMajorityDoesNotWait() {
+  void aFollowerInTheQuorumDoesNotWait() {
     pace.updateCommitIndex(7, 7);
 
     assertEquals(0, pace.pauseNanos(7, 0));
   }
 
   @Test
-  void aFollowerThatCameTooLateWaitsForTheRestOfThePause() {
+  void aFollowerThatRepliedTooLateWaitsForTheRestOfThePause() {
     pace.updateCommitIndex(7, 6);
     pace.updateCommitIndex(7, 7);
 
@@ -32,7 +32,7 @@ final class SendingPaceTest {
   }
 
   @Test
-  void aFollowerThatTookThePlaceOfAnotherWaitsNoMore() {
+  void aFollowerThatReplacesAnotherInTheQuorumStopsWaiting() {
     AtomicLong committed = new AtomicLong(7);
     pace.updateCommitIndex(6, 6);
     pace.updateCommitIndex(7, 6);
@@ -51,7 +51,7 @@ final class SendingPaceTest {
   }
 
   @Test
-  void nobodyWaitsWhileMembersRead() {
+  void noFollowerWaitsWhileMembersRead() {
     pace.updateCommitIndex(7, 6);
 
     pace.hurry();

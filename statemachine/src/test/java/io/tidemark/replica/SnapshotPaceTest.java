@@ -17,7 +17,7 @@ class SnapshotPaceTest {
 
   @ParameterizedTest
   @CsvSource({"10, 32", "100, 100", "1000, 256", "5000, 1000"})
-  void theLogThatAStartReplaysGrowsMoreSlowlyThanALargeState(long snapshotMib, int logMib) {
+  void theLogReplayedAtStartupGrowsMoreSlowlyThanALargeState(long snapshotMib, int logMib) {
     SnapshotPace large = new SnapshotPace(new SnapshotBounds(1_000, 32 << 20, 0, 0));
     large.measured(1, snapshotMib << 20);
 
@@ -28,7 +28,7 @@ class SnapshotPaceTest {
   }
 
   @Test
-  void aSmallStateIsCopiedAfterSoManyEntries() {
+  void aSmallStateIsSnapshottedAfterTheConfiguredNumberOfEntries() {
     pace.began(100);
     applyTo(101, 2_099, 10);
     assertFalse(pace.isDue(2_099));
@@ -39,7 +39,7 @@ class SnapshotPaceTest {
   }
 
   @Test
-  void largeEntriesMakeOneDueByTheirBytes() {
+  void largeEntriesTriggerASnapshotByTheirSize() {
     pace.began(0);
     applyTo(1, 99, 10_000);
     assertFalse(pace.isDue(99));
@@ -48,7 +48,7 @@ class SnapshotPaceTest {
   }
 
   @Test
-  void aLargeStateIsCopiedLessOften() {
+  void aLargeStateIsSnapshottedLessOften() {
     pace.began(0);
     pace.measured(1_000_000, 3_000_000);
     applyTo(1, 9_999, 100);
@@ -59,7 +59,7 @@ class SnapshotPaceTest {
   }
 
   @Test
-  void aStateOfLargeRowsIsCopiedLessOftenButAStartReplaysOnlySoMuch() {
+  void aStateOfLargeRowsIsSnapshottedLessOftenButReplayStaysBounded() {
     pace.began(0);
 
     pace.measured(1_000, 20_000_000);
@@ -72,13 +72,13 @@ class SnapshotPaceTest {
   }
 
   @Test
-  void ofSmallEntriesSoManyAreKept() {
+  void smallEntriesAreRetainedByCount() {
     applyTo(1, 3_000, 10);
     assertEquals(2_500, pace.purgeable(3_000));
   }
 
   @Test
-  void ofLargeEntriesSoManyBytesAreKept() {
+  void largeEntriesAreRetainedBySize() {
     applyTo(1, 3_000, 1_000);
     long purgeable = pace.purgeable(3_000);
     assertTrue(purgeable <= 2_900 && purgeable > 2_890, purgeable + "");
@@ -87,7 +87,7 @@ class SnapshotPaceTest {
   }
 
   @Test
-  void boundsThatAreNoneAreRefused() {
+  void invalidBoundsAreRefused() {
     assertThrows(IllegalArgumentException.class, () -> new SnapshotBounds(0, 1, 0, 0));
     assertThrows(IllegalArgumentException.class, () -> new SnapshotBounds(1, 0, 0, 0));
     assertThrows(IllegalArgumentException.class, () -> new SnapshotBounds(1, 1, -1, 0));

@@ -11,13 +11,15 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Snapshots are taken beside the thread that applies. */
+/**
+ * Snapshots are taken concurrently with the apply thread.
+ */
 class SnapshotTest {
 
   @TempDir Path home;
 
   @Test
-  void entriesGoOnWhileASnapshotIsWrittenAndTheLogIsPurgedAfterIt() throws Exception {
+  void entriesAreAppliedWhileASnapshotIsWrittenAndTheLogIsPurgedAfterIt() throws Exception {
     FailingStore store = new FailingStore(new MemoryStore());
     CountDownLatch stall = new CountDownLatch(1);
     store.stallSnapshots(stall);

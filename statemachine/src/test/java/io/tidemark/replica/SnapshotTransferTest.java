@@ -17,7 +17,7 @@ class SnapshotTransferTest {
   private final List<String> taken = new ArrayList<>();
 
   @Test
-  void thePiecesOfOneTransferPassInTheirOrder() throws Exception {
+  void theChunksOfOneTransferAreAcceptedInOrder() throws Exception {
     take("a", 0);
     take("a", 1);
     assertRefused("a", 3);
@@ -27,7 +27,7 @@ class SnapshotTransferTest {
   }
 
   @Test
-  void aTransferThatBeginsEndsTheOneBefore() throws Exception {
+  void aNewTransferCancelsThePreviousOne() throws Exception {
     assertRefused("a", 1);
     take("a", 0);
     take("b", 0);
@@ -38,9 +38,11 @@ class SnapshotTransferTest {
     assertEquals(List.of("a0", "b0", "b1", "a0"), taken);
   }
 
-  /** As from a connection that was given up, and brings after all what was on its way. */
+  /**
+   * For example, an abandoned connection still delivers the chunks that were in flight.
+   */
   @Test
-  void aTransferThatComesLateDoesNotEndANewerOne() throws Exception {
+  void aLateTransferDoesNotCancelANewerOne() throws Exception {
     take("newer", 4, 200, 0);
     assertThrows(IOException.class, () -> take("older", 4, 100, 0));
     assertThrows(IOException.class, () -> take("older", 4, 100, 1));
@@ -52,7 +54,7 @@ class SnapshotTransferTest {
   }
 
   @Test
-  void afterAPieceThatFailedNonePassesBeforeAFirstOne() throws Exception {
+  void afterAFailedChunkOnlyAFirstChunkIsAccepted() throws Exception {
     take("a", 0);
     assertThrows(
         IllegalStateException.class,

@@ -26,7 +26,7 @@ final class SnapshotWriterTest {
   }
 
   @Test
-  void rowsThatCountTowardsABudgetOfTheirOwnAreNotTakenForTooMany() {
+  void rowsWithTheirOwnBudgetDoNotFailTheRowCountCheck() {
     store.writeOnly(tables -> ReplicatedState.begin(tables, "cluster"));
     long before = written();
     store.writeOnly(
@@ -35,7 +35,7 @@ final class SnapshotWriterTest {
   }
 
   @Test
-  void aRowThatTheStoreHasLostIsMissed() {
+  void aRowThatTheStoreHasLostIsDetected() {
     store.writeOnly(tables -> ReplicatedState.begin(tables, "cluster"));
     store.writeOnly(
         tables ->

@@ -30,7 +30,9 @@ final class TestCluster implements AutoCloseable {
 
   private static final AtomicInteger PORTS = new AtomicInteger(21_000);
 
-  /** Members of different tests never meet: their ports differ. */
+  /**
+   * Each test uses different ports, so members of different tests can't connect to each other.
+   */
   static final RaftGroupId GROUP_ID =
       RaftGroupId.valueOf(UUID.fromString("7f3c0a52-1c7e-4e0a-9d0b-3c1b5a8e2f10"));
 
@@ -151,7 +153,9 @@ final class TestCluster implements AutoCloseable {
         .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
-  /** Waits until every running member is at the same place. */
+  /**
+   * Waits until every running member has reached the same log position.
+   */
   void awaitEqual() {
     await()
         .atMost(PATIENCE)

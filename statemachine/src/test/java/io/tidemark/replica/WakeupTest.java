@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 final class WakeupTest {
   @Test
-  void signalsThatComeBeforeTheWaitAreKeptAsOne() throws InterruptedException {
+  void signalsBeforeTheWaitAreCoalescedIntoOne() throws InterruptedException {
     Wakeup wakeup = new Wakeup();
 
     wakeup.signal();

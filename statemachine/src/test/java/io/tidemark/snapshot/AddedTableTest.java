@@ -24,7 +24,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A later version adds a table: what it must do for it, and what older versions see of it. */
+/**
+ * What a later version must implement to add a table, and how older versions treat that table.
+ */
 final class AddedTableTest {
 
   private static final String CLUSTER_ID = "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab";
@@ -95,7 +97,7 @@ final class AddedTableTest {
   }
 
   @Test
-  void aVersionThatDoesNotKnowItRefusesItsRowsAndNamesTheWayOut() {
+  void aVersionThatDoesNotKnowItRefusesItsRowsWithAnUpgradeHint() {
     memory.writeOnly(AddedTableTest::fill);
     Path file = write(memory, "later", Notes.SCHEMA);
     try (MemoryStore today = new MemoryStore()) {

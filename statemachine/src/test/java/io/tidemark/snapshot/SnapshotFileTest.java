@@ -47,7 +47,7 @@ final class SnapshotFileTest {
   @TempDir private Path directory = Path.of("");
 
   @Test
-  void aSnapshotGivesBackTheStateThatWasWritten() {
+  void aSnapshotRoundTrips() {
     try (MemoryStore written = someState(400);
         LmdbStore loaded = LmdbStore.openEmpty(directory.resolve("live"), MAP_BYTES)) {
       SnapshotSummary summary = written.read(view -> SnapshotFile.write(view, file()));
@@ -63,7 +63,9 @@ final class SnapshotFileTest {
     }
   }
 
-  /** Of all tables, whatever they count towards. */
+  /**
+   * Counts the rows of all tables, whichever budget they belong to.
+   */
   private static long rows(Store store) {
     return store.read(
         view ->
@@ -123,7 +125,7 @@ final class SnapshotFileTest {
   }
 
   @Test
-  void aDiskThatRefusesIsAnExceptionAndKeepsTheOldFile() throws IOException {
+  void aDiskErrorThrowsAndKeepsTheOldFile() throws IOException {
     try (MemoryStore store = someState(2)) {
       SnapshotSummary old = store.read(view -> SnapshotFile.write(view, file()));
       Files.createDirectory(directory.resolve("snapshot.tmp"));
@@ -134,7 +136,7 @@ final class SnapshotFileTest {
   }
 
   @Test
-  void aFlipOfAnyByteIsFound() throws IOException {
+  void aFlipOfAnyByteIsDetected() throws IOException {
     byte[] intact = smallSnapshot();
     for (int i = 0; i < intact.length; i++) {
       byte[] flipped = intact.clone();
@@ -144,7 +146,7 @@ final class SnapshotFileTest {
   }
 
   @Test
-  void aFileThatWasCutOffAnywhereIsFound() throws IOException {
+  void truncationAtAnyOffsetIsDetected() throws IOException {
     byte[] intact = smallSnapshot();
     for (int length = 0; length < intact.length; length++) {
       assertRefused(Arrays.copyOf(intact, length), "length " + length);
@@ -152,7 +154,7 @@ final class SnapshotFileTest {
   }
 
   @Test
-  void bytesAfterTheEndAreFound() throws IOException {
+  void trailingBytesAreDetected() throws IOException {
     byte[] intact = smallSnapshot();
     assertRefused(Arrays.copyOf(intact, intact.length + 1), "one byte more");
     byte[] twice = Arrays.copyOf(intact, intact.length * 2);
@@ -161,7 +163,7 @@ final class SnapshotFileTest {
   }
 
   @Test
-  void aMissingFileIsBrokenNotEmpty() {
+  void aMissingFileIsAnErrorNotAnEmptySnapshot() {
     BrokenSnapshotException missing =
         assertThrows(BrokenSnapshotException.class, () -> SnapshotFile.verify(file()));
     assertEquals(
@@ -171,7 +173,7 @@ final class SnapshotFileTest {
   }
 
   @Test
-  void aForeignFileIsNamedAsSuch() throws IOException {
+  void aFileOfAnotherFormatIsReportedAsSuch() throws IOException {
     Files.writeString(file(), "PK and many more bytes that are no snapshot of Tidemark");
     BrokenSnapshotException foreign =
         assertThrows(BrokenSnapshotException.class, () -> SnapshotFile.verify(file()));
@@ -179,7 +181,7 @@ final class SnapshotFileTest {
   }
 
   @Test
-  void aSnapshotOfALaterVersionAsksForAnUpgrade() throws IOException {
+  void aSnapshotOfALaterVersionIsRefusedWithAnUpgradeHint() throws IOException {
     byte[] later = smallSnapshot();
     ByteBuffer.wrap(later).putInt(VERSION_OFFSET, 2);
     Files.write(file(), resealed(later));
@@ -193,7 +195,7 @@ final class SnapshotFileTest {
   }
 
   @Test
-  void aFileWithARightChecksumOverWrongRowsIsRefusedByName() throws IOException {
+  void aFileWithAValidChecksumOverInvalidRowsIsRefusedAndNamed() throws IOException {
     byte[] intact = smallSnapshot();
     assertResealedIsRefused(intact, bytes -> bytes.putInt(VERSION_OFFSET, 0));
     assertResealedIsRefused(intact, bytes -> bytes.put(bytes.capacity() - 33, (byte) 99));
@@ -207,7 +209,7 @@ final class SnapshotFileTest {
   }
 
   @Test
-  void wrongBytesWithARightChecksumNeverGiveAnotherException() throws IOException {
+  void invalidBytesWithAValidChecksumNeverCauseAnUnexpectedException() throws IOException {
     byte[] intact = smallSnapshot();
     String hash = someState(12).read(StateHash::of);
     for (int i = 0; i < intact.length - Sha256.BYTES; i++) {
@@ -224,7 +226,7 @@ final class SnapshotFileTest {
   }
 
   @Test
-  void aStoreThatWasLoadedInPartHoldsNoCluster() throws IOException {
+  void aPartiallyLoadedStoreHoldsNoCluster() throws IOException {
     try (MemoryStore written = someState(400);
         MemoryStore loaded = new MemoryStore()) {
       written.read(view -> SnapshotFile.write(view, file()));
@@ -258,7 +260,7 @@ final class SnapshotFileTest {
   }
 
   @Test
-  void theHashTellsStatesApart() {
+  void differentStatesHaveDifferentHashes() {
     try (MemoryStore store = someState(50)) {
       String before = store.read(StateHash::of);
       assertEquals(64, before.length());
@@ -272,7 +274,9 @@ final class SnapshotFileTest {
     return directory.resolve("snapshot");
   }
 
-  /** The state after so many entries of one traffic. */
+  /**
+   * Returns the state after the given number of random entries.
+   */
   private static MemoryStore someState(int entries) {
     MemoryStore store = new MemoryStore();
     RandomTraffic traffic = new RandomTraffic(42);
@@ -309,7 +313,9 @@ final class SnapshotFileTest {
     assertThrows(BrokenSnapshotException.class, () -> SnapshotFile.verify(file()));
   }
 
-  /** The same bytes with the checksum that they would have. */
+  /**
+   * Returns the bytes with a recomputed checksum.
+   */
   private static byte[] resealed(byte[] bytes) {
     byte[] body = Arrays.copyOf(bytes, bytes.length - Sha256.BYTES);
     byte[] resealed = Arrays.copyOf(body, bytes.length);

@@ -43,7 +43,7 @@ final class LmdbStoreTest extends StoreConformance {
   }
 
   @Test
-  void aStoreStartsEmptyWhateverLiesInItsDirectory() throws IOException {
+  void aStoreStartsEmptyWhateverIsInItsDirectory() throws IOException {
     Path left = directory.resolve("left");
     try (LmdbStore store = LmdbStore.openEmpty(left, MAP_BYTES)) {
       store.writeOnly(tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(1)));
@@ -58,10 +58,12 @@ final class LmdbStoreTest extends StoreConformance {
     }
   }
 
-  /** Where each process that is killed would leave one more. */
+  /**
+   * Every killed process would leave another copy there.
+   */
   @Test
   @EnabledOnOs(OS.LINUX)
-  void theNativeLibraryIsNotUnpackedAmongTheTemporaryFiles() throws IOException {
+  void theNativeLibraryIsNotUnpackedInTheTempDirectory() throws IOException {
     open().close();
     List<Path> unpacked;
     try (Stream<String> mapped = Files.lines(Path.of("/proc/self/maps"))) {
@@ -77,7 +79,7 @@ final class LmdbStoreTest extends StoreConformance {
   }
 
   @Test
-  void aDirectoryThatCannotBeUsedIsNamed() throws IOException {
+  void theErrorForAnUnusableDirectoryNamesIt() throws IOException {
     Path file = Files.createFile(directory.resolve("file"));
     StoreFailedException failed =
         assertThrows(
@@ -99,7 +101,7 @@ final class LmdbStoreTest extends StoreConformance {
   }
 
   @Test
-  void aFullMapCannotBeSwallowedByTheFunction() {
+  void theTransactionFunctionCannotSwallowAMapFullError() {
     try (LmdbStore store = LmdbStore.openEmpty(directory.resolve("small"), SMALL_MAP_BYTES)) {
       assertThrows(
           StoreFailedException.class,
@@ -112,13 +114,13 @@ final class LmdbStoreTest extends StoreConformance {
   }
 
   @Test
-  void aBitThatFlipsInARowOnDiskIsFoundWhenTheRowIsRead() throws IOException {
+  void aFlippedBitOnDiskIsDetectedWhenTheRowIsRead() throws IOException {
     Path home = directory.resolve("flipped");
     try (LmdbStore store = LmdbStore.openEmpty(home, MAP_BYTES)) {
       store.writeOnly(
           tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(987_654_321)));
       byte[] record = TableEncoding.LINES.encode(mark(987_654_321));
-      // LMDB reads through the page cache, so that a change of the file is seen at once.
+      // LMDB reads through the page cache, so it sees a change to the file immediately.
       try (FileChannel file =
           FileChannel.open(
               home.resolve("data.mdb"), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -155,7 +157,7 @@ final class LmdbStoreTest extends StoreConformance {
   }
 
   @Test
-  void theUseOfTheMapIsKnown() {
+  void mapUsageIsReported() {
     try (LmdbStore store = LmdbStore.openEmpty(directory.resolve("measured"), MAP_BYTES)) {
       long before = store.mapUsedBytes();
       store.writeOnly(
@@ -170,7 +172,7 @@ final class LmdbStoreTest extends StoreConformance {
   }
 
   @Test
-  void theUseOfAClosedMapIsNotAskedOfLmdb() {
+  void mapUsageDoesNotCallLmdbAfterTheClose() {
     LmdbStore store = LmdbStore.openEmpty(directory.resolve("closed"), MAP_BYTES);
     store.close();
     assertThrows(IllegalStateException.class, store::mapUsedBytes);

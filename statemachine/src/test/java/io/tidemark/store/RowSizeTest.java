@@ -23,7 +23,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The limit of rows must be reached before the map is full. */
+/**
+ * The row limit must be reached before the map is full.
+ */
 final class RowSizeTest {
 
   private static final int ROWS = 20_000;
@@ -31,7 +33,7 @@ final class RowSizeTest {
   @TempDir Path directory;
 
   @Test
-  void aMapForTheLimitOfRowsHasRoomForTheLargestRowsTwice() {
+  void aMapSizedForTheRowLimitHoldsTheLargestRowsTwice() {
     long largest = bytesPerRow(RowSizeTest::largestNamespace);
     System.out.printf("MEASURED namespace_row_bytes_max=%d%n", largest);
     System.out.printf("MEASURED line_row_bytes=%d%n", bytesPerRow(RowSizeTest::line));

@@ -44,7 +44,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What every adapter of the port {@link Store} does. */
+/**
+ * The contract that every implementation of {@link Store} must meet.
+ */
 abstract class StoreConformance {
 
   private static final String CLUSTER_ID = "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab";
@@ -75,7 +77,7 @@ abstract class StoreConformance {
   }
 
   @Test
-  void whatWasWrittenIsRead() {
+  void writtenRowsCanBeRead() {
     ClusterRecord cluster = ClusterRecord.genesis(CLUSTER_ID);
     store.writeOnly(
         tables -> {
@@ -107,7 +109,7 @@ abstract class StoreConformance {
   }
 
   @Test
-  void theResultOfTheFunctionIsPassedOn() {
+  void theResultOfTheFunctionIsReturned() {
     assertEquals("written", store.write(tables -> "written"));
     assertEquals("read", store.read(view -> "read"));
   }
@@ -137,7 +139,7 @@ abstract class StoreConformance {
   }
 
   @Test
-  void requestsAreFoundByWhatTookEffect() {
+  void theRequestIndexReflectsOnlyCommittedWrites() {
     store.writeOnly(tables -> tables.table(IdempotencyBatch.TABLE).put(7L, answerTo("a")));
     assertThrows(
         IllegalStateException.class,
@@ -155,9 +157,11 @@ abstract class StoreConformance {
     assertEquals(List.of(7L), store.write(tables -> batchesOf(tables, "b")));
   }
 
-  /** As when a snapshot is loaded. A tenant's share would end sooner here than on other nodes. */
+  /**
+   * This happens when a snapshot is loaded. Counting them twice would exhaust a tenant's share sooner than on other nodes.
+   */
   @Test
-  void requestsThatAreStoredBeforeAnyIsLookedForCountOnce() {
+  void requestsStoredBeforeTheFirstLookupAreCountedOnce() {
     store.writeOnly(tables -> tables.table(IdempotencyBatch.TABLE).put(7L, answerTo("a")));
     assertEquals(List.of(7L), store.write(tables -> batchesOf(tables, "a")));
 
@@ -213,7 +217,7 @@ abstract class StoreConformance {
   }
 
   @Test
-  void aScanStartsAtTheFirstKeyThatIsNotBelow() {
+  void aScanStartsAtTheFirstKeyAtOrAboveTheGivenOne() {
     store.writeOnly(
         tables -> {
           tables.table(RangeRecord.TABLE).put(new RangeKey(line("a", 1, ""), 10), range(20));
@@ -228,7 +232,7 @@ abstract class StoreConformance {
   }
 
   @Test
-  void aScanEndsWhenTheVisitorSaysSo() {
+  void theVisitorCanStopAScan() {
     store.writeOnly(
         tables -> {
           for (int i = 1; i <= 5; i++) {
@@ -279,7 +283,7 @@ abstract class StoreConformance {
   }
 
   @Test
-  void aReaderSeesOneMomentAndDoesNotWaitForTheWriter() throws Exception {
+  void aReaderSeesAConsistentSnapshotAndDoesNotWaitForTheWriter() throws Exception {
     store.writeOnly(tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(1)));
     CountDownLatch written = new CountDownLatch(1);
     CountDownLatch readingBegan = new CountDownLatch(1);
@@ -328,7 +332,7 @@ abstract class StoreConformance {
   }
 
   @Test
-  void aViewAndItsTablesEndWithTheirTransaction() {
+  void aViewAndItsTablesAreInvalidAfterTheirTransaction() {
     AtomicReference<ReadableTable<LineKey, LineRecord>> leaked = new AtomicReference<>();
     AtomicReference<Tables> leakedTables = new AtomicReference<>();
     store.read(
@@ -358,7 +362,7 @@ abstract class StoreConformance {
   }
 
   @Test
-  void aReadInsideAWriteSeesTheMomentBefore() {
+  void aReadInsideAWriteSeesTheStateBeforeTheWrite() {
     store.writeOnly(tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(1)));
     store.writeOnly(
         tables -> {
@@ -368,7 +372,7 @@ abstract class StoreConformance {
   }
 
   @Test
-  void aClosedStoreRefusesAndMayBeClosedAgain() {
+  void aClosedStoreRejectsCallsAndClosingIsIdempotent() {
     store.close();
     store.close();
     assertThrows(IllegalStateException.class, () -> store.read(view -> true));

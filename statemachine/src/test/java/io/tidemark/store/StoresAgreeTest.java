@@ -30,7 +30,9 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The two stores are twins: the same log leaves the same rows and gives the same replies. */
+/**
+ * Both stores produce the same rows and replies from the same log.
+ */
 final class StoresAgreeTest {
 
   private static final long MAP_BYTES = 64 << 20;
@@ -65,7 +67,7 @@ final class StoresAgreeTest {
   }
 
   @Test
-  void theTrafficMeetsEveryKindOfOutcome(@TempDir Path directory) {
+  void theTrafficCoversEveryKindOfOutcome(@TempDir Path directory) {
     Set<Class<?>> met = new HashSet<>();
     try (LmdbStore store = LmdbStore.openEmpty(directory, MAP_BYTES)) {
       RandomTraffic traffic = new RandomTraffic(1);
@@ -98,7 +100,7 @@ final class StoresAgreeTest {
   }
 
   private static void delete(Path directory) throws IOException {
-    // The native library is there as well, if this is the first store of the process.
+    // The directory also has the native library, if this is the first store of the process.
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.toList()) {
         Files.delete(file);

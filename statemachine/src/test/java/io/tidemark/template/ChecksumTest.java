@@ -10,7 +10,9 @@ import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Vectors as published; what each check promises to detect, by trying. */
+/**
+ * Checks published test vectors, and tries the errors that each checksum should detect.
+ */
 class ChecksumTest {
 
   @ParameterizedTest
@@ -42,12 +44,12 @@ class ChecksumTest {
     "RF, 000000539007547034, 18",
     "RF, 2348231, 71"
   })
-  void aPublishedVectorHasItsCheck(Checksum checksum, String text, String check) {
+  void publishedVectorsHaveTheExpectedCheckDigits(Checksum checksum, String text, String check) {
     assertEquals(check, checksum.over(text));
   }
 
   @Property
-  void oneWrongDigitIsNoticed(
+  void oneWrongDigitIsDetected(
       @ForAll Checksum checksum,
       @ForAll @LongRange(min = 0) long number,
       @ForAll @IntRange(max = 18) int place,
@@ -59,7 +61,7 @@ class ChecksumTest {
   }
 
   @Property
-  void twoSwappedDigitsAreNoticedButFor0And9ByLuhnAndADistanceOf5ByGs1(
+  void swappedDigitsAreDetectedExcept0And9ByLuhnAndADistanceOf5ByGs1(
       @ForAll Checksum checksum,
       @ForAll @LongRange(min = 0) long number,
       @ForAll @IntRange(max = 17) int place) {

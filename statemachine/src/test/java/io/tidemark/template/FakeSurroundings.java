@@ -2,7 +2,9 @@ package io.tidemark.template;
 
 import java.util.random.RandomGenerator;
 
-/** Prints what a generator draws; permutes by counting backwards. */
+/**
+ * Takes random symbols from a generator, and permutes values by counting backwards.
+ */
 record FakeSurroundings(String node, long epoch, RandomGenerator generator, long permutedMax)
     implements TemplateContext {
 

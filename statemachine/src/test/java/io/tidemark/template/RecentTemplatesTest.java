@@ -16,7 +16,7 @@ final class RecentTemplatesTest {
   private final RecentTemplates templates = new RecentTemplates();
 
   @Test
-  void aTemplateIsKeptUntilTooManyOthersHaveCome() throws MalformedTemplateException {
+  void aTemplateIsCachedUntilOthersEvictIt() throws MalformedTemplateException {
     Template first = templates.compile(INVOICE, YEARLY);
     assertSame(first, templates.compile(INVOICE, YEARLY));
 
@@ -27,7 +27,7 @@ final class RecentTemplatesTest {
   }
 
   @Test
-  void whatIsProvenForOneResetDoesNotPassForAnother() throws MalformedTemplateException {
+  void aTemplateValidatedForOneResetIsNotReusedForAnother() throws MalformedTemplateException {
     templates.compile(INVOICE, YEARLY);
 
     assertThrows(

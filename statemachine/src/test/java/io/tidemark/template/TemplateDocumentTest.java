@@ -20,14 +20,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** The tables of {@code docs/reference/templates.md} are true. */
+/**
+ * Checks the tables in {@code docs/reference/templates.md} against the code.
+ */
 class TemplateDocumentTest {
 
   private static final Path DOCUMENT = Path.of("..", "docs", "reference", "templates.md");
   private static final long VALUE = 42;
 
   @TestFactory
-  Stream<DynamicTest> an_example_prints_what_the_document_says() throws IOException {
+  Stream<DynamicTest> anExamplePrintsTheDocumentedId() throws IOException {
     List<List<String>> rows = table("| template | reset | period | prints |");
     assertTrue(rows.size() >= 20, "rows: " + rows.size());
     return rows.stream()
@@ -35,7 +37,7 @@ class TemplateDocumentTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> a_refused_template_is_refused_for_the_reason_given() throws IOException {
+  Stream<DynamicTest> aRefusedTemplateIsRefusedForTheDocumentedReason() throws IOException {
     List<List<String>> rows = table("| template | reset | because it |");
     assertTrue(rows.size() >= 19, "rows: " + rows.size());
     return rows.stream()
@@ -74,7 +76,9 @@ class TemplateDocumentTest {
     assertEquals(expected, masked.toString());
   }
 
-  /** As a cell says it: {@code yearly}, or {@code yearly from 04-01}. */
+  /**
+   * Parses a table cell such as {@code yearly} or {@code yearly from 04-01}.
+   */
   private static Recurrence recurrence(String cell) {
     String[] words = cell.split(" from ", -1);
     return new Recurrence(

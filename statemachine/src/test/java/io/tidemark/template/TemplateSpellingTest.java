@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What people type is taken for the one ID that it can be, and for none if it could be two. */
+/**
+ * Typed input resolves to an ID only if exactly one ID matches it.
+ */
 class TemplateSpellingTest {
 
   private static final String ORDER = "ORD-{date:yyyyMMdd}-{seq:8}-{check:luhn}";
@@ -45,7 +47,7 @@ class TemplateSpellingTest {
     "{seq}@{epoch}, 42 3, 42@3",
     "DE{seq:10:base36}{check:mod97}, DEO0000000I619, DE000000001619"
   })
-  void whatIsUnambiguousIsRead(String template, String typed, String id)
+  void unambiguousInputIsResolved(String template, String typed, String id)
       throws MalformedTemplateException {
     assertEquals(Set.of(id), Template.compile(template, Reset.NONE).spellings(typed));
   }
@@ -70,7 +72,7 @@ class TemplateSpellingTest {
     "{opaque:8:base58}, K7QFlmxy", // a 1, an i or an L
     "{seq}@{epoch}, 423" // 4@23 or 42@3
   })
-  void whatCouldBeTwoIdsYieldsBoth(String template, String typed)
+  void ambiguousInputYieldsBothIds(String template, String typed)
       throws MalformedTemplateException {
     assertTrue(Template.compile(template, Reset.NONE).spellings(typed).size() > 1);
   }
@@ -86,7 +88,7 @@ class TemplateSpellingTest {
     "{seq:6}{check:verhoeff}, 421",
     "{seq:8}, ''"
   })
-  void whatIsNoIdYieldsNone(String template, String typed) throws MalformedTemplateException {
+  void invalidInputYieldsNoId(String template, String typed) throws MalformedTemplateException {
     assertEquals(Set.of(), Template.compile(template, Reset.NONE).spellings(typed));
   }
 
@@ -99,9 +101,11 @@ class TemplateSpellingTest {
     assertEquals(Set.of(), template.spellings("ORD-20261122-43-6"));
   }
 
-  /** Typed in lower case, with O for 0 and l for 1, an ID is never taken for another alone. */
+  /**
+   * An ID typed in lower case, with O for 0 and l for 1, never resolves to only a different ID.
+   */
   @Test
-  void anIdThatIsTypedBadlyIsReadAsItselfOrNotAlone() throws MalformedTemplateException {
+  void aMistypedIdResolvesToItselfOrIsAmbiguous() throws MalformedTemplateException {
     SplittableRandom random = new SplittableRandom(20_261_218);
     int read = 0;
     for (String text :
@@ -156,7 +160,7 @@ class TemplateSpellingTest {
   }
 
   @Test
-  void aDateThatNoMonthHasIsNotRead() throws MalformedTemplateException {
+  void aNonexistentDateIsRejected() throws MalformedTemplateException {
     Template template = Template.compile("{date:yyyyMMdd}-{seq:4}", Reset.DAILY);
     Period period = Reset.DAILY.periodOf(LocalDate.of(2026, 2, 28), 0);
     assertEquals("20260228-0042", print42(template, period));

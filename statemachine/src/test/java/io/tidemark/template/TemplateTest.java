@@ -69,7 +69,7 @@ class TemplateTest {
     "{date:YYww}-{seq}, WEEKLY, 01-01, 2647-7",
     "{date:FFMMddHH}-{seq}, HOURLY, 04-06, 26112215-7"
   })
-  void yearsOfTheRuleArePrintedAndReadBack(String text, Reset reset, String yearStarts, String id)
+  void fiscalAndCalendarYearsArePrintedAndParsed(String text, Reset reset, String yearStarts, String id)
       throws MalformedTemplateException {
     Recurrence recurrence = new Recurrence(reset, YearStart.parse(yearStarts).orElseThrow());
     Template template = Template.compile(text, recurrence);
@@ -94,7 +94,7 @@ class TemplateTest {
         "{date:MM}-{seq}        | MONTHLY   | 04-01 | prints the same for two periods",
         "{date:ffMM}-{seq}      | YEARLY    | 04-01 | 'MM' is not the same throughout"
       })
-  void aTemplateThatDoesNotNameThePeriodOfTheRulesYearsIsRefused(
+  void aTemplateThatDoesNotIdentifyThePeriodInTheRulesYearIsRefused(
       String text, Reset reset, String yearStarts, String reason) {
     Recurrence recurrence = new Recurrence(reset, YearStart.parse(yearStarts).orElseThrow());
     MalformedTemplateException refused =
@@ -103,7 +103,7 @@ class TemplateTest {
   }
 
   @Test
-  void twoDigitsOfAYearStandForOneCentury() throws MalformedTemplateException {
+  void twoDigitYearsCoverOneCentury() throws MalformedTemplateException {
     Template template = Template.compile("{date:yy}-{seq}", Reset.YEARLY);
     Period last = Reset.YEARLY.periodOf(LocalDate.of(2099, 6, 1), 0);
     assertEquals("99-7", print(template, last, 7));
@@ -123,7 +123,7 @@ class TemplateTest {
     "{seq:7}{check:gs1}, NONE, 9638507, 96385074",
     "3{seq:16}{check:gs1}, NONE, 7610425002123456, 376104250021234569"
   })
-  void referencesAndArticleNumbersHaveTheCheckOfTheirStandard(
+  void referencesAndArticleNumbersHaveStandardCheckDigits(
       String text, Reset reset, long value, String id) throws MalformedTemplateException {
     Template template = Template.compile(text, reset);
     Period period = reset == Reset.NONE ? null : reset.periodOf(DAY, 15);
@@ -195,7 +195,7 @@ class TemplateTest {
         "{seq:base62}{check:mod97}     | NONE   | upper and lower case for the same",
         "{seq}{check:luhn}{check:damm} | NONE   | two checks"
       })
-  void aTemplateThatIsNoneOrAmbiguousIsRefusedWithTheReason(
+  void anInvalidOrAmbiguousTemplateIsRefusedWithTheReason(
       String text, Reset reset, String reason) {
     MalformedTemplateException refused =
         assertThrows(MalformedTemplateException.class, () -> Template.compile(text, reset));
@@ -203,7 +203,7 @@ class TemplateTest {
   }
 
   @Test
-  void aWidthEndsTheValuesUnlessItMayGrow() throws MalformedTemplateException {
+  void aFixedWidthLimitsTheValuesButAGrowableOneDoesNot() throws MalformedTemplateException {
     assertEquals(99_999_999, Template.compile("{seq:8}", Reset.NONE).valueMax());
     assertEquals(Long.MAX_VALUE, Template.compile("{seq:8+}", Reset.NONE).valueMax());
     assertEquals(Long.MAX_VALUE, Template.compile("{seq}", Reset.NONE).valueMax());
@@ -236,7 +236,7 @@ class TemplateTest {
     "ORD-20261122-00000042-00",
     "42"
   })
-  void aStringThatWasNeverPrintedIsNotRead(String id) throws MalformedTemplateException {
+  void aStringThatTheTemplateCannotPrintIsRejected(String id) throws MalformedTemplateException {
     Template template = Template.compile("ORD-{date:yyyyMMdd}-{seq:8}-{check:luhn}", Reset.DAILY);
     assertEquals(Optional.empty(), template.read(id));
   }

@@ -23,9 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Draws templates, keeps those that are accepted, and looks for two (period, value) pairs that
- * print one string. That the search finds what there is to find is shown on templates that were
- * never proven.
+ * Generates random templates, and searches the accepted ones for two (period, value) pairs that print the same string. Running the search on rejected templates shows that it can find collisions.
  */
 @Tag("slow")
 class TemplateUniquenessTest {
@@ -33,7 +31,9 @@ class TemplateUniquenessTest {
   private static final int TEMPLATES = 20_000;
   private static final int IDS_PER_TEMPLATE = 200;
 
-  /** Nodes' names that look like other tokens as much as names can. */
+  /**
+   * Node names that resemble other tokens as closely as possible.
+   */
   private static final List<String> NODES = List.of("1", "11", "1-1", "n", "n-1", "0", "2026");
 
   private static final List<String> PARTS =
@@ -103,7 +103,7 @@ class TemplateUniquenessTest {
   }
 
   @Test
-  void theSearchFindsClashesAmongTemplatesThatWereRefused() throws MalformedTemplateException {
+  void theSearchFindsCollisionsAmongRefusedTemplates() throws MalformedTemplateException {
     RandomGenerator random = new SplittableRandom(20_261_123);
     int found = 0;
     for (int i = 0; i < TEMPLATES; i++) {
@@ -127,7 +127,7 @@ class TemplateUniquenessTest {
     "{date:MMdd}-{seq}, DAILY",
     "{date:yyyy}-{seq}, WEEKLY"
   })
-  void theSearchFindsTheClashOfATemplateThatMustBeRefused(String text, Reset reset)
+  void theSearchFindsTheCollisionInATemplateThatMustBeRefused(String text, Reset reset)
       throws MalformedTemplateException {
     Recurrence recurrence = Recurrence.of(reset);
     Template template = unproven(text, recurrence);
@@ -136,7 +136,7 @@ class TemplateUniquenessTest {
       found = clash(template, recurrence, new SplittableRandom(seed)).isPresent();
     }
     assertTrue(isRefused(text, recurrence), "accepted " + text);
-    assertTrue(found, "no clash of " + text);
+    assertTrue(found, "no collision found in " + text);
   }
 
   private static Template unproven(String text, Recurrence recurrence)
@@ -153,7 +153,9 @@ class TemplateUniquenessTest {
     }
   }
 
-  /** Refused by the proof, but printable: all its dates are of the recurrence. */
+  /**
+   * The uniqueness check rejects the template, but it can be printed: all its date fields fit the recurrence.
+   */
   private static boolean isRefusedForClashes(String text, Recurrence recurrence) {
     return isRefused(text, recurrence)
         && (text.contains("{seq") || text.contains("{opaque"))
@@ -175,7 +177,9 @@ class TemplateUniquenessTest {
         YEAR_STARTS.get(random.nextInt(YEAR_STARTS.size())));
   }
 
-  /** Two pairs that print the same, if any is met. */
+  /**
+   * Returns two pairs that print the same string, if the search finds any.
+   */
   private static Optional<String> clash(
       Template template, Recurrence recurrence, RandomGenerator random) {
     Map<String, Pair> printed = new HashMap<>();

@@ -94,7 +94,7 @@ final class AccessRulesTest {
   }
 
   @Test
-  void whileAccessIsOpenNobodyMakesThemselvesAKey() {
+  void anonymousCallersCannotCreateKeysWhileAccessIsOpen() {
     for (Principal somebody :
         List.of(Principal.ANONYMOUS, Principal.of(id("nobody")), Principal.ofDisk("n1"))) {
       assertRejected(
@@ -114,7 +114,7 @@ final class AccessRulesTest {
   }
 
   @Test
-  void whoeverCanReadTheDiskGetsTheOneRootKey() {
+  void anOperatorWithDiskAccessGetsTheSingleRootKey() {
     makeRoot();
     byRoot(create("other", Grants.ROOT));
     assertEquals(List.of(root, id("other")), access().roots());
@@ -131,7 +131,7 @@ final class AccessRulesTest {
   }
 
   @Test
-  void nobodyGivesAwayMoreThanTheyHave() {
+  void aCallerCannotGrantMoreThanItHas() {
     makeRoot();
     byRoot(new AccessCommand.PutTenant(ACME, TenantLimits.NONE));
     propose(Principal.of(root), ACME, create("admin", ADMIN));
@@ -148,9 +148,11 @@ final class AccessRulesTest {
         RejectionReason.KEY_NOT_FOUND, propose(admin, ACME, new AccessCommand.RevokeKey(root)));
   }
 
-  /** A command may be on its way when its key is revoked. */
+  /**
+   * A command may be in flight when its key is revoked.
+   */
   @Test
-  void aRevokedKeyChangesNothingAnyMore() {
+  void commandsFromARevokedKeyAreRejected() {
     makeRoot();
     byRoot(create("admin", ADMIN));
     Principal admin = Principal.of(id("admin"));
@@ -163,7 +165,7 @@ final class AccessRulesTest {
   }
 
   @Test
-  void aKeyEndsAtItsTimeAndItsFormerSecretBeforeThat() {
+  void aKeyExpiresOnTimeAndItsPreviousSecretExpiresEarlier() {
     makeRoot();
     AccessCommand command =
         new AccessCommand.CreateKey(
@@ -190,7 +192,7 @@ final class AccessRulesTest {
   }
 
   @Test
-  void accessIsEnforcedOnlyWithARootKeyThatLasts() {
+  void enforcingAccessRequiresANonExpiringRootKey() {
     makeRoot();
     long generation = access().generation();
     byRoot(new AccessCommand.SetAccessMode(AccessMode.ENFORCE));
@@ -206,7 +208,7 @@ final class AccessRulesTest {
   }
 
   @Test
-  void aChangeThatIsRepeatedIsMadeOnce() {
+  void aRetriedChangeIsAppliedOnlyOnce() {
     makeRoot();
     long nonce = cluster.nextNonce();
     Principal by = Principal.of(root);
@@ -219,9 +221,11 @@ final class AccessRulesTest {
     assertEquals(2, cluster.find(view -> TenantRecord.of(view, TenantId.DEFAULT)).get().keys());
   }
 
-  /** Replicated time may be behind the clock of the node that was asked. */
+  /**
+   * Replicated time may be behind the clock of the node that received the request.
+   */
   @Test
-  void aSecretThatIsRotatedWithoutAnOverlapEndsAtOnce() {
+  void aSecretRotatedWithoutAnOverlapExpiresImmediately() {
     makeRoot();
     byRoot(create("shop", ISSUER));
     byRoot(new AccessCommand.RotateKey(id("shop"), secret("next"), 0));
@@ -232,7 +236,7 @@ final class AccessRulesTest {
   }
 
   @Test
-  void aClusterThatBeginsEnforcedDoesSoOnce() {
+  void bootstrappingInEnforcedModeHappensOnlyOnce() {
     AccessCommand founding = new AccessCommand.BootstrapAccess(root, secret("root"));
     Outcome founded = propose(Principal.ANONYMOUS, TenantId.DEFAULT, founding);
     assertEquals(new AccessOutcome.AccessSet(access()), founded);
@@ -249,7 +253,7 @@ final class AccessRulesTest {
   }
 
   @Test
-  void theUseOfKeysIsNotedToTheHourAndJudgesNobodyAnew() {
+  void keyUsageIsRecordedPerHourAndDoesNotTriggerReauthorization() {
     makeRoot();
     AccessRecord before = access();
     propose(

@@ -45,7 +45,7 @@ final class TokenRulesTest {
   }
 
   @Test
-  void aKeyIsRegisteredOnceHoweverOftenItIsAsked() {
+  void registeringASigningKeyIsIdempotent() {
     Outcome first = n1.propose(register(FIRST, "a"));
     assertInstanceOf(TokenOutcome.SigningKeyRegistered.class, first);
     assertEquals(first, n1.propose(register(FIRST, "a")));
@@ -55,7 +55,7 @@ final class TokenRulesTest {
   }
 
   @Test
-  void aKeyIsForgottenWhenNoTokenOfItCanCount() {
+  void aSigningKeyIsDeletedOnceAllItsTokensHaveExpired() {
     n1.propose(register(FIRST, "a"));
     cluster.passMillis(SigningKeyRecord.LIFE_MILLIS - 1);
     n1.propose(register(SECOND, "b"));
@@ -90,7 +90,7 @@ final class TokenRulesTest {
   }
 
   @Test
-  void onlyARootKeyTrustsAnIssuerAndNeverWithEverything() {
+  void onlyARootKeyCanTrustAnIssuerAndNeverWithRootAccess() {
     Grants reader = new Grants(List.of(new Grant(Role.READER)));
     List<String> keys = List.of("k");
     by(Principal.ofDisk("n1"), new AccessCommand.ResetRootKey(ROOT, SecretHash.of("s")));
@@ -111,7 +111,7 @@ final class TokenRulesTest {
   }
 
   @Test
-  void ofSeveralNodesThatFetchedKeysOneWinsAndOnceAMinute() {
+  void oneOfSeveralConcurrentKeyFetchesWinsAtMostOnceAMinute() {
     by(Principal.ofDisk("n1"), new AccessCommand.ResetRootKey(ROOT, SecretHash.of("s")));
     by(
         Principal.of(ROOT),

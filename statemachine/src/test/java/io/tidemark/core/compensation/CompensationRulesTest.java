@@ -116,7 +116,9 @@ final class CompensationRulesTest {
         List.of(calls));
   }
 
-  /** Opens a transaction and says how its compensations are called. */
+  /**
+   * Opens a transaction with the given call settings for its compensations.
+   */
   private String open(String id, Compensation... calls) {
     return n1.granted(TransactionOutcome.TransactionStored.class, reserve(id, calls))
         .transaction()
@@ -131,7 +133,9 @@ final class CompensationRulesTest {
     return node.granted(CompensationOutcome.CompensationStored.class, command).compensation();
   }
 
-  /** The steps whose turn it is now. */
+  /**
+   * The steps that are next to be called.
+   */
   private List<Integer> due() {
     return cluster.store.read(
         view -> {
@@ -150,7 +154,7 @@ final class CompensationRulesTest {
   }
 
   @Test
-  void stepsAreUndoneOneAfterTheOtherTheLastOneFirst() {
+  void stepsAreCompensatedOneAtATimeInReverseOrder() {
     String saga = open("a", REFUND);
     CompensationOutcome.CompensationStored added =
         n1.granted(CompensationOutcome.CompensationStored.class, new Register("a", RESTOCK));
@@ -158,14 +162,14 @@ final class CompensationRulesTest {
     assertTrue(
         n2.granted(CompensationOutcome.CompensationStored.class, new Register("a", RESTOCK))
             .replayed(),
-        "the same again is the same");
+        "a retry has the same result");
     assertEquals(List.of(), due());
     annul("a");
     assertEquals(List.of(2), due());
     assertRejected(RejectionReason.STALE_GENERATION, n1.propose(new BeginCall(saga, 1, 1)));
     assertEquals(RESTOCK, stands(n1, new BeginCall(saga, 2, 1)).call());
     assertRejected(RejectionReason.STALE_GENERATION, n2.propose(new BeginCall(saga, 2, 1)));
-    assertEquals(List.of(), due(), "nothing begins before the answer");
+    assertEquals(List.of(), due(), "no other call starts before the response");
     assertEquals(CompensationState.DONE, stands(n1, new EndCall(saga, 2, 1, 204, "")).state());
     assertEquals(List.of(1), due());
     stands(n1, new BeginCall(saga, 1, 1));
@@ -174,7 +178,7 @@ final class CompensationRulesTest {
   }
 
   @Test
-  void aCommitForgetsHowToUndo() {
+  void aCommitDeletesTheCompensations() {
     String saga = open("a", REFUND);
     Command commit =
         new TransactionCommand.Commit(
@@ -188,11 +192,11 @@ final class CompensationRulesTest {
     assertRejected(RejectionReason.TRANSACTION_ENDED, n1.propose(new Register("a", RESTOCK)));
     assertTrue(
         n1.granted(TransactionOutcome.TransactionStored.class, reserve("a", REFUND)).replayed(),
-        "it can still be asked for again");
+        "the request can still be retried");
   }
 
   @Test
-  void anExpiredTransactionIsUndoneBeforeItBeginsAnew() {
+  void anExpiredTransactionIsCompensatedBeforeItIsReopened() {
     String saga = open("a", REFUND);
     for (int minute = 0; minute < 15; minute++) {
       cluster.passMillis(MINUTE);
@@ -201,11 +205,11 @@ final class CompensationRulesTest {
     assertRejected(RejectionReason.TRANSACTION_ENDED, n1.propose(reserve("a", REFUND)));
     stands(n1, new BeginCall(saga, 1, 1));
     stands(n1, new EndCall(saga, 1, 1, 200, ""));
-    assertNotEquals(saga, open("a", REFUND), "its receivers must not take it for the former one");
+    assertNotEquals(saga, open("a", REFUND), "receivers must be able to distinguish it from the previous attempt");
   }
 
   @Test
-  void aCallWhoseAnswerIsLostIsMadeAgainAndALateAnswerCounts() {
+  void aCallWithALostResponseIsRetriedAndALateResponseIsAccepted() {
     String saga = open("a", REFUND, RESTOCK);
     annul("a");
     stands(n1, new BeginCall(saga, 2, 1));
@@ -214,13 +218,13 @@ final class CompensationRulesTest {
     assertEquals(
         CompensationState.PENDING, stands(n1, new EndCall(saga, 2, 1, 500, "late")).state());
     assertEquals(CompensationState.DONE, stands(n1, new EndCall(saga, 2, 1, 200, "")).state());
-    assertEquals(List.of(), due(), "the second call may still be on its way");
+    assertEquals(List.of(), due(), "the second call may still be in flight");
     cluster.passMillis(CompensationRecord.RESPONSE_MILLIS_MAX);
     assertEquals(List.of(1), due());
   }
 
   @Test
-  void aNewLeaderWhoseClockIsAheadLeavesTheCallOfTheFormerItsTime() {
+  void aNewLeaderWithAFastClockWaitsForThePreviousLeadersCallToTimeOut() {
     String saga = open("a", REFUND);
     annul("a");
     stands(n1, new BeginCall(saga, 1, 1));
@@ -231,7 +235,9 @@ final class CompensationRulesTest {
     assertInstanceOf(CompensationOutcome.CompensationStored.class, beginAhead(saga));
   }
 
-  /** By a clock that is as far ahead as counts. */
+  /**
+   * The clock is ahead by the largest amount that is accepted.
+   */
   private Outcome beginAhead(String saga) {
     Envelope own = n2.envelope(cluster.nextNonce(), new BeginCall(saga, 1, 2));
     return cluster
@@ -250,7 +256,7 @@ final class CompensationRulesTest {
   }
 
   @Test
-  void whatFailsTooOftenHoldsUpTheOthersUntilAPersonDecides() {
+  void aStepThatFailsTooOftenBlocksTheOthersUntilAnOperatorDecides() {
     String saga = open("a", REFUND, RESTOCK);
     annul("a");
     long lastPause = 0;
@@ -280,7 +286,7 @@ final class CompensationRulesTest {
   }
 
   @Test
-  void nothingIsDismissedAsLongAsTheTransactionIsOpen() {
+  void aCompensationCannotBeDismissedWhileItsTransactionIsOpen() {
     String saga = open("a", REFUND, RESTOCK);
     assertRejected(RejectionReason.COMPENSATION_CONFLICT, n1.propose(new Dismiss(saga, 1, "")));
     annul("a");
@@ -291,7 +297,7 @@ final class CompensationRulesTest {
   }
 
   @Test
-  void callsGoOnlyWhereARootKeyAllowsThem() {
+  void callsGoOnlyToDestinationsThatARootKeyAllowed() {
     assertRejected(
         RejectionReason.NOT_ALLOWED,
         n1.propose(new PutDestination(SHOP, "https://elsewhere.example", SECRET, false)));
@@ -301,7 +307,7 @@ final class CompensationRulesTest {
   }
 
   @Test
-  void aDestinationThatIsGoneForAWhileIsAFailureLikeOthers() {
+  void aTemporarilyDeletedDestinationCountsAsAnOrdinaryFailure() {
     String saga = open("a", REFUND);
     annul("a");
     by(Principal.of(ROOT), new DeleteDestination(SHOP));
@@ -312,7 +318,7 @@ final class CompensationRulesTest {
   }
 
   @Test
-  void aCallIsSignedForTheDestinationThatIsNearest() {
+  void aCallIsSignedForTheMostSpecificDestination() {
     WebhookSecret own = WebhookSecret.of(new byte[32]);
     for (String name : List.of("a", "z")) {
       allow(name, "https://pay.example", SECRET);
@@ -331,7 +337,7 @@ final class CompensationRulesTest {
   }
 
   @Test
-  void anIdIsTheSameWhateverDigitsTheMachineWrites() {
+  void aCompensationIdDoesNotDependOnTheDefaultLocale() {
     CompensationKey key = new CompensationKey(TenantId.DEFAULT, "0".repeat(24), 12);
     Locale before = Locale.getDefault();
     try {
@@ -343,7 +349,7 @@ final class CompensationRulesTest {
   }
 
   @Test
-  void aNewSecretSignsBesideTheFormerForADay() {
+  void bothSecretsSignForADayAfterARotation() {
     DestinationRecord kept = allow("https://shop.example/");
     WebhookSecret next = WebhookSecret.of(new byte[32]);
     Command renewal = new PutDestination(SHOP, kept.url(), next, true);
@@ -358,7 +364,7 @@ final class CompensationRulesTest {
 
   @Test
   @Tag("slow")
-  void aTransactionIsKnownUntilItsStepsAreUndone() {
+  void aTransactionIsRetainedUntilItsStepsAreCompensated() {
     String saga = open("a", REFUND);
     annul("a");
     long minutes = (TransactionRecord.KEPT_MILLIS_MAX + TransactionRecord.KEPT_MILLIS) / MINUTE;
@@ -366,7 +372,7 @@ final class CompensationRulesTest {
       cluster.passMillis(MINUTE);
     }
     assertEquals(List.of(1), due());
-    stands(n1, new Dismiss(saga, 1, "nobody knows any more"));
+    stands(n1, new Dismiss(saga, 1, "the transaction has been deleted"));
     for (long minute = 0; minute <= 2 * minutes; minute++) {
       cluster.passMillis(MINUTE);
     }
@@ -377,7 +383,7 @@ final class CompensationRulesTest {
   }
 
   @Test
-  void aRestoreCallsNothingBeforeAPersonHasDecided() {
+  void noCompensationIsCalledAfterARestoreUntilAnOperatorDecides() {
     cluster.apply(
         cluster.envelope(
             new NodeName("n3"),
@@ -394,7 +400,7 @@ final class CompensationRulesTest {
     String undone = open("undone", REFUND, RESTOCK);
     annul("undone");
     stands(n1, new BeginCall(undone, 2, 1));
-    // Its time is up, but nobody has noticed.
+    // Its deadline has passed, but no command has expired it yet.
     cluster.corrupt(
         tables -> {
           ClusterRecord now = tables.cluster();
@@ -439,7 +445,7 @@ final class CompensationRulesTest {
   }
 
   @Test
-  void anAddressThatCouldBeMisreadIsNone() {
+  void anAmbiguousAddressIsRejected() {
     CallAddress shop = CallAddress.parse("https://Shop.example:443/undo").orElseThrow();
     assertTrue(shop.covers(CallAddress.parse("https://shop.example/undo?order=1").orElseThrow()));
     assertTrue(shop.covers(CallAddress.parse("https://shop.example/undo/1").orElseThrow()));
@@ -465,7 +471,9 @@ final class CompensationRulesTest {
     }
   }
 
-  /** The pause after the first failure of a new compensation. */
+  /**
+   * Returns the backoff after the first failure of a new compensation.
+   */
   private long firstPause(String id, long retryAfterMillis) {
     String saga = open(id, REFUND);
     annul(id);
@@ -484,7 +492,7 @@ final class CompensationRulesTest {
   }
 
   @Test
-  void retryAfterLengthensThePauseUpToAnHourAndJitterSpreadsEveryPause() {
+  void retryAfterExtendsTheBackoffUpToAnHourAndEveryBackoffHasJitter() {
     assertPausesSpreadOver(0, 1_000, 2_000);
     assertPausesSpreadOver(1, 1_000, 2_000);
     assertPausesSpreadOver(2 * MINUTE, 2 * MINUTE, 150_000);
@@ -492,7 +500,7 @@ final class CompensationRulesTest {
   }
 
   @Test
-  void atLevelFivePausesStayAsTheyWereAndRetryAfterIsRefused() {
+  void atLevelFiveTheBackoffIsUnchangedAndRetryAfterIsRejected() {
     cluster.changeFeatureLevel(FeatureLevel.ACCESS);
     String saga = open("a", REFUND);
     annul("a");

@@ -68,7 +68,7 @@ final class IdempotencyRulesTest {
   }
 
   @Test
-  void aRequestThatIsMadeAgainGetsTheSameNumbersThroughAnyNode() {
+  void aRetriedRequestGetsTheSameNumbersThroughAnyNode() {
     IdempotentOutcome.Executed first =
         n1.granted(IdempotentOutcome.Executed.class, numbers("k1", 3));
     IdempotentOutcome.Executed again =
@@ -85,7 +85,7 @@ final class IdempotencyRulesTest {
   }
 
   @Test
-  void aRefusalIsNotRemembered() {
+  void aRejectedRequestLeavesNoIdempotencyRecord() {
     NamespaceRecord small = n1.put("small", new SequenceRule(SequenceMode.RANGE, 1, 1, 2, 1, 10));
     Command three = once("k", "3", TestProcess.reserveCommand(small, 3, 3));
     cluster.assertRejectedWithoutTrace(RejectionReason.SEQUENCE_EXHAUSTED, () -> n1.propose(three));
@@ -96,9 +96,9 @@ final class IdempotencyRulesTest {
   }
 
   @Test
-  void answersAreForgottenAfterADayInWhichOneCouldAsk() {
+  void idempotencyRecordsExpireAfterADayOfClusterAvailability() {
     n1.propose(numbers("old", 1));
-    cluster.passMillis(3 * DAY); // Nobody could: a majority was away.
+    cluster.passMillis(3 * DAY); // Clients couldn't retry during this time, because there was no quorum.
     assertTrue(n1.granted(IdempotentOutcome.Executed.class, numbers("old", 1)).replayed());
     for (int hour = 0; hour < 24 * 60; hour++) {
       cluster.passMillis(60_000);
@@ -111,7 +111,7 @@ final class IdempotencyRulesTest {
   }
 
   @Test
-  void aHashHasDigitsInLowerCaseOnly() {
+  void aHashMustBeLowerCaseHex() {
     String rest = "0123456789abcdef".repeat(3).substring(0, 2 * RequestHash.BYTES - 1);
     for (char c = 0; c < 512; c++) {
       String hex = c + rest;
@@ -128,7 +128,7 @@ final class IdempotencyRulesTest {
   }
 
   @Test
-  void whereThereAreSeveralTenantsNoneGetsMoreThanIsLeftForAll() {
+  void withSeveralTenantsNoneCanUseMoreRecordsThanRemainFree() {
     long all = IdempotencyBatch.TABLE.userRowsMax();
     assertFalse(isRefused(TenantId.DEFAULT, all - 1, all - 1));
     assertTrue(isRefused(TenantId.DEFAULT, all, 1));
@@ -143,7 +143,7 @@ final class IdempotencyRulesTest {
   }
 
   @Test
-  void iDsThatTheNodeMadeAreToldOnlyIfTheyCameFirst() {
+  void nodeGeneratedIdsAreReturnedOnlyIfTheyWereStoredFirst() {
     IdempotentCommand mine =
         once("k", "2", new IdempotentCommand.KeepIds(null, 0, List.of("a", "b")));
     IdempotentCommand theirs =
@@ -158,7 +158,7 @@ final class IdempotencyRulesTest {
   }
 
   @Test
-  void aDocumentHasOneNumberForEver() {
+  void aDocumentKeepsOneNumberForever() {
     IdempotentOutcome.RefBound first = bind(n1, "order-8812");
     cluster.passMillis(1_000 * DAY);
     IdempotentOutcome.RefBound again = bind(n2, "order-8812");
@@ -174,7 +174,7 @@ final class IdempotencyRulesTest {
   }
 
   @Test
-  void aDocumentWhoseNameIsErasedKeepsItsNumber() {
+  void aDocumentWhoseRefIsErasedKeepsItsNumber() {
     IdempotentOutcome.RefBound bound = bind(n1, "ann@example.com");
     IdempotentCommand erase =
         new IdempotentCommand.EraseRef(invoices.name(), hash("ann@example.com"));
@@ -203,7 +203,7 @@ final class IdempotencyRulesTest {
   }
 
   @Test
-  void theNameOfADocumentCanBeErasedWhenItsNamespaceIsGone() {
+  void aRefCanBeErasedAfterItsNamespaceIsDeleted() {
     var _ = bind(n1, "ann@example.com");
     n1.granted(
         NamespaceOutcome.NamespaceDeleted.class,
@@ -214,7 +214,7 @@ final class IdempotencyRulesTest {
   }
 
   @Test
-  void whatCanNotBePrintedAgainIsRefused() {
+  void aRequestWhoseIdsCannotBeReproducedIsRejected() {
     for (String template : List.of("{seq:6}-{rand:4}", "{node}-{seq}")) {
       NamespaceRecord random =
           n1.put(
@@ -227,7 +227,7 @@ final class IdempotencyRulesTest {
   }
 
   @Test
-  void aMarkIsRaisedOnceForARequest() {
+  void raisingAMarkWithAnIdempotencyKeyIsIdempotent() {
     IdempotentCommand raise =
         once("k", "50", new LineCommand.RaiseHighWaterMark(invoices.name(), PeriodLabel.NONE, 50));
     IdempotentOutcome.Executed first = n1.granted(IdempotentOutcome.Executed.class, raise);

@@ -50,7 +50,9 @@ final class EventRulesTest {
     return events().getLast();
   }
 
-  /** What an event says of something. */
+  /**
+   * Returns one field of an event.
+   */
   private static String said(EventRecord event, String name) {
     Matcher said = Pattern.compile("\"%s\":\"([^\"]*)\"".formatted(name)).matcher(event.line());
     assertTrue(said.find(), event::line);
@@ -62,7 +64,7 @@ final class EventRulesTest {
   }
 
   @Test
-  void whatIsChangedIsToldOnceAndWhatIsNotIsNotTold() {
+  void eachChangeEmitsOneEventAndANoOpEmitsNone() {
     NamespaceRecord orders = n1.put("orders", SequenceRule.DEFAULT);
     assertEquals("namespace.created orders", actionAndObject(last()));
     int before = events().size();
@@ -74,7 +76,7 @@ final class EventRulesTest {
   }
 
   @Test
-  void onlyALeaseThatWasHeldIsToldAsReleased() {
+  void onlyAHeldLeaseEmitsAReleaseEvent() {
     NamespaceName till = new NamespaceName("till");
     long token =
         n1.granted(LeaseOutcome.Leased.class, new LeaseCommand.Acquire(till, "a", 30_000))
@@ -87,7 +89,7 @@ final class EventRulesTest {
   }
 
   @Test
-  void eachLineHoldsTheHashOfTheOneBefore() {
+  void eachEventContainsTheHashOfThePreviousOne() {
     n1.put("orders", SequenceRule.DEFAULT);
     n1.put("invoices", SequenceRule.DEFAULT);
     String hash = EventHead.NOTHING.hash();
@@ -101,7 +103,7 @@ final class EventRulesTest {
   }
 
   @Test
-  void theBytesOfALineNeverChange() {
+  void theEncodingOfAnEventIsStable() {
     Envelope deletion =
         new Envelope(
             n1.node(),
@@ -123,7 +125,7 @@ final class EventRulesTest {
   }
 
   @Test
-  void whatNodesReserveIsToldOnceAMinute() {
+  void reservationsAreReportedOnceAMinute() {
     NamespaceRecord orders = n1.put("orders", SequenceRule.DEFAULT);
     IdRange first = n1.reserve(orders, 100);
     IdRange second = n1.reserve(orders, 50);
@@ -136,7 +138,7 @@ final class EventRulesTest {
   }
 
   @Test
-  void aPersonIsToldByANameThatCanLoseItsMeaning() {
+  void aPersonIsRecordedUnderAnErasablePseudonym() {
     Envelope put =
         n1.envelope(
             cluster.nextNonce(),
@@ -164,7 +166,7 @@ final class EventRulesTest {
   }
 
   @Test
-  void nobodyIsErasedByANameThatNobodyCanHave() {
+  void erasingAPersonWithAnInvalidNameIsRejected() {
     for (String name : List.of("", "person:", "person:" + "a".repeat(600), "key:3fa9")) {
       TestCluster.assertRejected(
           RejectionReason.PERSON_NOT_FOUND, n1.propose(new EventCommand.ErasePerson(name)));
@@ -175,7 +177,7 @@ final class EventRulesTest {
   }
 
   @Test
-  void oldEventsLeaveWhenNewOnesCome() {
+  void oldEventsAreDeletedAsNewOnesAreAdded() {
     n1.put("orders", SequenceRule.DEFAULT);
     int before = events().size();
     cluster.passMillis(91 * DAY);
@@ -189,7 +191,7 @@ final class EventRulesTest {
   }
 
   @Test
-  void aRestoredClusterGoesOnWithTheChainOfItsBackup() {
+  void aRestoredClusterContinuesTheEventChainOfItsBackup() {
     n1.put("orders", SequenceRule.DEFAULT);
     cluster.apply(
         cluster.envelope(

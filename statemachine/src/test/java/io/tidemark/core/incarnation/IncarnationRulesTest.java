@@ -40,14 +40,14 @@ final class IncarnationRulesTest {
   private final TestCluster cluster = new TestCluster();
 
   @Test
-  void eachProcessGetsANumberThatNoneHadBefore() {
+  void eachProcessGetsANewIncarnationNumber() {
     assertEquals(1, cluster.start("n1").incarnation().value());
     assertEquals(2, cluster.start("n2").incarnation().value());
     assertEquals(3, cluster.start("n1").incarnation().value());
   }
 
   @Test
-  void theRegistrationIsOnRecord() {
+  void theRegistrationIsStored() {
     TestProcess process = cluster.start("n2", "p");
     assertEquals(
         Optional.of(
@@ -57,7 +57,7 @@ final class IncarnationRulesTest {
   }
 
   @Test
-  void aRegistrationWhoseReplyWasLostGivesTheSameNumber() {
+  void aRetriedRegistrationReturnsTheSameNumber() {
     TestProcess process = cluster.start("n1", "p");
     assertEquals(
         new IncarnationOutcome.IncarnationRegistered(process.incarnation(), 1),
@@ -137,7 +137,7 @@ final class IncarnationRulesTest {
   }
 
   @Test
-  void aNumberThatWasNeverGivenIsRefused() {
+  void anUnassignedNumberIsRefused() {
     TestProcess invented = new TestProcess(cluster, N1, new IncarnationNumber(99));
     assertRejected(
         RejectionReason.SUPERSEDED_INCARNATION,
@@ -159,7 +159,7 @@ final class IncarnationRulesTest {
   }
 
   @Test
-  void aNonceWithoutBoundsIsRefused() {
+  void aNonceOutOfBoundsIsRefused() {
     assertRejected(RejectionReason.BAD_COMMAND, cluster.register(N1, ""));
     assertRejected(RejectionReason.BAD_COMMAND, cluster.register(N1, "x".repeat(65)));
     assertInstanceOf(
@@ -180,7 +180,7 @@ final class IncarnationRulesTest {
   }
 
   @Test
-  void theLastNumberIsGivenAndNoneAfterIt() {
+  void registrationFailsAfterTheLastNumberIsAssigned() {
     cluster.changeNextIncarnation(IncarnationNumber.MAX);
     assertEquals(IncarnationNumber.MAX, cluster.start("n1").incarnation().value());
     cluster.assertRejectedWithoutTrace(
@@ -193,23 +193,25 @@ final class IncarnationRulesTest {
   }
 
   @Test
-  void theClusterRisesToTheLevelThatTheCurrentProcessOfEveryVoterKnows() {
+  void theFeatureLevelRisesToTheHighestThatAllVotersSupport() {
     TestCluster cluster = new TestCluster();
     cluster.changeFeatureLevel(1);
     registerAt(cluster, "n1", "a", 2);
     registerAt(cluster, "n2", "b", 1);
     assertEquals(1, cluster.cluster().featureLevel(), "n3 has not registered");
     registerAt(cluster, "n3", "c", 9);
-    assertEquals(1, cluster.cluster().featureLevel(), "n2 knows no more");
+    assertEquals(1, cluster.cluster().featureLevel(), "n2 supports no higher level");
     registerAt(cluster, "n2", "d", 2);
     assertEquals(2, cluster.cluster().featureLevel());
     registerAt(cluster, "n1", "e", 1);
-    assertEquals(2, cluster.cluster().featureLevel(), "it never sinks");
+    assertEquals(2, cluster.cluster().featureLevel(), "the level never decreases");
   }
 
-  /** As a listener that was not upgraded sees it: it would refuse what the voters carry out. */
+  /**
+   * The view of a listener that was not upgraded: it would reject commands that the voters apply.
+   */
   @Test
-  void aVersionHaltsWhereAllVotersKnowMoreThanItDoes() {
+  void aNodeHaltsWhenAllVotersSupportAHigherLevelThanItDoes() {
     TestCluster cluster = new TestCluster();
     int later = FeatureLevel.LATEST + 1;
     registerAt(cluster, "n1", "p", later);

@@ -42,7 +42,7 @@ final class LeaseRulesTest {
   }
 
   @Test
-  void aLeaseIsOneHoldersUntilItEndsAndTokensRise() {
+  void aLeaseHasOneHolderUntilItExpiresAndFencingTokensIncrease() {
     LeaseOutcome.Leased first = leased(n1, "a", 30 * SECOND);
     assertFalse(first.renewed());
     assertRejected(RejectionReason.LEASE_HELD, n2.propose(acquire("b", SECOND)));
@@ -57,7 +57,7 @@ final class LeaseRulesTest {
   }
 
   @Test
-  void aRenewalTakesNoTimeAway() {
+  void aRenewalNeverShortensALease() {
     leased(n1, "a", 60 * SECOND);
     leased(n1, "a", SECOND);
     cluster.passMillis(30 * SECOND);
@@ -65,7 +65,7 @@ final class LeaseRulesTest {
   }
 
   @Test
-  void aLeaseOutlivesTheTimeInWhichNobodyCouldRenewIt() {
+  void aLeaseSurvivesALossOfQuorum() {
     leased(n1, "a", 90 * SECOND);
     cluster.passMillis(3_600 * SECOND);
     assertRejected(RejectionReason.LEASE_HELD, n1.propose(acquire("b", SECOND)));
@@ -74,7 +74,7 @@ final class LeaseRulesTest {
   }
 
   @Test
-  void onlyTheTokenThatHoldsGivesALeaseBack() {
+  void onlyTheCurrentTokenCanReleaseALease() {
     long token = leased(n1, "a", 30 * SECOND).lease().token();
     assertFalse(released(token - 1));
     assertRejected(RejectionReason.LEASE_HELD, n1.propose(acquire("b", SECOND)));
@@ -87,7 +87,7 @@ final class LeaseRulesTest {
   }
 
   @Test
-  void tokensRiseOverAForgottenLeaseAndARestore() {
+  void fencingTokensKeepIncreasingAfterALeaseIsDeletedAndAfterARestore() {
     long token = leased(n1, "a", SECOND).lease().token();
     cluster.passMillis(10 * SECOND);
     n1.granted(
@@ -99,7 +99,7 @@ final class LeaseRulesTest {
   }
 
   @Test
-  void noTwoGeneratorsStampTheSameTimeByTheSameNumber() {
+  void noTwoGeneratorsHoldTheSameWorkerNumberForTheSameTime() {
     LeaseOutcome.NumberClaimed a = claimed("a");
     LeaseOutcome.NumberClaimed b = claimed("b");
     assertEquals(Set.of(0, 1), new HashSet<>(Set.of(a.number(), b.number())));

@@ -13,7 +13,9 @@ import io.tidemark.core.value.TimeWindow;
 import io.tidemark.period.Reset;
 import java.time.LocalDate;
 
-/** Three voters, and a sequence that starts again every day in Berlin. */
+/**
+ * Three voters, and a sequence that resets every day in Berlin time.
+ */
 abstract class DailyOrders {
 
   static final long HOUR = 3_600_000;
@@ -34,7 +36,9 @@ abstract class DailyOrders {
     return Reset.DAILY.periodOf(TODAY.plusDays(after), 0).label();
   }
 
-  /** The day as Berlin has it in winter. */
+  /**
+   * Returns the day's period in Berlin winter time.
+   */
   static TimeWindow berlin(int after) {
     long begin = TODAY.plusDays(after).toEpochDay() * DAY - HOUR;
     return new TimeWindow(begin, begin + DAY);

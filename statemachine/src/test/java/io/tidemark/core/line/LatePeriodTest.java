@@ -45,7 +45,7 @@ final class LatePeriodTest extends DailyOrders {
   }
 
   @Test
-  void aFormerPeriodGoesOnAsLongAsTheRuleKeepsItOpen() {
+  void aPastPeriodAcceptsReservationsWhileTheRuleKeepsItOpen() {
     reserved(0, 10);
     NamespaceRecord open = putLate("orders", KEPT_OPEN);
     passUntil(berlin(0).endMillis());
@@ -59,7 +59,7 @@ final class LatePeriodTest extends DailyOrders {
   }
 
   @Test
-  void onlyThoseWhoAskForItAreGivenAFormerPeriod() {
+  void aPastPeriodIsUsedOnlyWhenExplicitlyRequested() {
     NamespaceRecord open = putLate("late", KEPT_OPEN);
     passUntil(berlin(0).endMillis());
     refused(
@@ -69,7 +69,7 @@ final class LatePeriodTest extends DailyOrders {
   }
 
   @Test
-  void aRuleThatKeepsNothingOpenRefusesWhoeverAsks() {
+  void aRuleThatKeepsNoPeriodOpenRejectsLateRequests() {
     reserved(0, 10);
     passUntil(berlin(0).endMillis() - 1);
     assertEquals(11, issuedLate(orders, 0));
@@ -88,7 +88,7 @@ final class LatePeriodTest extends DailyOrders {
   }
 
   @Test
-  void aLineThatClosedGoesOnWhereItStoodIfTheRuleKeepsItOpenForLonger() {
+  void aClosedLineResumesAtItsMarkIfTheRuleKeepsItOpenForLonger() {
     reserved(0, 10);
     passUntil(berlin(0).endMillis() + DAY);
     refused(RejectionReason.CLOCK_OUT_OF_BOUNDS, late(orders, 0));
@@ -96,7 +96,7 @@ final class LatePeriodTest extends DailyOrders {
   }
 
   @Test
-  void aForgottenLineIsNeverBegunAgain() {
+  void aDeletedLineIsNeverRestarted() {
     reserved(0, 10);
     passUntil(berlin(0).endMillis() + NamespaceRules.DELETABLE_AFTER_MILLIS);
     cluster.fillUp();
@@ -114,7 +114,7 @@ final class LatePeriodTest extends DailyOrders {
   }
 
   @Test
-  void aLineIsNotForgottenWhileItIsKeptOpen() {
+  void aLineIsNotDeletedWhileItIsKeptOpen() {
     NamespaceRecord open = putLate("orders", 5 * DAY);
     assertEquals(1, issuedLate(open, 0));
     passUntil(berlin(0).endMillis() + 5 * DAY - 1);
@@ -124,7 +124,7 @@ final class LatePeriodTest extends DailyOrders {
   }
 
   @Test
-  void aNamespaceOfTodayMayNumberWhatIsOfYesterday() {
+  void aNamespaceCreatedTodayCanIssueForYesterday() {
     NamespaceRecord young = putLate("young", 0);
     n1.granted(
         RangeReserved.class,
@@ -143,7 +143,7 @@ final class LatePeriodTest extends DailyOrders {
   }
 
   @Test
-  void onlyALineThatStartsAgainCanBeKeptOpenAndNotForEver() {
+  void onlyAResettingLineCanBeKeptOpenAndOnlyForALimitedTime() {
     assertEquals(List.of("late"), faults(SequenceRule.DEFAULT.withLate(1)));
     assertEquals(List.of("late"), faults(rule.withLate(SequenceRule.LATE_MILLIS_MAX + 1)));
     assertEquals(List.of(), faults(rule.withLate(SequenceRule.LATE_MILLIS_MAX)));

@@ -45,7 +45,7 @@ final class LineRulesTest {
   final class Reserving {
 
     @Test
-    void rangesFollowOneAnotherWhoeverAsks() {
+    void rangesAreConsecutiveAcrossNodes() {
       assertEquals(new IdRange(1, 11, 1), n1.reserve(orders, 10));
       assertEquals(new IdRange(11, 16, 1), n2.reserve(orders, 5));
       assertEquals(new IdRange(16, 17, 1), n1.reserve(orders, 1));
@@ -53,7 +53,7 @@ final class LineRulesTest {
     }
 
     @Test
-    void aReservationMadeAgainReservesAgain() {
+    void aRetriedReservationReservesANewRange() {
       Command again = reserveCommand(orders, 1, 10);
       assertInstanceOf(LineOutcome.RangeReserved.class, n1.propose(5, again));
       Outcome second = n1.propose(5, again);
@@ -74,7 +74,7 @@ final class LineRulesTest {
     }
 
     @Test
-    void theRangeIsOnRecordWithItsHolder() {
+    void theRangeIsStoredWithItsHolder() {
       n2.reserve(orders, 10);
       assertEquals(
           Optional.of(new RangeRecord(11, n2.incarnation(), cluster.nowMillis(), RangeRecord.OPEN)),
@@ -133,7 +133,7 @@ final class LineRulesTest {
     }
 
     @Test
-    void anOutdatedRuleIsRefusedThoughItPrintedTheSame() {
+    void anOutdatedRuleIsRefusedEvenIfItPrintsTheSameIds() {
       n2.put(
           "orders",
           new NamespaceRule(
@@ -159,7 +159,7 @@ final class LineRulesTest {
     }
 
     @Test
-    void aPeriodIsRefusedWhereThereIsNone() {
+    void aPeriodIsRefusedForASequenceWithoutReset() {
       refused(
           RejectionReason.BAD_COMMAND,
           new LineCommand.ReserveRange(orders.name(), 1, new PeriodLabel("2026"), 1, 1));
@@ -170,7 +170,7 @@ final class LineRulesTest {
   final class AtTheEnd {
 
     @Test
-    void theLastRangeIsAsShortAsTheRest() {
+    void theLastRangeIsTruncatedToTheRemainingValues() {
       NamespaceRecord few = n1.put("few", rule(1, 1, 10));
       assertEquals(new IdRange(1, 9, 1), n1.reserve(few, 8));
       assertEquals(new IdRange(9, 11, 1), n1.reserve(few, 8));
@@ -178,7 +178,7 @@ final class LineRulesTest {
     }
 
     @Test
-    void fewerValuesThanAreOfUseAreNotReserved() {
+    void nothingIsReservedIfFewerThanTheMinimumCountRemain() {
       NamespaceRecord few = n1.put("few", rule(1, 1, 10));
       refused(RejectionReason.SEQUENCE_EXHAUSTED, reserveCommand(few, 11, 20));
       assertEquals(10, n1.reserve(few, 20).count());
@@ -211,7 +211,7 @@ final class LineRulesTest {
     }
 
     @Test
-    void aHigherMaximumLetsTheLineGoOn() {
+    void aHigherMaximumLetsTheLineContinue() {
       NamespaceRecord few = n1.put("few", rule(1, 1, 3));
       n1.reserve(few, 3);
       NamespaceRecord more = n1.put("few", rule(1, 1, 5));
@@ -219,7 +219,7 @@ final class LineRulesTest {
     }
 
     @Test
-    void aMaximumBelowTheMarkEndsTheLine() {
+    void aMaximumBelowTheMarkExhaustsTheLine() {
       NamespaceRecord few = n1.put("few", rule(1, 1, 9));
       n1.reserve(few, 8);
       NamespaceRecord fewer = n1.put("few", rule(1, 1, 4));
@@ -231,21 +231,21 @@ final class LineRulesTest {
   final class Sealing {
 
     @Test
-    void theHolderSaysWhereItStopped() {
+    void aSealRecordsWhereTheHolderStopped() {
       n1.reserve(orders, 10);
       n1.granted(LineOutcome.RangeSealed.class, seal(1, 4));
       assertEquals(4, sealedEnd(1));
     }
 
     @Test
-    void theRestIsNeverGivenAgain() {
+    void theUnusedRestOfASealedRangeIsNeverReservedAgain() {
       n1.reserve(orders, 10);
       n1.propose(seal(1, 1));
       assertEquals(new IdRange(11, 12, 1), n1.reserve(orders, 1));
     }
 
     @Test
-    void aSealMadeAgainChangesNothing() {
+    void sealingIsIdempotent() {
       n1.reserve(orders, 10);
       n1.propose(5, seal(1, 4));
       assertInstanceOf(LineOutcome.RangeSealed.class, n1.propose(5, seal(1, 4)));
@@ -253,7 +253,7 @@ final class LineRulesTest {
     }
 
     @Test
-    void aRangeOfAnotherIsRefused() {
+    void aRangeOfAnotherHolderIsRefused() {
       n1.reserve(orders, 10);
       assertRejected(RejectionReason.NOT_OWNER, n2.propose(seal(1, 4)));
       assertEquals(RangeRecord.OPEN, sealedEnd(1));
@@ -274,7 +274,7 @@ final class LineRulesTest {
     }
 
     @Test
-    void valuesThatNoKeyCanHaveAreRefused() {
+    void valuesThatCannotFormAKeyAreRefused() {
       refused(RejectionReason.BAD_COMMAND, seal(-1, 4));
       refused(RejectionReason.BAD_COMMAND, new LineCommand.SealRange(0, PeriodLabel.NONE, 1, 1));
       refused(RejectionReason.BAD_COMMAND, new LineCommand.SealRange(-7, PeriodLabel.NONE, 1, 1));
@@ -296,7 +296,7 @@ final class LineRulesTest {
   final class Raising {
 
     @Test
-    void theLineGoesOnAtTheRaisedMark() {
+    void theLineContinuesAtTheRaisedMark() {
       n1.reserve(orders, 10);
       assertEquals(new LineOutcome.HighWaterMarkRaised(11, 500), n1.propose(raise(orders, 500)));
       assertEquals(new IdRange(500, 501, 1), n1.reserve(orders, 1));
@@ -310,14 +310,14 @@ final class LineRulesTest {
     }
 
     @Test
-    void aMarkBetweenTwoValuesBecomesTheNextOne() {
+    void aMarkBetweenTwoValuesIsRoundedUp() {
       NamespaceRecord tens = n1.put("tens", rule(5, 10, VALUE_MAX));
       assertEquals(new LineOutcome.HighWaterMarkRaised(5, 25), n1.propose(raise(tens, 16)));
       assertEquals(new IdRange(25, 35, 10), n1.reserve(tens, 1));
     }
 
     @Test
-    void aMarkNeverMovesBackAndNeverStandsStill() {
+    void aRaiseMustIncreaseTheMark() {
       n1.propose(raise(orders, 500));
       refused(RejectionReason.MARK_NOT_RAISED, raise(orders, 500));
       refused(RejectionReason.MARK_NOT_RAISED, raise(orders, 499));
@@ -325,7 +325,7 @@ final class LineRulesTest {
     }
 
     @Test
-    void aMarkThatIsNoValueOfTheLineIsRefused() {
+    void aMarkOutsideTheLineIsRefused() {
       NamespaceRecord few = n1.put("few", rule(1, 1, 10));
       refused(RejectionReason.RULE_INVALID, raise(few, 11));
       refused(RejectionReason.RULE_INVALID, raise(few, -1));
@@ -337,7 +337,7 @@ final class LineRulesTest {
     }
 
     @Test
-    void theLargestMarkEndsTheLineWithoutAnOverflow() {
+    void theLargestMarkExhaustsTheLineWithoutOverflow() {
       NamespaceRecord wide = n1.put("wide", rule(1, STEP_MAX, VALUE_MAX));
       Outcome raised = n1.propose(raise(wide, VALUE_MAX));
       long to = assertInstanceOf(LineOutcome.HighWaterMarkRaised.class, raised).to();
@@ -346,7 +346,7 @@ final class LineRulesTest {
     }
 
     @Test
-    void aRaiseWhoseReplyWasLostMayBeMadeAgain() {
+    void aRaiseCanBeRetriedAfterALostReply() {
       assertEquals(new LineOutcome.HighWaterMarkRaised(1, 500), n1.propose(7, raise(orders, 500)));
       Outcome again = n1.propose(7, raise(orders, 500));
       assertEquals(500, assertInstanceOf(LineOutcome.HighWaterMarkRaised.class, again).to());

@@ -23,7 +23,9 @@ import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** Lines of a state that is nearly full, or that contradicts itself. */
+/**
+ * Number lines in a state that is nearly full or inconsistent.
+ */
 final class LineTroubleTest {
 
   private final TestCluster cluster = TestCluster.withTime();
@@ -35,7 +37,7 @@ final class LineTroubleTest {
   final class WhenFull {
 
     @Test
-    void aNewLineIsRefusedAndAnOldOneGoesOn() {
+    void aNewLineIsRefusedAndAnExistingOneContinues() {
       NamespaceRecord fresh = n1.put("fresh", SequenceRule.DEFAULT);
       n1.reserve(orders, 10);
       cluster.fillUp();
@@ -47,7 +49,7 @@ final class LineTroubleTest {
     }
 
     @Test
-    void aLineWhoseFirstRangeMakesTheStateNearlyFullBegins() {
+    void aLineIsCreatedEvenIfItsFirstRangeMakesTheStateNearlyFull() {
       NamespaceRecord fresh = n1.put("fresh", SequenceRule.DEFAULT);
       while (cluster.cluster().rows() % 4 != 3) {
         n1.put("filler-" + cluster.cluster().rows(), SequenceRule.DEFAULT);
@@ -58,7 +60,7 @@ final class LineTroubleTest {
     }
 
     @Test
-    void anOldLineKeepsNoLongerHistoryThanItHas() {
+    void theHistoryOfAnExistingLineStopsGrowing() {
       n1.reserve(orders, 10);
       n1.reserve(orders, 10);
       cluster.fillUp();
@@ -86,7 +88,7 @@ final class LineTroubleTest {
     }
 
     @Test
-    void aMissingMarkOfANamespaceThatHasGivenValuesAwayHaltsTheNode() {
+    void aMissingMarkInANamespaceThatHasReservedValuesHaltsTheNode() {
       n1.reserve(orders, 10);
       cluster.corrupt(
           tables -> {

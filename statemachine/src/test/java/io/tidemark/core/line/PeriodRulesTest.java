@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PeriodRulesTest extends DailyOrders {
 
   @Test
-  void valuesStartAgainWithEveryPeriod() {
+  void valuesRestartInEveryPeriod() {
     assertEquals(new IdRange(1, 11, 1), reserved(0, 10).range());
     assertEquals(new IdRange(11, 16, 1), reserved(0, 5).range());
     passUntil(berlin(1).startMillis());
@@ -85,7 +85,7 @@ class PeriodRulesTest extends DailyOrders {
   }
 
   @Test
-  void whatIsStoredForALabelOutranksAProposerSTables() {
+  void theStoredPeriodOverridesTheProposersTimeZoneData() {
     reserved(0, 10);
     TimeWindow otherTables = new TimeWindow(berlin(0).startMillis() + HOUR, berlin(0).endMillis());
     RangeReserved granted = n1.granted(RangeReserved.class, reserve(day(0), otherTables, 1));
@@ -105,7 +105,7 @@ class PeriodRulesTest extends DailyOrders {
   }
 
   @Test
-  void theHourThatAutumnRepeatsIsOneLabelAndOneLine() {
+  void theRepeatedHourAtTheEndOfDstHasOneLabelAndOneLine() {
     NamespaceRecord hourly =
         n1.put(
             "hourly",
@@ -124,7 +124,7 @@ class PeriodRulesTest extends DailyOrders {
   }
 
   @Test
-  void theTemplateSWidthEndsAPeriodSValues() {
+  void theTemplateWidthLimitsTheValuesOfAPeriod() {
     LineCommand.ReserveRange all = reserve(day(0), berlin(0), 50_000);
     assertEquals(9_999, n1.granted(RangeReserved.class, all).range().count());
     refused(RejectionReason.SEQUENCE_EXHAUSTED, reserve(day(0), berlin(0), 1));
@@ -133,7 +133,7 @@ class PeriodRulesTest extends DailyOrders {
   }
 
   @Test
-  void closedPeriodsShrinkToTheirMarkAFewRangesAtATime() {
+  void closedPeriodsAreCompactedToTheirMarkAFewRangesAtATime() {
     for (int i = 0; i < 40; i++) {
       reserved(0, 1);
     }
@@ -171,7 +171,7 @@ class PeriodRulesTest extends DailyOrders {
   }
 
   @Test
-  void aFullStateOpensANewPeriodInThePlaceOfOneThatIsLongOver() {
+  void aFullStateEvictsALongClosedPeriodToOpenANewOne() {
     reserved(0, 10);
     passUntil(berlin(1).startMillis());
     reserved(1, 10);
@@ -185,11 +185,11 @@ class PeriodRulesTest extends DailyOrders {
         cluster.find(view -> view.table(LineRecord.TABLE).get(keyOf(0))).isEmpty(), "forgotten");
     assertTrue(
         cluster.find(view -> view.table(LineRecord.TABLE).get(keyOf(1))).isPresent(), "too young");
-    assertTrue(cluster.cluster().rows() <= rows, "takes no more room");
+    assertTrue(cluster.cluster().rows() <= rows, "the row count does not grow");
   }
 
   @Test
-  void aForgottenPeriodOpensForNoEndThatCouldBeClaimed() {
+  void aDeletedPeriodNeverReopensWhateverEndIsProposed() {
     reserved(0, 10);
     passUntil(berlin(0).endMillis() + NamespaceRules.DELETABLE_AFTER_MILLIS);
     cluster.fillUp();
@@ -203,7 +203,7 @@ class PeriodRulesTest extends DailyOrders {
   }
 
   @Test
-  void aFiscalQuarterIsReservedFromAsLongAsItLasts() {
+  void aFiscalQuarterAcceptsReservationsUntilItEnds() {
     SequenceRule rule =
         SequenceRule.DEFAULT
             .withTemplate("{date:FF-ff'Q'Q}-{seq}", Reset.QUARTERLY, "Asia/Kolkata")
@@ -226,7 +226,7 @@ class PeriodRulesTest extends DailyOrders {
   }
 
   @Test
-  void aYearThatTwoDigitsDoNotStandForIsNeverReservedFrom() {
+  void aYearOutsideTheTwoDigitRangeIsRefused() {
     NamespaceRecord yearly =
         n1.put("yearly", SequenceRule.DEFAULT.withTemplate("{date:yy}-{seq}", Reset.YEARLY, "UTC"));
     long begin = LocalDate.of(2100, 1, 1).toEpochDay() * DAY;
@@ -264,7 +264,7 @@ class PeriodRulesTest extends DailyOrders {
   class Rules {
 
     @Test
-    void whatDecidesThePrintedStringIsFrozen() {
+    void settingsThatAffectThePrintedIdAreImmutable() {
       reserved(0, 1);
       for (SequenceRule changed :
           List.of(
@@ -311,7 +311,7 @@ class PeriodRulesTest extends DailyOrders {
       "{seq}{check:mod97}, NONE, 01-01, 2",
       "{seq}{seq}, NONE, 01-01, 2"
     })
-    void aRuleNeedsTheLevelOfTheFirstVersionThatKnowsAllOfIt(
+    void aRuleNeedsTheLowestFeatureLevelThatSupportsAllItsSettings(
         String template, Reset reset, String yearStarts, int level) {
       SequenceRule rule =
           SequenceRule.DEFAULT
@@ -332,7 +332,7 @@ class PeriodRulesTest extends DailyOrders {
 
     @ParameterizedTest
     @CsvSource({"{date:YYYYww}-{seq}, WEEKLY", "{seq}, NONE"})
-    void aYearStartIsRefusedWhereNoPeriodLiesInAYear(String template, Reset reset) {
+    void aYearStartIsRefusedIfTheResetPeriodsDoNotFitIntoYears(String template, Reset reset) {
       SequenceRule rule =
           SequenceRule.DEFAULT
               .withTemplate(template, reset, "UTC")

@@ -68,7 +68,7 @@ final class FormTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SEQUENCE")
-  void everyKindCanBeStoredInItsUsualForm(Kind kind) {
+  void everyKindCanBeStoredInItsDefaultForm(Kind kind) {
     NamespaceRule rule = NamespaceRule.of(kind);
 
     assertEquals(List.of(), rule.faults());
@@ -88,7 +88,7 @@ final class FormTest {
   }
 
   @Test
-  void theLayoutOfBaiduNeedsAnEpochOfItsOwn() {
+  void theBaiduLayoutNeedsAnExplicitEpoch() {
     SnowflakeRule baidu = SnowflakeRule.of(SnowflakePreset.BAIDU.layout());
     TestCluster.assertRejected(
         RejectionReason.RULE_INVALID,
@@ -128,7 +128,7 @@ final class FormTest {
     "0,  1, 41, 10,  0, layout.sequence_bits",
     "0,  1, 37,  1, 25, layout.sequence_bits"
   })
-  void aLayoutThatContradictsItselfIsRefusedByField(
+  void anInconsistentLayoutIsRefusedWithAFieldError(
       long epoch, int unit, int timeBits, int workerBits, int sequenceBits, String field) {
     NamespaceRule rule = snowflake(Kind.SNOWFLAKE, epoch, unit, timeBits, workerBits, sequenceBits);
 
@@ -138,7 +138,7 @@ final class FormTest {
   }
 
   @Test
-  void allFaultsOfALayoutAreToldAtOnce() {
+  void allErrorsInALayoutAreReportedTogether() {
     assertEquals(
         List.of(
             "layout.time_unit_millis",
@@ -150,7 +150,7 @@ final class FormTest {
   }
 
   @Property(tries = 2_000)
-  void aRuleWithoutFaultsIsALayoutAndNoOtherIs(
+  void aRuleIsValidExactlyIfItsLayoutCanBeBuilt(
       @ForAll @LongRange(min = -2, max = 3_000) long epoch,
       @ForAll @IntRange(max = 1_001) int unit,
       @ForAll @IntRange(min = 26, max = 50) int timeBits,
@@ -202,7 +202,7 @@ final class FormTest {
   }
 
   @Test
-  void aLayoutWithoutIdsForThisTimeIsRefused() {
+  void aLayoutThatCannotRepresentTheCurrentTimeIsRefused() {
     long now = cluster.nowMillis();
     TestCluster.assertRejected(
         RejectionReason.RULE_INVALID, put(snowflake(Kind.SNOWFLAKE, now + 1, 1, 41, 10, 12)));
@@ -214,7 +214,7 @@ final class FormTest {
   }
 
   @Test
-  void theTextsOfALayoutThatHasEndedCanStillBeChanged() {
+  void theTextFieldsOfAnExhaustedLayoutCanStillBeChanged() {
     NamespaceRule rule = snowflake(Kind.SNOWFLAKE, cluster.nowMillis(), 1, 32, 10, 12);
     n1.put("orders", rule);
     cluster.passMillis(1L << 32);
@@ -225,7 +225,7 @@ final class FormTest {
   }
 
   @Test
-  void aFormIsFrozenFromTheStart() {
+  void aFormIsImmutableFromCreation() {
     n1.put("orders", snowflake(SnowflakePreset.TWITTER.layout()));
     assertFrozen("layout", snowflake(SnowflakePreset.INSTAGRAM.layout()));
     assertFrozen("layout", NamespaceRule.of(Kind.SNOWFLAKE));
@@ -234,7 +234,7 @@ final class FormTest {
   }
 
   @Test
-  void prefixAndRenderingAreFrozenFromTheStart() {
+  void prefixAndRenderingAreImmutableFromCreation() {
     n1.put("orders", NamespaceRule.of(Kind.TYPEID, new Form.Prefixed("order")));
     assertFrozen("prefix", NamespaceRule.of(Kind.TYPEID, new Form.Prefixed("user")));
     cluster.assertRejectedWithoutTrace(
@@ -258,7 +258,7 @@ final class FormTest {
   }
 
   @Test
-  void onlyKindsWhoseTimeEndsHaveAnExhaustion() {
+  void onlyKindsWithABoundedTimestampHaveAnExhaustionDate() {
     assertEquals(
         OptionalLong.of(KsuidLayout.END_MILLIS), NamespaceRule.of(Kind.KSUID).exhaustionMillis());
     assertEquals(
@@ -271,7 +271,7 @@ final class FormTest {
   }
 
   @Test
-  void whatAVersionBeforeFormsDoesNotKnowNeedsFeatureLevel2() {
+  void formsAndNewerKindsNeedFeatureLevel2() {
     for (Kind kind : List.of(Kind.UUID7, Kind.UUID4, Kind.ULID, Kind.SNOWFLAKE, Kind.SEQUENCE)) {
       assertEquals(1, NamespaceRule.of(kind).featureLevel());
     }

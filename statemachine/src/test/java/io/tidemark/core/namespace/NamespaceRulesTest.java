@@ -69,14 +69,14 @@ final class NamespaceRulesTest {
     }
 
     @Test
-    void theSameRuleAgainChangesNothing() {
+    void puttingTheSameRuleAgainChangesNothing() {
       NamespaceRecord first = put(RULE).namespace();
       assertEquals(new NamespaceOutcome.NamespacePut(first, false), put(RULE));
       assertEquals(first, stored());
     }
 
     @Test
-    void aPutWhoseReplyWasLostGivesTheSameAnswer() {
+    void aRetriedPutReturnsTheSameResult() {
       Command put = new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(RULE), absent());
       Outcome first = n1.propose(7, put);
       assertEquals(first, n1.propose(7, put));
@@ -95,7 +95,7 @@ final class NamespaceRulesTest {
     }
 
     @Test
-    void tenantsHaveNamespacesOfTheirOwn() {
+    void eachTenantHasItsOwnNamespaces() {
       NamespaceRecord mine = put(RULE).namespace();
       TenantId acme = new TenantId("acme");
       Envelope theirs =
@@ -123,7 +123,7 @@ final class NamespaceRulesTest {
     }
 
     @Test
-    void anInvalidRuleIsRefusedWithEveryFault() {
+    void anInvalidRuleIsRefusedWithAllItsErrors() {
       SequenceRule wrong = new SequenceRule(SequenceMode.RANGE, -1, 0, -2, 0, -1);
       Outcome outcome =
           cluster.assertRejectedWithoutTrace(
@@ -150,7 +150,7 @@ final class NamespaceRulesTest {
     }
 
     @Test
-    void textBeyondItsBoundsIsRefused() {
+    void textThatIsTooLongIsRefused() {
       String long1 = "x".repeat(NamespaceRule.TEXT_LENGTH_MAX + 1);
       Map<String, String> many = new TreeMap<>();
       for (int i = 0; i <= NamespaceRule.LABELS_MAX; i++) {
@@ -169,7 +169,7 @@ final class NamespaceRulesTest {
     }
 
     @Test
-    void aFullStateTakesNoNewNamespaceButChangesOldOnes() {
+    void aFullStateRejectsNewNamespacesButAllowsUpdates() {
       put(RULE);
       cluster.fillUp();
       refused(
@@ -272,7 +272,7 @@ final class NamespaceRulesTest {
     }
 
     @Test
-    void kindsThatIssueWithoutAskingAreFrozenFromTheStart() {
+    void kindsThatIssueWithoutAReservationAreImmutableFromCreation() {
       n1.put("orders", NamespaceRule.of(Kind.UUID7));
       assertFrozen("kind", NamespaceRule.of(Kind.ULID));
       assertFrozen("kind", NamespaceRule.of(RULE));
@@ -312,7 +312,7 @@ final class NamespaceRulesTest {
     }
 
     @Test
-    void aNameCreatedAgainGoesOnAboveItsMarks() {
+    void aRecreatedNamespaceContinuesAboveItsMarks() {
       NamespaceRecord orders = put(RULE).namespace();
       n1.reserve(orders, 10);
       n1.propose(new NamespaceCommand.DeleteNamespace(ORDERS, none()));
@@ -324,7 +324,7 @@ final class NamespaceRulesTest {
     }
 
     @Test
-    void aNameCreatedAgainMustMatchItsFrozenRule() {
+    void aRecreatedNamespaceMustMatchItsFrozenRule() {
       n1.reserve(put(RULE).namespace(), 10);
       n1.propose(new NamespaceCommand.DeleteNamespace(ORDERS, none()));
       refused(
@@ -333,14 +333,14 @@ final class NamespaceRulesTest {
     }
 
     @Test
-    void aNameThatNeverGaveAnythingAwayMayComeBackAsSomethingElse() {
+    void aNamespaceThatNeverIssuedCanBeRecreatedWithAnotherRule() {
       put(RULE);
       n1.propose(new NamespaceCommand.DeleteNamespace(ORDERS, none()));
       assertTrue(put(rule(50, 5)).created());
     }
 
     @Test
-    void aReservationByTheGenerationBeforeTheDeletionIsRefused() {
+    void aReservationWithAGenerationFromBeforeTheDeletionIsRefused() {
       NamespaceRecord before = put(RULE).namespace();
       n1.propose(new NamespaceCommand.DeleteNamespace(ORDERS, none()));
       put(RULE);
@@ -348,7 +348,7 @@ final class NamespaceRulesTest {
     }
 
     @Test
-    void aDeletionWhoseReplyWasLostGivesTheSameAnswer() {
+    void aRetriedDeletionReturnsTheSameResult() {
       put(RULE);
       Command delete =
           new NamespaceCommand.DeleteNamespace(ORDERS, new Precondition.AtGeneration(1));

@@ -51,12 +51,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster that lives as a seed says: processes register, namespaces come and go under the same
- * names and rules in every life, and everything is reserved. After the backup it keeps to bounds.
+ * A cluster with seeded random activity: processes register, namespaces are created and deleted, and ranges and windows are reserved. Every restored cluster uses the same names and rules. After the backup, the activity stays within the restore's bounds.
  */
 final class ClusterLife {
 
-  /** By how much clocks may be off true time, half of it to either side. */
+  /**
+   * The total clock skew: clocks may be off by half of this in either direction.
+   */
   static final long CLOCK_ERROR_MILLIS_MAX = 10_000;
 
   private static final long HOUR = 3_600_000;
@@ -66,7 +67,9 @@ final class ClusterLife {
   private static final List<WorkerClass> CLASSES =
       List.of(new WorkerClass(1, 1), new WorkerClass(1_000, 1), WorkerClass.DEFAULT);
 
-  /** A name always means the same rule: under another one, values may well print old strings. */
+  /**
+   * A name always has the same rule, because under another rule new values could print old IDs.
+   */
   private static final Map<NamespaceName, SequenceRule> RULES =
       Map.of(
           new NamespaceName("plain"),
@@ -98,7 +101,9 @@ final class ClusterLife {
               .withMode(SequenceMode.MONOTONIC)
               .withTemplate("{date:yyyyMMddHH}-{seq:5}", Reset.HOURLY, "UTC"));
 
-  /** What this life may still give away; a line that it has not met yet may rise by the bound. */
+  /**
+   * How much this cluster may still reserve. A line that it hasn't used yet may rise by the full bound.
+   */
   record Bounds(long valuesMax, long incarnationsMax) {}
 
   private final Store store;
@@ -130,7 +135,9 @@ final class ClusterLife {
     return nowMillis;
   }
 
-  /** From now on the cluster gives away no more than this. */
+  /**
+   * Limits how much the cluster reserves from now on.
+   */
   void keepTo(Bounds limits) {
     bounds = limits;
     risen.clear();
@@ -167,7 +174,7 @@ final class ClusterLife {
       return;
     }
     incarnations++;
-    // Any two nodes' tables of time zones may differ by the bound.
+    // The time zone data of any two nodes may differ by the bound.
     timeShift.put(
         node,
         random.nextLong(LineStarts.TABLES_DIFFER_MILLIS_MAX)
@@ -184,7 +191,9 @@ final class ClusterLife {
     }
   }
 
-  /** The operator vouches for some names, and tells the truth. */
+  /**
+   * The operator truthfully declares that some names were never used.
+   */
   private void put(NodeName node, NamespaceName name) {
     boolean neverIssued = random.nextBoolean() && !usedBefore.contains(name);
     Outcome outcome =
@@ -277,7 +286,9 @@ final class ClusterLife {
 
   private record Line(String key, PeriodLabel label, TimeWindow period, boolean late) {}
 
-  /** The line of the period that the node takes for the present one, of the next or a former. */
+  /**
+   * Picks the line of the node's current period, of the next one, or of an earlier one.
+   */
   private Line line(NodeName node, NamespaceName name) {
     SequenceRule rule = Objects.requireNonNull(RULES.get(name));
     if (rule.reset() == Reset.NONE) {

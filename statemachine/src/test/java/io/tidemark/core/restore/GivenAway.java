@@ -14,12 +14,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * All that a cluster and those restored from its backups gave away, by what outlives a cluster:
- * names, labels, values, worker numbers and times, incarnations.
+ * Everything allocated by a cluster and by the clusters restored from its backups. It is keyed by what survives a restore: names, labels, values, worker numbers, times and incarnations.
  */
 final class GivenAway {
 
-  /** Something was given away twice. */
+  /**
+   * Something was allocated twice.
+   */
   static final class GivenTwiceException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -74,12 +75,16 @@ final class GivenAway {
     }
   }
 
-  /** Under which names values were given away until now. */
+  /**
+   * The names under which values have been allocated so far.
+   */
   Set<NamespaceName> names() {
     return Set.copyOf(names);
   }
 
-  /** How much there is, so that a test can tell whether anything happened. */
+  /**
+   * The number of allocations, so that a test can check that something happened.
+   */
   int lines() {
     return values.size();
   }

@@ -39,7 +39,9 @@ import io.tidemark.period.Reset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a restore does, one by one. */
+/**
+ * The individual effects of a restore.
+ */
 class RestorationTest {
 
   private final TestCluster cluster = TestCluster.withTime();
@@ -78,11 +80,11 @@ class RestorationTest {
     assertEquals(Restoration.BEGIN, after.applied());
     assertEquals(before.featureLevel(), after.featureLevel());
     assertTrue(after.featureLevel() >= FeatureLevel.FLOOR);
-    assertTrue(after.current().isEmpty() && after.voters().isEmpty(), "nobody is known yet");
+    assertTrue(after.current().isEmpty() && after.voters().isEmpty(), "no members are known yet");
   }
 
   @Test
-  void aMarkRisesByValuesOfItsLineNotByNumbers() {
+  void aMarkIsRaisedInStepsOfItsLine() {
     NamespaceRecord tens =
         n1.put("tens", new SequenceRule(SequenceMode.RANGE, 5, 10, 100_000, 1, 100));
     assertEquals(new IdRange(5, 35, 10), n1.reserve(tens, 3));
@@ -91,7 +93,7 @@ class RestorationTest {
   }
 
   @Test
-  void aLineThatCanHaveEndedIsExhaustedAndNeverBeginsAgain() {
+  void aLineThatMayHaveRunOutIsExhaustedAndNeverRestarts() {
     NamespaceRecord few = n1.put("few", new SequenceRule(SequenceMode.RANGE, 1, 1, 50, 1, 100));
     n1.reserve(few, 10);
     restored(Long.MAX_VALUE);
@@ -110,7 +112,9 @@ class RestorationTest {
 
   private static final long DAY_MILLIS = 86_400_000;
 
-  /** Where the line of a day begins, under a floor of 100 values. */
+  /**
+   * Returns the first value of a day's line when the floor is 100 values.
+   */
   private static long firstOf(
       String day, String zone, long startMillis, long floorMillis, boolean exact) {
     SequenceRule daily =
@@ -123,7 +127,7 @@ class RestorationTest {
   }
 
   @Test
-  void anUnseenLinePassesOverTheFloorAndOneOfALaterPeriodDoesNot() {
+  void anUnknownLineSkipsTheFloorUnlessItsPeriodIsLater() {
     // BEGIN_MILLIS is 2027-01-15T08:00Z.
     long midnight = BEGIN_MILLIS + 16 * 3_600_000;
     assertEquals(101, firstOf("2027-01-15", "UTC", midnight - DAY_MILLIS, BEGIN_MILLIS, true));
@@ -140,7 +144,7 @@ class RestorationTest {
   }
 
   @Test
-  void ofOtherZonesTheOldNodesMayHaveHadOtherTables() {
+  void theOldNodesMayHaveHadDifferentTimeZoneData() {
     long midnight = BEGIN_MILLIS + 15 * 3_600_000;
     long sure = midnight - LineStarts.TABLES_DIFFER_MILLIS_MAX;
     assertEquals(1, firstOf("2027-01-16", "Europe/Berlin", midnight, BEGIN_MILLIS, true));
@@ -148,9 +152,11 @@ class RestorationTest {
     assertEquals(101, firstOf("2027-01-16", "Europe/Berlin", midnight, sure, true));
   }
 
-  /** Its replicas must go on deciding as they did, whatever version they are of. */
+  /**
+   * Its replicas must keep making the same decisions, whichever version they run.
+   */
   @Test
-  void aClusterThatAnEarlierVersionRestoredJudgesPeriodsByEveryZone() {
+  void aClusterRestoredByAnEarlierVersionChecksPeriodsAgainstEveryZone() {
     long midnight = BEGIN_MILLIS + 16 * 3_600_000;
     assertEquals(101, firstOf("2027-01-15", "UTC", midnight - DAY_MILLIS, BEGIN_MILLIS, false));
     assertEquals(101, firstOf("2027-01-16", "UTC", midnight, BEGIN_MILLIS, false));
@@ -172,7 +178,7 @@ class RestorationTest {
   }
 
   @Test
-  void aNewNameBeginsAtItsStartIfTheOperatorVouchesForIt() {
+  void aNewNameBeginsAtItsStartIfDeclaredNeverIssued() {
     restored(1_000_000);
     cluster.changeVoters("n1", "n2", "n3");
     TestProcess next = cluster.start("n1");
@@ -186,12 +192,12 @@ class RestorationTest {
     assertEquals(new IdRange(1, 11, 1), next.reserve(vouched, 10));
 
     NamespaceRecord again = put(vouch(next, "vouchers", VOUCHERS));
-    assertEquals(vouched.generation(), again.generation(), "the same said twice changes nothing");
+    assertEquals(vouched.generation(), again.generation(), "repeating the declaration changes nothing");
     assertEquals(new IdRange(11, 21, 1), next.reserve(again, 10));
   }
 
   @Test
-  void nobodyCanVouchForANameThatTheBackupHasOrThatWasIssuedUnder() {
+  void aNameThatIsInTheBackupOrHasIssuedCannotBeDeclaredNeverIssued() {
     n1.put("unused", VOUCHERS.sequence());
     restored(100);
     cluster.changeVoters("n1", "n2", "n3");
@@ -208,7 +214,7 @@ class RestorationTest {
   }
 
   @Test
-  void aWordCountsInTheClusterThatItWasGivenToOnly() {
+  void aNeverIssuedDeclarationDoesNotSurviveAnotherRestore() {
     restored(100);
     cluster.changeVoters("n1", "n2", "n3");
     put(vouch(cluster.start("n1"), "vouchers", VOUCHERS));
@@ -225,7 +231,7 @@ class RestorationTest {
   }
 
   @Test
-  void aWordIsNothingToAClusterThatAnEarlierVersionRestored() {
+  void aClusterRestoredByAnEarlierVersionIgnoresANeverIssuedDeclaration() {
     ClusterRecord record = restored(100);
     RestoredLivesTest.put(
         cluster.store, record, new EpochFloor(100, record.floor().timeMillis(), false));
@@ -236,7 +242,7 @@ class RestorationTest {
   }
 
   @Test
-  void anUnusedSequenceMayHaveBeenUsedSinceAndChangesItsRuleNoMore() {
+  void aSequenceThatIsUnusedInTheBackupIsFrozenBecauseItMayHaveBeenUsedSince() {
     SequenceRule tens = new SequenceRule(SequenceMode.RANGE, 1, 10, 100_000, 1, 100);
     NamespaceRecord unused = n1.put("unused", tens);
     NamespaceRecord daily =
@@ -257,7 +263,7 @@ class RestorationTest {
   }
 
   @Test
-  void floorsAddUpAndEndWhereNumbersDo() {
+  void floorsAccumulateWithoutOverflow() {
     EpochFloor first = new EpochFloor(10, 9, false);
     assertEquals(new EpochFloor(30, 9, true), first.raised(20, 7));
     assertEquals(new EpochFloor(Long.MAX_VALUE, 9, true), first.raised(Long.MAX_VALUE, 7));
@@ -271,7 +277,7 @@ class RestorationTest {
   }
 
   @Test
-  void aBackupThatWouldUseUpTheIncarnationsIsRefusedWithWhatIsLeft() {
+  void aRestoreThatWouldExhaustTheIncarnationsIsRefusedWithTheRemainingCount() {
     cluster.changeNextIncarnation(IncarnationNumber.MAX - 99);
     ClusterRecord backup = cluster.cluster();
     String refusal = new Restoration(NEW, 1, 100, cluster.nowMillis(), 0).refusal(backup);

@@ -32,7 +32,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Clusters live, are restored from backups, and go on; nothing is given away twice. */
+/**
+ * Clusters run, are restored from backups, and continue. Nothing may be allocated twice.
+ */
 @Tag("slow")
 @net.jqwik.api.Tag("slow")
 public class RestoredLivesTest {
@@ -54,15 +56,15 @@ public class RestoredLivesTest {
   }
 
   @Property(tries = 300)
-  void nothingIsGivenAwayAgainAfterRestores(@ForAll long seed) {
+  void nothingIsAllocatedTwiceAcrossRestores(@ForAll long seed) {
     Path directory = temporary();
     GivenAway book = lives(seed, Mistake.NONE, name -> new MemoryStore(), directory);
-    assertTrue(book.lines() + book.workers() > 0, "something was given away");
+    assertTrue(book.lines() + book.workers() > 0, "something was allocated");
     delete(directory);
   }
 
   @Property(tries = 20)
-  void nothingIsGivenAwayAgainAfterRestoresOnLmdb(@ForAll long seed) {
+  void nothingIsAllocatedTwiceAcrossRestoresOnLmdb(@ForAll long seed) {
     Path directory = temporary();
     lives(
         seed,
@@ -78,7 +80,7 @@ public class RestoredLivesTest {
 
   @ParameterizedTest
   @EnumSource(value = Mistake.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
-  void theJudgeNoticesARestoreThatGoesWrong(Mistake mistake) {
+  void theCheckerDetectsAFaultyRestore(Mistake mistake) {
     Path directory = temporary();
     List<String> noticed = new ArrayList<>();
     for (long seed = 0; seed < 400 && noticed.isEmpty(); seed++) {
@@ -88,11 +90,13 @@ public class RestoredLivesTest {
         noticed.add("seed %d: %s".formatted(seed, e.getMessage()));
       }
     }
-    assertEquals(1, noticed.size(), mistake + " is never noticed");
+    assertEquals(1, noticed.size(), mistake + " is never detected");
     delete(directory);
   }
 
-  /** A cluster, one restored from its backup, and one restored from that one's. */
+  /**
+   * Runs a cluster, then one restored from its backup, then one restored from the second one's backup.
+   */
   private static GivenAway lives(long seed, Mistake mistake, Stores stores, Path directory) {
     Random random = new Random(seed);
     GivenAway book = new GivenAway();

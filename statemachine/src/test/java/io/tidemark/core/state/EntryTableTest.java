@@ -27,7 +27,9 @@ final class EntryTableTest {
     return "k" + (char) ('A' + random.nextInt(KEYS));
   }
 
-  /** Reads a few rows from a key on, or from the first one on if there is no key. */
+  /**
+   * Reads a few rows, starting at the key, or at the first row if there is no key.
+   */
   private static List<String> rows(
       ReadableTable<String, PersonRecord> table, String from, int countMax) {
     List<String> found = new ArrayList<>();
@@ -70,7 +72,7 @@ final class EntryTableTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void anEntryReadsAndLeavesTheRowsThatItWrote(long seed) {
+  void anEntryReadsItsOwnWritesAndPersistsThem(long seed) {
     random.setSeed(seed);
     MemoryStore store = new MemoryStore();
     store.writeOnly(tables -> ReplicatedState.begin(tables, TestCluster.ID));
@@ -89,7 +91,7 @@ final class EntryTableTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "kB"})
-  void aRowThatWasFoundFirstIsNotFoundAfterItIsDeleted(String from) {
+  void aRowThatWasReadIsNotFoundAfterItIsDeleted(String from) {
     MemoryStore store = new MemoryStore();
     store.writeOnly(
         tables -> {

@@ -24,7 +24,9 @@ final class RequestIndexTest {
   private final RequestIndex index = new RequestIndex();
   private final Map<Long, IdempotencyBatch> batches = new TreeMap<>();
 
-  /** Of few, so that many stand in one place, and some can't be told from each other by hash. */
+  /**
+   * Picks from a small set, so that many keys share a slot and some share a hash.
+   */
   private IdempotencyRecordKey request() {
     String hash = "abc%05x%07x0".formatted(random.nextInt(4), random.nextInt(300));
     return new IdempotencyRecordKey(
@@ -63,7 +65,7 @@ final class RequestIndexTest {
   }
 
   @Test
-  void everyRequestIsFoundWhileOthersComeAndGo() {
+  void everyRequestIsFoundWhileOthersAreAddedAndRemoved() {
     for (int i = 0; i < 3_000; i++) {
       if (random.nextInt(2_000) < batches.size() * 10) {
         long first = batches.keySet().iterator().next();
@@ -78,7 +80,7 @@ final class RequestIndexTest {
   }
 
   @Test
-  void anotherRequestIsRarelyFound() {
+  void falsePositivesAreRare() {
     IdempotencyBatch.Item item =
         new IdempotencyBatch.Item(
             request(), RequestHash.LOWEST, new IncarnationOutcome.ClockReported());

@@ -98,7 +98,7 @@ final class TenantRulesTest {
   }
 
   @Test
-  void onlyARootKeyMakesTenants() {
+  void onlyARootKeyCanCreateTenants() {
     assertRejected(
         RejectionReason.NOT_ALLOWED,
         propose(
@@ -108,7 +108,7 @@ final class TenantRulesTest {
   }
 
   @Test
-  void aTenantHasNoMoreNamespacesThanItMay() {
+  void aTenantCannotExceedItsNamespaceLimit() {
     limit(0, 2);
     put(ACME, "a");
     put(ACME, "b");
@@ -120,7 +120,7 @@ final class TenantRulesTest {
   }
 
   @Test
-  void sharesOfADayNeverAddUpToMoreThanTheLimit() {
+  void dailyQuotaSharesNeverExceedTheLimit() {
     limit(100, 0);
     assertEquals(60, taken(1, 60));
     assertEquals(40, taken(1, 60));
@@ -132,7 +132,7 @@ final class TenantRulesTest {
   }
 
   @Test
-  void whatWasTakenWithoutALimitCountsOnceThereIsOne() {
+  void usageFromBeforeALimitWasSetCountsTowardsIt() {
     limit(0, 0);
     assertEquals(60, taken(1, 60));
     limit(100, 0);
@@ -147,7 +147,7 @@ final class TenantRulesTest {
   }
 
   @Test
-  void aTenantThatHadNumbersIsNotMadeAnew() {
+  void aTenantThatHasIssuedNumbersCannotBeRecreated() {
     limit(0, 0);
     assertInstanceOf(NamespaceOutcome.NamespacePut.class, put(ACME, "orders"));
     assertInstanceOf(
@@ -168,7 +168,7 @@ final class TenantRulesTest {
   }
 
   @Test
-  void aTenantGoesOnlyWithoutKeysAndNamespaces() {
+  void aTenantCanBeDeletedOnlyWithoutKeysAndNamespaces() {
     limit(0, 0);
     put(ACME, "orders");
     byRoot(
@@ -192,7 +192,7 @@ final class TenantRulesTest {
   }
 
   @Test
-  void aTenantLeavesNoCompensationsToALaterOneOfItsName() {
+  void aRecreatedTenantInheritsNoCompensations() {
     limit(0, 0);
     NamespaceName name = new NamespaceName("orders");
     put(ACME, "orders");
@@ -228,7 +228,7 @@ final class TenantRulesTest {
   }
 
   @Test
-  void aNameIsTakenAsLongAsTooManyCompensationsOfItAreOnRecord() {
+  void aTenantNameStaysTakenWhileTooManyOfItsCompensationsRemain() {
     limit(0, 0);
     CompensationRecord done =
         CompensationRecord.waiting("a", new Compensation("https://shop.example", ""), 1)

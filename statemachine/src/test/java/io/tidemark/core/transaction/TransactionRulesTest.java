@@ -75,7 +75,9 @@ final class TransactionRulesTest {
     return node.granted(TransactionOutcome.TransactionStored.class, command).transaction();
   }
 
-  /** Of the invoices, by their first values. */
+  /**
+   * Returns the gaps of the invoice sequence, ordered by first value.
+   */
   private Map<Long, GapRecord.Cause> gaps() {
     Map<Long, GapRecord.Cause> gaps = new TreeMap<>();
     cluster.store.read(
@@ -91,7 +93,7 @@ final class TransactionRulesTest {
   }
 
   @Test
-  void aCommitGivesTheNumbersOfAllNamespacesAtOnceAndAgain() {
+  void aCommitReturnsTheNumbersOfAllNamespacesAtomicallyAndIsIdempotent() {
     TransactionRecord opened =
         stands(n1, reserve("a", wanted(invoices, 1, false), wanted(parcels, 3, false)));
     assertFalse(opened.items().getFirst().isNumbered());
@@ -112,7 +114,7 @@ final class TransactionRulesTest {
   }
 
   @Test
-  void whoReservesEarlyAndNeedsNoNumberLeavesAGapThatSaysWhy() {
+  void anUnusedEarlyReservationLeavesAGapWithAReason() {
     stands(n1, reserve("a", wanted(invoices, 2, true)));
     stands(n1, reserve("b", wanted(invoices, 1, true)));
     assertEquals(Map.of(1L, GapRecord.Cause.OPEN, 3L, GapRecord.Cause.OPEN), gaps());
@@ -126,7 +128,7 @@ final class TransactionRulesTest {
   }
 
   @Test
-  void aTransactionExpiresByItsTimeWhoeverLooks() {
+  void aTransactionExpiresAtItsDeadlineRegardlessOfTheCaller() {
     stands(n1, reserve("a", wanted(invoices, 1, true)));
     stands(n1, reserve("b", wanted(invoices, 1, false)));
     for (int minute = 0; minute < 14; minute++) {
@@ -149,7 +151,7 @@ final class TransactionRulesTest {
   }
 
   @Test
-  void whoCommitsTooLateIsToldToOpenTheTransactionAgain() {
+  void aLateCommitIsRejectedWithAHintToReopenTheTransaction() {
     expire("a");
     Outcome late = n1.propose(commit("a", 1));
     assertEquals(
@@ -158,7 +160,7 @@ final class TransactionRulesTest {
   }
 
   @Test
-  void anExpiredTransactionBeginsAnew() {
+  void anExpiredTransactionCanBeReopened() {
     expire("a");
     assertEquals(new IdRange(2, 3, 1), first(n2, "a"));
     assertEquals(TransactionState.COMMITTED, stands(n1, commit("a", 1)).state());
@@ -166,7 +168,7 @@ final class TransactionRulesTest {
   }
 
   @Test
-  void anExpiredTransactionThatIsVoidedNeverBeginsAnew() {
+  void anExpiredTransactionCannotBeReopenedAfterAVoid() {
     expire("a");
     assertEquals(
         TransactionState.VOIDED, stands(n1, new TransactionCommand.Annul("a", "late")).state());
@@ -176,14 +178,14 @@ final class TransactionRulesTest {
   }
 
   @Test
-  void aDayWithoutAMajorityEndsNoTransaction() {
+  void aDayWithoutAQuorumExpiresNoTransaction() {
     stands(n1, reserve("a", wanted(invoices, 1, false)));
     cluster.passMillis(24 * 60 * MINUTE);
     assertEquals(TransactionState.COMMITTED, stands(n1, commit("a", 1)).state());
   }
 
   @Test
-  void whatWasPromisedIsThereAtTheCommit() {
+  void reservedCapacityIsAvailableAtCommit() {
     NamespaceRecord few = n1.put("few", rule(5));
     stands(n1, reserve("a", wanted(few, 3, false)));
     assertRejected(
@@ -208,7 +210,7 @@ final class TransactionRulesTest {
   }
 
   @Test
-  void aTransactionThatWasVoidedBeforeItBeganNeverBegins() {
+  void aTransactionVoidedBeforeItWasOpenedCannotBeOpened() {
     TransactionRecord barred = stands(n1, new TransactionCommand.Annul("late", "timed out"));
     assertEquals(List.of(), barred.items());
     assertRejected(
@@ -217,7 +219,7 @@ final class TransactionRulesTest {
   }
 
   @Test
-  void whoVoidsWhatNeverBeganBindsNobodyElse() {
+  void voidingAnUnopenedTransactionDoesNotBlockOtherCallers() {
     stands(n1, new TransactionCommand.Annul("a", "not mine"));
     Envelope byAnother =
         new Envelope(
@@ -237,7 +239,7 @@ final class TransactionRulesTest {
   }
 
   @Test
-  void aRefusedTransactionLeavesNothing() {
+  void aRejectedTransactionLeavesNoState() {
     NamespaceRecord few = n1.put("few", rule(1));
     cluster.assertRejectedWithoutTrace(
         RejectionReason.SEQUENCE_EXHAUSTED,
@@ -250,7 +252,7 @@ final class TransactionRulesTest {
   }
 
   @Test
-  void aGaplessLineIsForThoseWhoCanAskAgain() {
+  void aGaplessLineAcceptsOnlyIdempotentRequests() {
     assertRejected(
         RejectionReason.KEY_REQUIRED, n1.propose(TestProcess.reserveCommand(invoices, 1, 1)));
     assertEquals(
@@ -264,7 +266,7 @@ final class TransactionRulesTest {
 
   @Test
   @Tag("slow")
-  void aValueTellsItsTransactionUntilThatIsForgotten() {
+  void aValueResolvesToItsTransactionUntilTheTransactionIsDeleted() {
     stands(n1, reserve("a", wanted(invoices, 3, true)));
     LineKey line = new LineKey(invoices.tenant(), invoices.number(), PeriodLabel.NONE);
     for (long value = 1; value <= 4; value++) {
@@ -289,7 +291,7 @@ final class TransactionRulesTest {
   }
 
   @Test
-  void aRestoreLeavesOpenTransactionsToAPersonAndExplainsTheJump() {
+  void aRestoreLeavesOpenTransactionsToAnOperatorAndRecordsTheGap() {
     cluster.apply(
         cluster.envelope(
             new NodeName("n3"),

@@ -46,7 +46,7 @@ class ClusterSecretTest {
   }
 
   @Test
-  void theFirstOfferIsKeptForEver() {
+  void theFirstProposedSecretIsKeptForever() {
     register("n1", ONE);
     register("n2", OTHER);
     assertEquals(ONE, cluster.cluster().secret());
@@ -66,14 +66,14 @@ class ClusterSecretTest {
   }
 
   @Test
-  void membersOfAnOlderVersionKnowNoSecretSoNoneIsKept() {
+  void noSecretIsStoredWhileMembersRunAnOlderVersion() {
     cluster.changeFeatureLevel(1);
     register("n1", ONE);
     assertNull(cluster.cluster().secret());
   }
 
   @Test
-  void nothingThatIsLoggedShowsIt() {
+  void theSecretNeverAppearsInLoggedText() {
     register("n1", ONE);
     assertFalse(cluster.cluster().toString().contains("0101"));
     assertFalse(new IncarnationCommand.RegisterIncarnation("p", ONE).toString().contains("0101"));

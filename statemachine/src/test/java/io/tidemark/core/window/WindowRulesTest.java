@@ -52,7 +52,7 @@ final class WindowRulesTest {
     }
 
     @Test
-    void anExtensionWhoseReplyWasLostGivesTheSameWindow() {
+    void aRetriedExtensionReturnsTheSameWindow() {
       Outcome first = n1.propose(7, extend(0, T + 30_000));
       cluster.passMillis(1_000);
       assertEquals(first, n1.propose(7, extend(0, T + 30_000)));
@@ -66,7 +66,7 @@ final class WindowRulesTest {
     }
 
     @Test
-    void theSameNonceWithAnotherEndIsNoRetry() {
+    void theSameNonceWithAnotherEndIsNotARetry() {
       n1.propose(7, extend(0, T + 30_000));
       assertRejected(RejectionReason.WINDOW_CONFLICT, n1.propose(7, extend(0, T + 31_000)));
     }
@@ -101,7 +101,7 @@ final class WindowRulesTest {
     }
 
     @Test
-    void noWindowIsGivenBeforeReplicatedTimeIsKnown() {
+    void noWindowIsGrantedBeforeReplicatedTimeIsKnown() {
       TestCluster young = new TestCluster();
       TestProcess process = young.start("n1");
       WindowCommand.ExtendWindow first =
@@ -116,7 +116,7 @@ final class WindowRulesTest {
     }
 
     @Test
-    void aClockFarOffIsToldHowFar() {
+    void aSkewedClockIsRejectedWithItsOffset() {
       Outcome outcome = n1.proposeAt(T + 3_600_000, extend(0, T + 3_630_000));
       Outcome.Rejected rejected = assertInstanceOf(Outcome.Rejected.class, outcome);
       assertEquals(RejectionReason.CLOCK_OUT_OF_BOUNDS, rejected.reason());
@@ -140,7 +140,7 @@ final class WindowRulesTest {
     }
 
     @Test
-    void classesCountOnTheirOwn() {
+    void workerClassesAreNumberedIndependently() {
       claim(n1, T + 30_000);
       WindowOutcome.WorkerClaimed other =
           n1.granted(
@@ -150,7 +150,7 @@ final class WindowRulesTest {
     }
 
     @Test
-    void aClaimMadeAgainGivesTheSameNumberAndWindow() {
+    void aRetriedClaimReturnsTheSameNumberAndWindow() {
       WindowOutcome.WorkerClaimed first = claim(n1, T + 30_000);
       cluster.passMillis(5_000);
       assertEquals(first, claim(n1, T + 40_000));
@@ -168,7 +168,7 @@ final class WindowRulesTest {
     }
 
     @Test
-    void aNumberPassesOnWithAWindowOnTheCoarsestUnitAfterTheOldEnd() {
+    void aReassignedNumbersWindowStartsAtTheOldEndRoundedUpToTheCoarsestUnit() {
       claim(n1, T + 30_000);
       claim(n2, T + 20_001);
       cluster.passMillis(20_001);
@@ -215,7 +215,7 @@ final class WindowRulesTest {
     }
 
     @Test
-    void anExtensionWhoseReplyWasLostGivesTheSameWindow() {
+    void aRetriedExtensionReturnsTheSameWindow() {
       claim(n1, T + 30_000);
       Outcome first = n1.propose(7, extend(0, T + 30_000, T + 50_000));
       assertEquals(first, n1.propose(7, extend(0, T + 30_000, T + 50_000)));
@@ -224,7 +224,7 @@ final class WindowRulesTest {
     }
 
     @Test
-    void theOldHolderLosesTheNumberForGood() {
+    void theOldHolderLosesTheNumberPermanently() {
       claim(n1, T + 10_000);
       claim(n2, T + 60_000);
       cluster.passMillis(10_000);
@@ -320,7 +320,7 @@ final class WindowRulesTest {
     }
 
     @Test
-    void aNumberOfAnotherOrOfNobodyIsRefused() {
+    void anUnclaimedNumberOrThatOfAnotherHolderIsRefused() {
       WorkerKey worker = claim(n1, T + 10_000).worker();
       refused(n2, RejectionReason.NOT_OWNER, new WindowCommand.ReleaseWorker(worker, T));
       refused(

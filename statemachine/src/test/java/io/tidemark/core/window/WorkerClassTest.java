@@ -12,7 +12,7 @@ import net.jqwik.api.constraints.LongRange;
 final class WorkerClassTest {
 
   @Property
-  void theTicksOfAWindowLieWhollyInItAndNoOtherTickDoes(
+  void aWindowHasExactlyTheTicksThatLieEntirelyInIt(
       @ForAll @IntRange(min = 1, max = 1_000) int unitMillis,
       @ForAll @LongRange(max = 8_000_000_000_000L) long start,
       @ForAll @LongRange(min = 1, max = 600_000) long length) {
@@ -28,7 +28,7 @@ final class WorkerClassTest {
   }
 
   @Property
-  void itsTicksAreThoseOfItsLayoutsCountedSince1970(
+  void ticksMatchThoseOfTheLayoutsCountedFrom1970(
       @ForAll @IntRange(min = 1, max = 1_000) int unitMillis,
       @ForAll @LongRange(max = 1_000_000) long epochTick,
       @ForAll @LongRange(max = 8_000_000_000_000L) long moment) {

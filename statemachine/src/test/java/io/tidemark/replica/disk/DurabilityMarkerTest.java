@@ -26,14 +26,14 @@ class DurabilityMarkerTest {
   @TempDir Path home;
 
   @Test
-  void aWitnessReadsAsItWasWritten() {
+  void aMarkerRoundTrips() {
     assertEquals(WITNESS, DurabilityMarker.decode(WITNESS.encode()));
     DurabilityMarker nothing = DurabilityMarker.empty(WITNESS.clusterId());
     assertEquals(nothing, DurabilityMarker.decode(nothing.encode()));
   }
 
   @Test
-  void aWitnessOfVersion1IsRead() {
+  void aMarkerOfVersion1IsRead() {
     String body =
         """
         tidemark witness 1
@@ -53,7 +53,7 @@ class DurabilityMarkerTest {
   }
 
   @Test
-  void aWitnessOfALaterVersionIsRefusedWithTheWayOut() {
+  void aMarkerOfALaterVersionIsRefusedWithAnUpgradeHint() {
     byte[] later = sealed("tidemark witness 3\nand more\n");
     IllegalArgumentException refusal =
         assertThrows(IllegalArgumentException.class, () -> DurabilityMarker.decode(later));
@@ -68,7 +68,7 @@ class DurabilityMarkerTest {
   }
 
   @Test
-  void aWitnessWithAnyBitFlippedIsNotBelieved() {
+  void aMarkerWithAnyBitFlippedIsRejected() {
     byte[] good = WITNESS.encode();
     for (int bit = 0; bit < good.length * 8; bit++) {
       byte[] flipped = good.clone();
@@ -79,7 +79,7 @@ class DurabilityMarkerTest {
   }
 
   @Test
-  void aWitnessThatWasCutOffIsNotBelieved() {
+  void aTruncatedMarkerIsRejected() {
     byte[] good = WITNESS.encode();
     for (int length = 0; length < good.length; length++) {
       byte[] torn = Arrays.copyOf(good, length);
@@ -88,7 +88,7 @@ class DurabilityMarkerTest {
   }
 
   @Test
-  void theFileKeepsTheLastChangeAndLeavesNothingBesideIt() throws Exception {
+  void theFileKeepsTheLastUpdateAndLeavesNoTemporaryFile() throws Exception {
     Path file = home.resolve("witness");
     DurabilityMarkerFile written = DurabilityMarkerFile.open(file);
     assertNull(written.marker());
@@ -103,7 +103,7 @@ class DurabilityMarkerTest {
   }
 
   @Test
-  void aChangeThatChangesNothingIsNotWritten() throws Exception {
+  void anUnchangedMarkerIsNotWritten() throws Exception {
     Path file = home.resolve("witness");
     DurabilityMarkerFile written = DurabilityMarkerFile.open(file);
     written.begin(WITNESS);
@@ -113,7 +113,7 @@ class DurabilityMarkerTest {
   }
 
   @Test
-  void aFileThatIsTornIsNamed() throws IOException {
+  void theErrorForATornFileNamesTheFile() throws IOException {
     Path file = home.resolve("witness");
     Files.writeString(file, "tidemark witness 1\n");
     IOException thrown = assertThrows(IOException.class, () -> DurabilityMarkerFile.open(file));

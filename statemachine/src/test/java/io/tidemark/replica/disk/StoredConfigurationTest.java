@@ -30,7 +30,7 @@ class StoredConfigurationTest {
   }
 
   @Test
-  void aFlippedBitInWhatIsSaidOfTheMembersIsFound() throws Exception {
+  void aFlippedBitInTheMemberListIsDetected() throws Exception {
     StoredConfiguration good = StoredConfiguration.of(entry(MEMBERS));
     byte[] bytes = MEMBERS.toByteArray();
     for (int bit = 0; bit < bytes.length * 8; bit++) {
@@ -47,7 +47,7 @@ class StoredConfigurationTest {
   }
 
   @Test
-  void theOrderOfTheMembersDoesNotMatterAndAnotherIndexIsNoContradiction() {
+  void memberOrderIsIgnoredAndADifferentIndexIsNotAMismatch() {
     StoredConfiguration good = StoredConfiguration.of(entry(MEMBERS));
     RaftConfigurationProto turned =
         RaftConfigurationProto.newBuilder()
@@ -58,7 +58,7 @@ class StoredConfigurationTest {
             .build();
     assertFalse(StoredConfiguration.of(entry(turned)).contradicts(good));
     assertFalse(good.at(8).contradicts(good));
-    assertFalse(new StoredConfiguration(7, "").contradicts(good), "of a witness of version 1");
+    assertFalse(new StoredConfiguration(7, "").contradicts(good), "from a marker of version 1");
   }
 
   private static LogEntryProto entry(RaftConfigurationProto members) {

@@ -32,7 +32,7 @@ class StoredLogTest {
   @TempDir Path current;
 
   @Test
-  void aWholeLogIsReadToItsEnd() throws IOException {
+  void anIntactLogIsReadToItsEnd() throws IOException {
     finished(1, 10);
     open(11, 20, PADDING);
     StoredLog log = StoredLog.read(current, -1);
@@ -41,13 +41,13 @@ class StoredLogTest {
   }
 
   @Test
-  void noLogAtAllIsEmpty() throws IOException {
+  void aMissingLogIsEmpty() throws IOException {
     assertEquals(LogPosition.NOTHING, StoredLog.read(current.resolve("none"), -1).last());
     assertEquals(LogPosition.NOTHING, StoredLog.read(current, -1).last());
   }
 
   @Test
-  void aTornEndOfTheOpenSegmentIsCutOffWhereverItIsTorn() throws IOException {
+  void aTornTailOfTheOpenSegmentIsTruncatedAtAnyOffset() throws IOException {
     byte[] whole = segment(1, 6);
     int lastWhole = segment(1, 5).length;
     for (int torn = lastWhole + 1; torn < whole.length; torn++) {
@@ -62,18 +62,17 @@ class StoredLogTest {
   }
 
   /**
-   * Else a node that was killed would acknowledge what it found in the system's cache alone. After
-   * a failed write even forcing helps no more, so the file is a new one.
+   * Otherwise a node that was killed would acknowledge entries that are only in the page cache. After a failed write even fsync doesn't help, so the segment is copied to a new file.
    */
   @Test
-  void theOpenSegmentIsWrittenAnewBeforeAnybodyReliesOnIt() throws IOException {
+  void theOpenSegmentIsRewrittenBeforeItIsUsed() throws IOException {
     List<Path> forced = new ArrayList<>();
     Path finished = finished(1, 10);
     Path open = write("log_inprogress_11", segment(11, 15), PADDING);
     Path interrupted = write("log_inprogress_11.tmp", segment(11, 12), 0);
     Object before = fileKey(open);
     StoredLog log = StoredLog.read(current, -1);
-    Files.write(open, new byte[0]); // The cache lost it after it was read.
+    Files.write(open, new byte[0]); // The page cache lost the data after it was read.
     log.repair(forced::add);
     assertNotEquals(before, fileKey(open));
     assertArrayEquals(segment(11, 15), Files.readAllBytes(open));
@@ -82,7 +81,7 @@ class StoredLogTest {
   }
 
   @Test
-  void aByteBehindTheEndIsSeenWhereverItIs() throws IOException {
+  void aStrayByteAfterTheEndIsDetectedAtAnyOffset() throws IOException {
     byte[] whole = segment(1, 6);
     int padding = 20_000;
     for (int behind : List.of(1, 8_191, 8_192, 8_193, 16_384, padding - 1)) {
@@ -97,7 +96,7 @@ class StoredLogTest {
   }
 
   @Test
-  void anOpenSegmentWithoutAnEntryGoes() throws IOException {
+  void anOpenSegmentWithoutEntriesIsDeleted() throws IOException {
     finished(1, 10);
     for (byte[] begun : List.of(new byte[0], new byte[] {'R', 'a'}, segment(11, 10))) {
       write("log_inprogress_11", begun, PADDING);
@@ -109,7 +108,7 @@ class StoredLogTest {
   }
 
   @Test
-  void anyBitFlippedBeforeTheLastEntryIsDamage() throws IOException {
+  void anyBitFlippedBeforeTheLastEntryIsCorruption() throws IOException {
     byte[] whole = segment(1, 6);
     int lastWhole = segment(1, 5).length;
     for (int bit = 0; bit < lastWhole * 8; bit++) {
@@ -121,7 +120,7 @@ class StoredLogTest {
   }
 
   @Test
-  void anyBitFlippedOrByteLostInAFinishedSegmentIsDamage() throws IOException {
+  void anyBitFlippedOrByteLostInAClosedSegmentIsCorruption() throws IOException {
     byte[] whole = segment(1, 6);
     for (int bit = 0; bit < whole.length * 8; bit++) {
       byte[] flipped = whole.clone();
@@ -136,7 +135,7 @@ class StoredLogTest {
   }
 
   @Test
-  void aGapIsDamageUnlessASnapshotCoversWhatAnInterruptedPurgeLeft() throws IOException {
+  void aGapIsCorruptionUnlessASnapshotCoversTheLeftoversOfAnInterruptedPurge() throws IOException {
     finished(1, 10);
     finished(21, 30);
     open(31, 40, 0);
@@ -151,12 +150,10 @@ class StoredLogTest {
   }
 
   /**
-   * A truncation deletes later segments, newest first, cuts the one that it begins in, and renames
-   * that. Cut but not renamed, a finished segment looks like one that lost what it had
-   * acknowledged.
+   * A truncation deletes later segments, newest first, then shortens and renames the segment that it starts in. A closed segment that was shortened but not renamed looks like one that lost acknowledged entries.
    */
   @Test
-  void aTruncationThatWasBrokenOffIsDamageOnlyWhereItLooksLikeDamage() throws IOException {
+  void anInterruptedTruncationIsReportedOnlyIfIndistinguishableFromCorruption() throws IOException {
     finished(1, 10);
     Path cut = finished(11, 20);
     Path later = finished(21, 30);
@@ -181,7 +178,7 @@ class StoredLogTest {
   }
 
   @Test
-  void aTermBelowThatOfTheLogIsDamage() throws IOException {
+  void aTermBelowThatOfTheLogIsCorruption() throws IOException {
     Path meta = current.resolve("raft-meta");
     Files.writeString(meta, "#\nterm=7\nvotedFor=n1\n");
     StoredTerm.require(meta, 7);

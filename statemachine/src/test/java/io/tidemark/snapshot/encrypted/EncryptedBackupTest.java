@@ -66,7 +66,7 @@ final class EncryptedBackupTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, CHUNK - 1, CHUNK, CHUNK + 1, 3 * CHUNK, 3 * CHUNK + 77})
-  void whatWasEncryptedComesBack(int length) throws IOException {
+  void anEncryptedBackupRoundTrips(int length) throws IOException {
     byte[] plain = plain(length);
     encrypt(plain, key);
     assertArrayEquals(plain, decrypt(key));
@@ -75,7 +75,7 @@ final class EncryptedBackupTest {
   }
 
   @Test
-  void aFileThatWasCutOffIsNeverTakenForWhole() throws IOException {
+  void aTruncatedFileIsAlwaysDetected() throws IOException {
     encrypt(plain(3 * CHUNK), key);
     byte[] whole = Files.readAllBytes(file);
     int chunk = Chunks.SEALED_BYTES;
@@ -95,7 +95,7 @@ final class EncryptedBackupTest {
   }
 
   @Test
-  void noByteCanBeChangedAndNoPieceMoved() throws IOException {
+  void changedBytesAndReorderedChunksAreDetected() throws IOException {
     encrypt(plain(2 * CHUNK + 5), key);
     byte[] whole = Files.readAllBytes(file);
     for (int at = 8; at < whole.length; at += at < BackupHeader.BYTES ? 1 : 9_973) {
@@ -114,7 +114,7 @@ final class EncryptedBackupTest {
   }
 
   @Test
-  void aWrongKeyIsNamed() throws IOException {
+  void theErrorForAWrongKeyNamesBothKeys() throws IOException {
     encrypt(plain(10), key);
     String found = refusal(key("other.key", "5f".repeat(32)));
     assertTrue(
@@ -123,7 +123,7 @@ final class EncryptedBackupTest {
   }
 
   @Test
-  void aPassphraseDoesAsWell() throws IOException {
+  void aPassphraseWorksAsAKey() throws IOException {
     BackupKey words = key("words", "correct horse battery staple\r\n");
     encrypt(plain(100), words);
     assertArrayEquals(plain(100), decrypt(words));
@@ -132,7 +132,7 @@ final class EncryptedBackupTest {
   }
 
   @Test
-  void whatIsNoKeyIsRefused() throws IOException {
+  void anInvalidKeyFileIsRefused() throws IOException {
     assertThrows(IllegalArgumentException.class, () -> key("short", "secret\n"));
     assertThrows(
         IllegalArgumentException.class, () -> BackupKey.read(directory.resolve("missing")));
