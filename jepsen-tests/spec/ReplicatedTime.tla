@@ -1,21 +1,21 @@
 --------------------------- MODULE ReplicatedTime ---------------------------
 (* Replicated time: the latest time that a majority of the voters' reported clocks has reached.   *)
-(* Clocks jump to wherever they like, and reports arrive late, twice, or never.                   *)
+(* Clocks jump arbitrarily, and reports arrive late, twice, or never.                             *)
 EXTENDS Naturals, FiniteSets
 
 CONSTANTS
   Voters,
-  Wild,          \* voters whose clocks say anything; fewer than half
-  TimeMax,       \* what clocks can say: 0 .. TimeMax
+  Wild,          \* voters with arbitrary clocks; fewer than half
+  TimeMax,       \* the range of clock readings: 0 .. TimeMax
   Fault          \* which rule is broken; "none" is the protocol
 
 ASSUME Wild \subseteq Voters /\ 2 * Cardinality(Wild) < Cardinality(Voters)
 
 VARIABLES
-  true,          \* the time that clocks which are right never run ahead of
+  true,          \* the true time; correct clocks never run ahead of it
   now,           \* replicated time; 0 while no majority has reported
   reported,      \* voter -> its last applied report; 0 before
-  latest         \* for the invariants: voter -> the latest time that its clock ever told
+  latest         \* for the invariants: voter -> the highest reading that it ever reported
 
 vars == <<true, now, reported, latest>>
 Times == 1 .. TimeMax
@@ -29,7 +29,7 @@ Init ==
 
 Majority(clocks, t) == 2 * Cardinality({v \in Voters : clocks[v] >= t}) > Cardinality(Voters)
 
-(* The time that so many clocks have reached that they are a majority; 0 if too few have reported. *)
+(* The latest time that a majority of the clocks has reached; 0 if too few have reported.         *)
 MajorityTime(clocks) ==
   IF Fault = "latest clock"
   THEN CHOOSE t \in 0 .. TimeMax : (\E v \in Voters : clocks[v] = t) /\ \A v \in Voters : clocks[v] <= t
@@ -40,8 +40,8 @@ Pass ==
   /\ true' = true + 1
   /\ UNCHANGED <<now, reported, latest>>
 
-(* A command is applied, which carries its proposer's clock. However long it was on its way, and   *)
-(* however often it comes, a clock that is right said no more than is true now.                    *)
+(* Applies a command, which carries its proposer's clock. The command may be delayed or           *)
+(* duplicated, but the reading of a correct clock is never ahead of the true time.                *)
 Report(v, t) ==
   /\ t <= true \/ v \in Wild
   /\ reported' = [reported EXCEPT ![v] = t]
@@ -58,7 +58,7 @@ Spec == Init /\ [][Next]_vars
 (* It never runs ahead of what a majority of the clocks has reached. *)
 BehindMajority == now = 0 \/ Majority(latest, now)
 
-(* So clocks that are wrong, as long as they are fewer than half, can't push it ahead of the truth. *)
+(* So a minority of faulty clocks can't push it ahead of the true time.                           *)
 WildClocksMoveNothing == now <= true
 
 (* Replicated time never goes back. *)

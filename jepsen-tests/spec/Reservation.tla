@@ -1,15 +1,14 @@
 ---------------------------- MODULE Reservation ----------------------------
 (* How processes reserve ranges of one number line through a replicated log, and issue from them. *)
 (*                                                                                                *)
-(* Ids of processes stand for their random names. Time does not exist here: a process that is     *)
-(* paused for a day is one that takes no step while others take many, and one that crashed takes  *)
-(* none any more. A holding that expires is dropped at any moment. README.md tells which action   *)
-(* is which method.                                                                               *)
+(* Process ids represent their random names. Time is not modelled: a paused process takes no step *)
+(* while others take many, and a crashed one takes no more steps. A holding can expire at any     *)
+(* moment. README.md maps actions to methods.                                                     *)
 EXTENDS Naturals, Sequences, TLC
 
 CONSTANTS
   Processes,     \* every process that is ever started; several may run on one directory at once
-  Twins,         \* those of them that run as one node; the others run as another
+  Twins,         \* the processes that share one node; the others run as a second node
   ValuesMax,     \* the line has the values 0 .. ValuesMax - 1
   SizeMax,       \* the most values of one range
   ProposalsMax,  \* how many commands one process proposes
@@ -18,21 +17,21 @@ CONSTANTS
 ASSUME {ValuesMax, SizeMax, ProposalsMax} \subseteq Nat \ {0} /\ Twins \subseteq Processes
 
 VARIABLES
-  \* What the log has decided: the replicated state, which every replica computes alike.
+  \* The replicated state, which is the same on every replica.
   mark,          \* the high-water mark
   nextNumber,    \* the next incarnation number
   numberOf,      \* process -> its incarnation as the log knows it; 0 before
   current,       \* node -> its current incarnation; 0 before
-  \* What is on its way. Nothing is ever taken out: whatever was sent may arrive late, twice, or never.
+  \* Messages in flight. None is ever removed, so each may arrive late, twice, or never.
   proposals,
   answers,
   \* What each process knows; lost in a crash.
   phase,         \* "off", "registering", "serving" or "ended"
   incarnation,   \* its own number as it knows it; 0 before
   proposed,      \* how many commands it has proposed: the last nonce
-  awaited,       \* nonce of the command whose answer it waits for; 0 if none
+  awaited,       \* nonce of the command whose reply it waits for; 0 if none
   held,          \* the ranges that it issues from, in order
-  \* For the invariants alone.
+  \* Used only by the invariants.
   times,         \* value -> how often it was issued; 2 means more than once
   issuers,       \* value -> the incarnations that issued it
   reserved       \* value -> the incarnation that it was reserved for; 0 if none
@@ -68,7 +67,7 @@ Min(a, b) == IF a < b THEN a ELSE b
 -----------------------------------------------------------------------------
 (* The process *)
 
-(* A holding that outlives its process: what a restart must never find. *)
+(* A holding that survives its process. A restart must never find one.                            *)
 Inherited(p) ==
   IF Fault = "buffer kept at restart"
   THEN {held[q] : q \in {q \in Processes \ {p} : NodeOf[q] = NodeOf[p]}} \cup {<<>>}
@@ -80,7 +79,7 @@ Start(p) ==
   /\ \E h \in Inherited(p) : held' = [held EXCEPT ![p] = h]
   /\ UNCHANGED <<replicated, onTheWay, incarnation, proposed, awaited, books>>
 
-(* A process has random nonces: no two share one. With equal first nonces they would. *)
+(* Nonces are random, so no two processes share one. With equal first nonces they would.          *)
 Nonce(p, count) == IF Fault = "answers by nonce alone" THEN <<0, count>> ELSE <<p, count>>
 
 Send(p, count, command) ==
@@ -90,13 +89,13 @@ Send(p, count, command) ==
   /\ awaited' = [awaited EXCEPT ![p] = count]
   /\ proposals' = proposals \cup {[process |-> p, as |-> incarnation[p], nonce |-> Nonce(p, count)] @@ command}
 
-(* Repeated until it is answered; here with one nonce, so that repeats bring no new states. *)
+(* Retried until there is a reply. It uses one nonce here, so that retries add no states.         *)
 Register(p) ==
   /\ phase[p] = "registering"
   /\ Send(p, 1, [type |-> "register", size |-> 0])
   /\ UNCHANGED <<replicated, answers, phase, incarnation, held, books>>
 
-(* The next range is asked for while one is still held. *)
+(* Requests the next range while one is still held.                                               *)
 Reserve(p, size) ==
   /\ phase[p] = "serving"
   /\ Len(held[p]) < 2
@@ -106,7 +105,7 @@ Reserve(p, size) ==
              ELSE held
   /\ UNCHANGED <<replicated, answers, phase, incarnation, books>>
 
-(* The answer did not come in time. The command may still be committed. *)
+(* The request timed out. The command may still be committed.                                     *)
 GiveUp(p) ==
   /\ awaited[p] # 0
   /\ awaited' = [awaited EXCEPT ![p] = 0]
@@ -123,8 +122,8 @@ IsOwn(p, answer) ==
     [] Fault = "answers by nonce alone" -> answer.nonce = Nonce(p, awaited[p])
     [] OTHER -> answer.as = incarnation[p] /\ answer.nonce = Nonce(p, awaited[p])
 
-(* Any answer may come to any process that waits for one, as if calls had been mixed up. One that  *)
-(* echoes another command, or tells that the process was superseded, ends the process.             *)
+(* Any reply may reach any waiting process, as if calls had been mixed up. The process halts if   *)
+(* the reply echoes another command or reports that the process was superseded.                   *)
 Receive(p, answer) ==
   /\ awaited[p] # 0
   /\ IF IsOwn(p, answer) /\ answer.type # "superseded"
@@ -144,7 +143,7 @@ Receive(p, answer) ==
 
 LastOf(range) == IF Fault = "both ends of a range" THEN Min(range[2], ValuesMax - 1) ELSE range[2] - 1
 
-(* Takes the next value of the range in use. Needs no answer from anybody. *)
+(* Takes the next value of the range in use, without any communication.                           *)
 Issue(p) ==
   /\ phase[p] = "serving"
   /\ held[p] # <<>>
@@ -163,7 +162,7 @@ Drop(p) ==
   /\ UNCHANGED <<replicated, onTheWay, phase, incarnation, proposed, awaited, books>>
 
 -----------------------------------------------------------------------------
-(* The log: commits a command, applies it, and answers. *)
+(* The log: commits a command, applies it, and replies.                                           *)
 
 Answer(command, type, first, end) ==
   answers' = answers \cup
@@ -201,13 +200,13 @@ Commit(command) ==
   /\ CommitRegistration(command) \/ CommitReservation(command)
   /\ UNCHANGED <<proposals, memory, books>>
 
-(* An operator raises the mark; nobody is given what lies between. *)
+(* An operator raises the mark. The skipped values are never issued.                              *)
 Raise ==
   /\ mark < ValuesMax
   /\ mark' = mark + 1
   /\ UNCHANGED <<nextNumber, numberOf, current, reserved, onTheWay, memory, books>>
 
-(* A start without its snapshot that begins at zero. *)
+(* A node starts without its snapshot and begins at zero.                                         *)
 Forget ==
   /\ Fault = "snapshot missing"
   /\ mark > 0
@@ -238,11 +237,11 @@ NoDuplicate == \A v \in Values : times[v] < 2
 (* A value is issued only by the incarnation that it was reserved for, below the mark. *)
 IssuedInsideReserved == \A v \in Values : issuers[v] \subseteq {reserved[v]} /\ (issuers[v] # {} => v < mark)
 
-(* No two processes take themselves for one incarnation. *)
+(* No two processes believe that they are the same incarnation.                                   *)
 IncarnationsDiffer ==
   \A p, q \in Processes : p # q /\ incarnation[p] # 0 => incarnation[p] # incarnation[q]
 
-(* What is held is reserved for its holder, and of no two holders at once. *)
+(* Every held value is reserved for its holder, and has only one holder.                          *)
 HeldIsReserved ==
   \A p \in Processes : \A i \in DOMAIN held[p] :
     \A v \in held[p][i][1] .. held[p][i][2] - 1 : reserved[v] = incarnation[p] /\ times[v] = 0

@@ -2,29 +2,29 @@
 (* A cluster, a backup of it, and the clusters that are restored from it one after the other.     *)
 (* What was reserved before a restore may be issued long after it, by a process that was paused.  *)
 (*                                                                                                *)
-(* Reserving and claiming are one step each here: Reservation.tla and Windows.tla take them apart.*)
+(* Reserving and claiming are atomic here. Reservation.tla and Windows.tla model their steps.     *)
 EXTENDS Integers
 
 CONSTANTS
-  Lines,         \* the number lines that there may be
+  Lines,         \* the possible number lines
   ValuesMax,     \* each has the values 0 .. ValuesMax - 1
   NumbersMax,    \* how many incarnation numbers there are
   TimeMax,       \* times are 0 .. TimeMax
   AheadMax,      \* how far a window runs ahead of replicated time at most
   ErrorMax,      \* by how much replicated time may be ahead of the operator's clock
-  LivesMax,      \* how many clusters there are, each restored from a backup but the first
+  LivesMax,      \* the number of clusters ("lives"); all but the first are restored from a backup
   Fault          \* which rule is broken; "none" is the protocol
 
 VARIABLES
-  state,         \* the replicated state of the cluster that lives
-  latest,        \* the latest replicated time of any cluster that lived
-  life,          \* which one it is; two that are restored from one backup have the same epoch
+  state,         \* the replicated state of the current cluster
+  latest,        \* the latest replicated time of any cluster so far
+  life,          \* the current cluster's number; two restores of one backup have the same epoch
   backup,        \* the state that the backup holds
   held,          \* what was reserved and not issued yet
   times,         \* line, value -> how often it was issued
   stamped,       \* time -> how often it was stamped with the one worker number
-  windows,       \* that were granted, with the life
-  numbers        \* the incarnation numbers that were taken, with the life
+  windows,       \* the granted windows, each with its life
+  numbers        \* the assigned incarnation numbers, each with its life
 
 vars == <<state, latest, life, backup, held, times, stamped, windows, numbers>>
 
@@ -47,7 +47,7 @@ Init ==
 
 FirstOf(s, l) == IF s.marks[l] = Unbegun THEN Min(s.floorValues, ValuesMax) ELSE s.marks[l]
 
-(* A range of one value; a line begins with its first. *)
+(* Reserves a range of one value. The first range creates the line.                               *)
 Reserve(l) ==
   LET first == FirstOf(state, l)
   IN /\ first < ValuesMax
@@ -61,7 +61,7 @@ Register ==
   /\ state' = [state EXCEPT !.next = @ + 1, !.registered = @ + 1]
   /\ UNCHANGED <<latest, life, backup, held, times, stamped, windows>>
 
-(* The worker number passes on with a window after the last one and after the floor. *)
+(* Reassigns the worker number, with a window after the last one and after the floor.             *)
 Claim(end) ==
   LET start == Max(Max(state.end, state.now), IF Fault = "no floor for workers" THEN 0 ELSE state.floorTime)
   IN /\ start < end
@@ -77,7 +77,7 @@ Pass ==
   /\ latest' = Max(latest, state.now + 1)
   /\ UNCHANGED <<life, backup, held, times, stamped, windows, numbers>>
 
-(* By whoever holds it, in whichever life it was reserved. *)
+(* The holder issues a value, which may have been reserved in any life.                           *)
 Issue(h) ==
   /\ held' = held \ {h}
   /\ IF h.type = "value"
@@ -89,11 +89,11 @@ BackUp ==
   /\ backup' = state
   /\ UNCHANGED <<state, latest, life, held, times, stamped, windows, numbers>>
 
-(* How far a line has risen since the backup, in whichever life. *)
+(* How far a line has risen since the backup, in any life.                                        *)
 Risen(l) == FirstOf(state, l) - FirstOf(backup, l)
 
-(* The operator tells bounds that hold for all that happened since the backup, what earlier       *)
-(* restores of it passed over included; and whatever lived has stopped for good by then.          *)
+(* The operator supplies bounds that cover everything since the backup, including what earlier    *)
+(* restores of it skipped. All earlier clusters have stopped permanently by then.                 *)
 Restore(values, more, stopped) ==
   LET short == IF Fault = "bound too low" THEN 1 ELSE 0
       floor == Max(stopped, backup.now) + ErrorMax + AheadMax
@@ -130,21 +130,21 @@ Next ==
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
-(* No value, and no time of the worker number, is issued twice, in whichever life. *)
+(* No value, and no timestamp of the worker number, is issued twice across all lives.             *)
 NoDuplicate ==
   /\ \A l \in Lines : \A v \in Values : times[l][v] < 2
   /\ \A t \in 0 .. TimeMax : stamped[t] < 2
 
 WindowDisjoint == \A v, w \in windows : v # w => v.end <= w.start \/ w.end <= v.start
 
-(* No incarnation number is taken in two lives. *)
+(* No incarnation number is assigned in two lives.                                                *)
 IncarnationsDiffer == \A m, n \in numbers : m[1] = n[1] => m = n
 
-(* What somebody may still issue lies below the mark of the cluster that lives. *)
+(* Every value that may still be issued is below the mark of the current cluster.                 *)
 IssuedInsideReserved ==
   \A h \in held : h.type = "value" => h.at < FirstOf(state, h.line) /\ times[h.line][h.at] = 0
 
-(* Seen from the outside, marks only rise, restores included. *)
+(* Clients see marks only increase, even across restores.                                         *)
 MarkRises ==
   [][/\ \A l \in Lines : FirstOf(state', l) >= FirstOf(state, l)
      /\ state'.next >= state.next]_state

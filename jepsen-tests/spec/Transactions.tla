@@ -1,23 +1,23 @@
 ---------------------------- MODULE Transactions ----------------------------
-(* Numbers that belong to transactions, and the gaps that they leave. Requests are made again and  *)
-(* again, arrive late, and in any order: each may be committed to the log at any time, as often as  *)
-(* it likes. So do ends by time, which a later command notices, or nobody.                          *)
+(* Numbers that belong to transactions, and the gaps that they leave. Requests are retried,       *)
+(* delayed and reordered: each may be committed to the log at any time and any number of times.   *)
+(* Expiry is lazy: a later command may notice it, or none may.                                    *)
 EXTENDS Naturals, FiniteSets
 
 CONSTANTS
   Ids,           \* transactions, and documents by their refs
   ValuesMax,     \* the line's last value
-  TimeMax,       \* of replicated time: 0 .. TimeMax
+  TimeMax,       \* replicated time is 0 .. TimeMax
   Fault          \* which rule is broken; "none" is the protocol
 
 VARIABLES
   mark,          \* the first value that was never reserved
   time,          \* replicated time
-  state,         \* id -> what the cluster knows of it
+  state,         \* id -> its state in the cluster
   number,        \* id -> its value; 0 as long as it has none
   end,           \* id -> when it expires
-  gaps,          \* values that no document has, for a reason
-  told           \* for the invariants: id -> the values that its callers were told for good
+  gaps,          \* values that belong to no document and have a recorded reason
+  told           \* for the invariants: id -> the values returned to its callers as final
 
 vars == <<mark, time, state, number, end, gaps, told>>
 Times == 0 .. TimeMax
@@ -32,7 +32,7 @@ Init ==
   /\ gaps = {}
   /\ told = [i \in Ids |-> {}]
 
-(* Those who are to get a value with their commit. *)
+(* The transactions that get their value at commit.                                               *)
 Promised == {i \in Ids : state[i] = "open" /\ number[i] = 0}
 Left == ValuesMax + 1 - mark
 Free == IF Fault = "promise not counted" THEN Left ELSE Left - Cardinality(Promised)
@@ -57,7 +57,7 @@ Reserve(i, early, until) ==
              ELSE told
   /\ UNCHANGED time
 
-(* Gives what was promised, or tells again what was given. *)
+(* Assigns the promised value, or returns the same value again on a retry.                        *)
 Commit(i) ==
   \/ /\ state[i] = "open"
      /\ ~IsOver(i)
@@ -75,7 +75,7 @@ Commit(i) ==
      /\ told' = [told EXCEPT ![i] = @ \cup {number[i]}]
      /\ UNCHANGED <<mark, time, state, number, end, gaps>>
 
-(* Ends a transaction without a document; one that is still on its way never begins. *)
+(* Voids a transaction. If its opening is still in flight, it can never be opened.                *)
 Void(i) ==
   /\ state[i] = "new" \/ (state[i] = "open" /\ ~IsOver(i))
   /\ state' = [state EXCEPT ![i] = "voided"]
@@ -87,7 +87,7 @@ Expire(i) ==
   /\ state' = [state EXCEPT ![i] = "expired"]
   /\ UNCHANGED <<mark, time, number, end, gaps, told>>
 
-(* Only what nobody will ask for again may be forgotten; here everybody does. *)
+(* A record may be deleted only if no client will retry. In this model, every client does.        *)
 Forget(i) ==
   /\ Fault = "forgotten early"
   /\ state[i] = "committed"
@@ -113,16 +113,16 @@ OneNumber ==
   /\ \A i \in Ids : Cardinality(told[i]) <= 1
   /\ \A i, j \in Ids : i # j => told[i] \cap told[j] = {}
 
-(* Whoever was told a number has it: nothing voids or expires what was committed. *)
+(* A returned number is final: a committed transaction is never voided or expired.                *)
 ToldIsCommitted == \A i \in Ids : told[i] # {} => state[i] = "committed"
 
-(* Every value below the mark is a document's, or a gap says why it is not; never both. *)
+(* Every value below the mark belongs to a document or to a gap, never to both.                   *)
 EveryValueAccountedFor ==
   LET given == {number[i] : i \in {j \in Ids : state[j] = "committed"}}
   IN /\ given \cap gaps = {}
      /\ given \cup gaps = 1 .. mark - 1
 
-(* No commit fails for want of a value. *)
+(* No commit fails because the line has run out of values.                                        *)
 PromisesAreKept == Cardinality(Promised) <= Left
 
 ExpiredInTime == \A i \in Ids : state[i] = "expired" => end[i] <= time

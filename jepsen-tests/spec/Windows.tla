@@ -1,20 +1,20 @@
 ------------------------------ MODULE Windows ------------------------------
-(* Who may stamp which times: windows of worker numbers, and of the time lines of processes.      *)
+(* Who may use which timestamps: the windows of worker numbers and of processes' time lines.      *)
 (*                                                                                                *)
-(* Clocks are not variables: whenever a process reads its clock, the clock may say anything. A    *)
-(* holding never expires here, which is worse than what the code allows; and a crash is a process *)
-(* that takes no more steps. README.md tells which action is which method.                        *)
+(* Clocks are not variables: every clock reading is arbitrary. A holding never expires here,      *)
+(* which is more permissive than the code. A crashed process takes no more steps. README.md maps  *)
+(* actions to methods.                                                                            *)
 EXTENDS Integers, TLC
 
 CONSTANTS
   Processes,     \* every process that is ever started; several may run on one directory at once
-  Twins,         \* those of them that run as one node; the others run as another
+  Twins,         \* the processes that share one node; the others run as a second node
   Lines,         \* the worker numbers; or 1 .. number of processes, for their own time lines
   OwnLine,       \* TRUE: a process stamps on its own time line; FALSE: with a worker number
-  TimeMax,       \* times are 1 .. TimeMax, the last of them an end only
+  TimeMax,       \* times are 1 .. TimeMax; the last is used only as a window end
   AheadMax,      \* how far a window may run ahead of replicated time
-  Ends,          \* the ends of windows that a process asks for, as far ahead as any clock says
-  NoncesMax,     \* how many claims and extensions one process proposes, repeats not counted
+  Ends,          \* the window ends that a process may request, for any clock reading
+  NoncesMax,     \* how many claims and extensions one process proposes, excluding retries
   Fault          \* which rule is broken; "none" is the protocol
 
 ASSUME /\ {TimeMax, AheadMax, NoncesMax} \subseteq Nat \ {0}
@@ -23,16 +23,16 @@ ASSUME /\ {TimeMax, AheadMax, NoncesMax} \subseteq Nat \ {0}
        /\ Twins \subseteq Processes
 
 VARIABLES
-  \* What the log has decided: the replicated state.
+  \* The replicated state.
   now,           \* replicated time
   current,       \* node -> its current incarnation; 0 before
   nextNumber,    \* the next incarnation number
   rows,          \* line -> owner, its node, the last granted window, the nonce that it was granted to
-  \* What is on its way. Nothing is ever taken out: a call may arrive late, twice, or never.
+  \* Calls in flight. None is ever removed, so each may arrive late, twice, or never.
   calls,
   \* What each process knows; lost in a crash.
   memory,
-  \* For the invariants alone.
+  \* Used only by the invariants.
   times,         \* line, time -> how often it was stamped; 2 means more than once
   windows,       \* every window that was granted; a release cuts the last one short
   stray          \* whether a time was stamped outside of its owner's windows
@@ -47,14 +47,14 @@ Times == 1 .. TimeMax - 1
 Nothing == [type |-> "none"]
 Forgotten ==
   [phase |-> "off", incarnation |-> 0, nonce |-> 0,
-   line |-> 0,                      \* the line that it may ask windows of; 0 if it has none
-   granted |-> 0,                   \* the end of the last window that it was told of
+   line |-> 0,                      \* the line that it may request windows on; 0 if none
+   granted |-> 0,                   \* the end of the last window that it knows was granted
    held |-> <<0, 0, 0>>,            \* line, start and end of what it stamps in
    last |-> 0,                      \* its counter: the last stamped time
-   undecided |-> Nothing,           \* an extension whose answer was lost
-   claimNonce |-> 0,                \* of a claim whose answer was lost
+   undecided |-> Nothing,           \* an extension whose reply was lost
+   claimNonce |-> 0,                \* of a claim whose reply was lost
    awaited |-> Nothing,             \* the call that it waits for
-   answer |-> Nothing]              \* the answer that is on its way to it
+   answer |-> Nothing]              \* the reply in flight to it
 
 Free == [owner |-> 0, node |-> "", start |-> 0, end |-> 0, nonce |-> 0]
 
@@ -75,7 +75,7 @@ Min(a, b) == IF a < b THEN a ELSE b
 -----------------------------------------------------------------------------
 (* The process *)
 
-(* Registration is one step here; Reservation.tla takes it apart. A new process knows nothing. *)
+(* Registration is atomic here; Reservation.tla models its steps. A new process has no state.     *)
 Start(p) ==
   LET node == NodeOf[p]
       number == IF Fault = "incarnation reused" /\ current[node] # 0 THEN current[node] ELSE nextNumber
@@ -97,7 +97,7 @@ Send(p, after, call) ==
 Extension(nonce, line, expected, end) ==
   [type |-> "extend", nonce |-> nonce, line |-> line, expected |-> expected, end |-> end]
 
-(* The end asked for lies so far ahead of a clock, which may say anything. *)
+(* The requested end is a fixed distance ahead of an arbitrary clock reading.                     *)
 AskExtension(p) ==
   LET m == memory[p]
       repeated == m.undecided # Nothing /\ m.undecided.line = m.line
@@ -126,7 +126,7 @@ Ask(p) ==
   /\ AskExtension(p) \/ AskClaim(p)
   /\ UNCHANGED <<replicated, books>>
 
-(* The answer did not come in time. The call may still be committed. *)
+(* The request timed out. The call may still be committed.                                        *)
 GiveUp(p) ==
   /\ memory[p].awaited # Nothing
   /\ memory' = [memory EXCEPT ![p].awaited = Nothing, ![p].answer = Nothing]
@@ -153,7 +153,7 @@ Concluded(m) ==
             THEN Published(decided, call.line, call.expected, call.end)
             ELSE decided
 
-(* A process that learns that it was superseded ends; and one whose compare-and-set was lost, too. *)
+(* A process halts when it learns that it was superseded or that its compare-and-set failed.      *)
 Receive(p) ==
   LET m == memory[p]
   IN /\ m.answer # Nothing
@@ -179,7 +179,7 @@ Stamp(p) ==
           /\ memory' = [memory EXCEPT ![p].last = Max(@, t)]
      /\ UNCHANGED <<replicated, calls, windows>>
 
-(* A drained process poisons its counter, and only then says how far it stamped. *)
+(* A drained process poisons its counter before it reports how far it stamped.                    *)
 Release(p) ==
   LET m == memory[p]
       used == IF Fault = "released up to replicated time" THEN Min(now, m.last + 1) ELSE m.last + 1
@@ -193,7 +193,7 @@ Release(p) ==
      /\ UNCHANGED <<replicated, books>>
 
 -----------------------------------------------------------------------------
-(* The log: commits a call, applies it, and answers whoever still waits for it. *)
+(* The log: commits a call, applies it, and replies if the caller is still waiting.               *)
 
 Answered(call, answer) ==
   IF memory[call.process].awaited = call /\ memory[call.process].answer = Nothing
@@ -273,7 +273,7 @@ Commit(call) ==
        [] OTHER -> CommitRelease(call)
   /\ UNCHANGED <<now, current, nextNumber, calls, times, stray>>
 
-(* Clocks are reported. ReplicatedTime.tla shows that it never goes back, all that matters here. *)
+(* Replicated time advances. ReplicatedTime.tla shows that it never goes back.                    *)
 Pass ==
   /\ now < TimeMax
   /\ now' = now + 1
@@ -301,14 +301,14 @@ NoDuplicate == \A l \in Lines : \A t \in Times : times[l][t] < 2
 WindowDisjoint ==
   \A v, w \in windows : v # w /\ v.line = w.line => v.end <= w.start \/ w.end <= v.start
 
-(* A time is stamped only inside a window that was granted to who stamps it. *)
+(* A time is stamped only inside a window that was granted to the stamping process.               *)
 IssuedInsideReserved == ~stray
 
-(* Windows rise: the end of a line's last one never sinks, but for a release by its owner. *)
+(* The end of a line's last window never decreases, except when its owner releases it.            *)
 MarkRises ==
   [][\A l \in Lines : rows'[l].end >= rows[l].end
        \/ (rows'[l].owner = 0 /\ \A t \in rows'[l].end .. TimeMax - 1 : times[l][t] = 0)]_rows
 
-(* No process is stopped for a clone that there is none of. *)
+(* A process halts because of a clone only if there really is one.                                *)
 NoneMistaken == \A p \in Processes : memory[p].phase # "in conflict"
 =============================================================================

@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What the judge knows of keys: which ones the log has made and not ended. */
+/**
+ * Tracks which API keys the log has created and not yet revoked.
+ */
 final class AccessLedger {
 
   private final Coverage coverage;
@@ -29,7 +31,9 @@ final class AccessLedger {
     this.coverage = coverage;
   }
 
-  /** Somebody has changed access, or was told that it is as he wants it. */
+  /**
+   * Checks an access command that succeeded, whether or not it changed anything.
+   */
   void decided(Envelope envelope, Reply reply, AccessOutcome outcome) {
     if (isRepeat(envelope, outcome)) {
       return;
@@ -65,7 +69,9 @@ final class AccessLedger {
     }
   }
 
-  /** Whoever proposes a change again is told of it, whatever became of his own key meanwhile. */
+  /**
+   * A retried change gets its original result, even if the caller's key was revoked meanwhile.
+   */
   private boolean isRepeat(Envelope envelope, AccessOutcome outcome) {
     KeyRecord known =
         outcome instanceof AccessOutcome.KeyStored(KeyRecord key) ? live.get(key.id()) : null;
@@ -84,7 +90,9 @@ final class AccessLedger {
     }
   }
 
-  /** The rows are the keys that were made and not ended, and what counts them counts right. */
+  /**
+   * Checks that the rows are exactly the live keys, and that the key counters match them.
+   */
   void checkRows(SimulatedStore after) {
     Map<TenantId, Long> counted = new HashMap<>();
     Set<KeyId> roots = new TreeSet<>();

@@ -24,8 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Who decides about access, with few keys that are made and ended all the time: so a command is
- * often on its way when its key ends.
+ * Generates access commands. It keeps creating and revoking a few keys, so a command is often in flight when its key is revoked.
  */
 final class Administration {
 
@@ -115,7 +114,9 @@ final class Administration {
     return new KeyId("key%013d".formatted(chance.between(1, KEYS)));
   }
 
-  /** Nobody draws the id of another key again. */
+  /**
+   * Key ids are random in production, so they are never reused.
+   */
   private KeyId newKey() {
     return new KeyId("r%015d".formatted(chance.between(0L, 999_999_999_999_999L)));
   }

@@ -3,18 +3,26 @@ package io.tidemark.simulation;
 import io.tidemark.core.command.Outcome;
 import java.util.function.Consumer;
 
-/** What a process does once it knows what became of a command, or has given up. */
+/**
+ * Called when the outcome of a command is known, or when the process gives up waiting for it.
+ */
 interface Answer {
 
-  /** Takes no notice. */
+  /**
+   * Ignores the outcome.
+   */
   Answer IGNORED = of(outcome -> {});
 
   void decided(Outcome outcome);
 
-  /** Nobody knows whether the command was or will be applied. */
+  /**
+   * It is unknown whether the command was or will be applied.
+   */
   void unknown();
 
-  /** An answer that takes no notice of unknown outcomes. */
+  /**
+   * Returns a callback that ignores unknown outcomes.
+   */
   static Answer of(Consumer<Outcome> onOutcome) {
     return of(onOutcome, () -> {});
   }

@@ -14,7 +14,9 @@ import java.util.Map;
 /** Checks {@link Invariant#STALE_ATTEMPT_REFUSED}. */
 final class AttemptLedger {
 
-  /** By transaction id, in the order of their openings. */
+  /**
+   * The attempts of each transaction id, in the order in which they were opened.
+   */
   private final Map<String, List<Long>> attempts = new HashMap<>();
 
   /** Checks a command that was granted. */

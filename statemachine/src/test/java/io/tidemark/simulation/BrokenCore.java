@@ -54,14 +54,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cores that have forgotten one rule. Each bends the tables so that the real core decides as it
- * would without the rule.
+ * Cores that each lack one rule. Each edits the tables so that the real core decides as it would without that rule.
  */
 final class BrokenCore {
 
   private BrokenCore() {}
 
-  /** Believes whatever end of the window the claimant expects. */
+  /**
+   * Accepts whatever window end the claimant expects.
+   */
   static final Decider COMPARES_NO_WINDOW_END =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
@@ -73,7 +74,9 @@ final class BrokenCore {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /** Starts a line again whose mark is missing. */
+  /**
+   * Restarts a line whose mark is missing.
+   */
   static final Decider RESTARTS_LINES =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
@@ -90,7 +93,9 @@ final class BrokenCore {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /** Gives a restarted node the number that it had before. */
+  /**
+   * Gives a restarted node its previous incarnation number.
+   */
   static final Decider REUSES_INCARNATIONS =
       (tables, position, entry) -> {
         ClusterRecord cluster = tables.cluster();
@@ -105,7 +110,9 @@ final class BrokenCore {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /** Takes a worker number away before its window has ended. */
+  /**
+   * Reassigns a worker number before its window has ended.
+   */
   static final Decider HANDS_WORKERS_OVER_EARLY =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
@@ -116,7 +123,9 @@ final class BrokenCore {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /** Does not ask whether a release is older than the claim that it would undo. */
+  /**
+   * Doesn't check whether a release is older than the claim that it would undo.
+   */
   static final Decider BELIEVES_LATE_RELEASES =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
@@ -134,7 +143,9 @@ final class BrokenCore {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /** Takes a period for what its latest proposer says, not for what is stored. */
+  /**
+   * Uses the period bounds of the latest proposer instead of the stored ones.
+   */
   static final Decider BELIEVES_PROPOSED_PERIODS =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
@@ -159,7 +170,9 @@ final class BrokenCore {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /** Keeps nothing of a closed period, not even its mark, so that it may open again. */
+  /**
+   * Deletes a closed period together with its mark, so that it can reopen.
+   */
   static final Decider FORGETS_CLOSED_LINES =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
@@ -177,7 +190,9 @@ final class BrokenCore {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /** Takes it that the node has judged the key, which may have ended since. */
+  /**
+   * Assumes that the node has checked the key, although it may have been revoked since.
+   */
   static final Decider TRUSTS_THE_NODE =
       (tables, position, entry) -> {
         List<KeyId> roots = AccessRecord.of(tables).roots();
@@ -207,7 +222,9 @@ final class BrokenCore {
             envelope.command());
   }
 
-  /** Remembers no request for as long as it was promised. */
+  /**
+   * Deletes idempotency records before their retention has passed.
+   */
   static final Decider FORGETS_ANSWERS_EARLY =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
@@ -222,7 +239,9 @@ final class BrokenCore {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /** Ends a transaction when the clock of any node says so. */
+  /**
+   * Expires a transaction as soon as any node's clock passes its deadline.
+   */
   static final Decider EXPIRES_BY_ONE_CLOCK =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
@@ -257,7 +276,9 @@ final class BrokenCore {
     tables.table(TransactionDeadline.TABLE).put(new TransactionDeadline(false, 0, key), OneRow.KEY);
   }
 
-  /** Says nothing of numbers that a voided transaction had. */
+  /**
+   * Records no gap for the numbers of a voided transaction.
+   */
   static final Decider EXPLAINS_NO_GAP =
       (tables, position, entry) -> {
         List<Reply> replies = Decider.REAL.apply(tables, position, entry);
@@ -269,7 +290,9 @@ final class BrokenCore {
         return replies;
       };
 
-  /** Gives a lease to whoever asks last. */
+  /**
+   * Grants a lease to the latest requester, even while it is held.
+   */
   static final Decider ENDS_LEASES_EARLY =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
@@ -287,7 +310,9 @@ final class BrokenCore {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /** Forgets until when the last generator of a number may have stamped. */
+  /**
+   * Discards the time up to which the previous holder of a worker number may have issued IDs.
+   */
   static final Decider REUSES_POOL_NUMBERS =
       (tables, position, entry) -> {
         List<PoolNumberKey> numbers = new ArrayList<>();
@@ -304,7 +329,9 @@ final class BrokenCore {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /** Takes back the last event of some entries, as if it had never been. */
+  /**
+   * Drops the last event of some entries.
+   */
   static final Decider TELLS_NOT_ALL =
       (tables, position, entry) -> {
         EventHead before = EventHead.of(tables);
@@ -316,10 +343,14 @@ final class BrokenCore {
         return replies;
       };
 
-  /** Leaves what a command has written before it was refused. */
+  /**
+   * Doesn't roll back the writes of a rejected command.
+   */
   static final Decider FORGETS_THE_UNDO = ComposedCommands::applyWithoutUndo;
 
-  /** Keeps a period open for as long as any rule could, whatever its own rule says. */
+  /**
+   * Keeps a period open for the longest time that any rule allows, ignoring its own rule.
+   */
   static final Decider KEEPS_PERIODS_OPEN =
       (tables, position, entry) -> {
         Map<NamespaceKey, NamespaceRule> rules = new HashMap<>();
@@ -346,7 +377,9 @@ final class BrokenCore {
         return replies;
       };
 
-  /** Lets a node whose clock is behind go on with a former period, as if it was asked for it. */
+  /**
+   * Lets a node with a slow clock continue in a past period, as if that period had been requested.
+   */
   static final Decider TAKES_ANYONE_FOR_LATE =
       (tables, position, entry) ->
           Decider.REAL.apply(
@@ -437,7 +470,9 @@ final class BrokenCore {
         return replies;
       };
 
-  /** Takes the clock of whoever proposes for the time of all. */
+  /**
+   * Uses the proposer's clock as replicated time.
+   */
   static final Decider BELIEVES_ONE_CLOCK =
       (tables, position, entry) -> {
         ClusterRecord cluster = tables.cluster();

@@ -16,12 +16,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** As {@link BrokenCore}, for the rules of compensations. */
+/**
+ * Like {@link BrokenCore}, for the compensation rules.
+ */
 final class BrokenUndoing {
 
   private BrokenUndoing() {}
 
-  /** Takes a call that was begun for one that was answered. */
+  /**
+   * Treats a started call as if it had succeeded.
+   */
   static final Decider CALLS_AT_MOST_ONCE =
       (tables, position, entry) -> {
         List<Reply> replies = Decider.REAL.apply(tables, position, entry);
@@ -38,7 +42,9 @@ final class BrokenUndoing {
         return replies;
       };
 
-  /** Calls again at once, whether an answer is still to come or not. */
+  /**
+   * Calls again immediately, even while a response is pending.
+   */
   static final Decider AWAITS_NO_ANSWER =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
@@ -54,7 +60,9 @@ final class BrokenUndoing {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /** Undoes what was committed, too. */
+  /**
+   * Also compensates committed transactions.
+   */
   static final Decider UNDOES_EVERYTHING =
       (tables, position, entry) -> {
         Map<CompensationKey, CompensationRecord> open = new TreeMap<>();

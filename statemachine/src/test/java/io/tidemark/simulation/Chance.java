@@ -3,7 +3,9 @@ package io.tidemark.simulation;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Every random draw of a run. Same seed, same draws. */
+/**
+ * The source of all randomness in a run. The same seed produces the same values.
+ */
 final class Chance {
 
   private final SplittableRandom random;
@@ -22,7 +24,9 @@ final class Chance {
     return random.nextInt(min, max + 1);
   }
 
-  /** True that many times in a hundred. */
+  /**
+   * Returns true with the given probability in percent.
+   */
   boolean percent(int share) {
     return random.nextInt(100) < share;
   }

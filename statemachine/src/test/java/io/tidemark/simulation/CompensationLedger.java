@@ -22,13 +22,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The judge's books on what has to be undone. */
+/**
+ * Checks the invariants of compensations.
+ */
 final class CompensationLedger {
 
-  /** How far a proposer's clock counts ahead of replicated time. */
+  /**
+   * The limit on how far a proposer's clock may count as ahead of replicated time.
+   */
   private static final long AHEAD_MILLIS_MAX = 60_000;
 
-  /** What one transaction has to undo. */
+  /**
+   * The compensations of one transaction.
+   */
   private static final class Saga {
     final String name;
     final String transaction;
@@ -67,7 +73,7 @@ final class CompensationLedger {
     }
     if (now.state() == TransactionState.COMMITTED) {
       for (Saga saga : sagas.values()) {
-        // Those of former runs were over before it began anew.
+        // The compensations of earlier attempts finished before it was reopened.
         saga.committed |= saga.transaction.equals(now.id());
       }
     }
@@ -123,7 +129,7 @@ final class CompensationLedger {
         || (transaction != TransactionState.VOIDED && transaction != TransactionState.EXPIRED)) {
       throw new InvariantViolation(
           Invariant.COMPENSATION_IN_TURN,
-          "%s was called out of turn: transaction %s is %s, over are %s of %d, an answer may come until %d, and it is %d"
+          "%s was called out of turn: transaction %s is %s, finished are %s of %d, a response may arrive until %d, and the time is %d"
               .formatted(
                   key,
                   saga.transaction,
@@ -143,13 +149,15 @@ final class CompensationLedger {
     if (stored == null) {
       return TransactionState.UNKNOWN;
     }
-    // Another run of the transaction can only begin once this one has expired.
+    // A new attempt of the transaction can only begin after this one has expired.
     return stored.state() == TransactionState.OPEN && !stored.saga().equals(saga.name)
         ? TransactionState.EXPIRED
         : stored.state();
   }
 
-  /** Whatever is to be undone still is on record, and one step of it is next. */
+  /**
+   * Checks that every pending compensation is stored, and that exactly one step of each saga is next.
+   */
   void checkRows(SimulatedStore after) {
     for (Map.Entry<String, Saga> entry : sagas.entrySet()) {
       Saga saga = entry.getValue();

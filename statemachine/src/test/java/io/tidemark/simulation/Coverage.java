@@ -6,7 +6,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** How often each thing happened, in one run or in a batch. Keyed by name, in name order. */
+/**
+ * Counts how often each event happened, in one run or in a batch. Sorted by name.
+ */
 final class Coverage {
 
   private final Map<String, Long> counts = new TreeMap<>();
@@ -31,7 +33,9 @@ final class Coverage {
     counts.merge(name, times, Long::sum);
   }
 
-  /** What a large batch should have met and did not. */
+  /**
+   * Returns the events that a large batch should have covered but didn't.
+   */
   SortedSet<String> missing() {
     Coverage wanted = new Coverage();
     for (Happening happening : Happening.values()) {

@@ -8,7 +8,9 @@ import io.tidemark.core.state.Tables;
 import io.tidemark.core.value.LogPosition;
 import java.util.List;
 
-/** Port: the core as a replica calls it, so that a broken core can stand in for the real one. */
+/**
+ * The core as a replica calls it, so that a broken core can replace the real one.
+ */
 @FunctionalInterface
 interface Decider {
 

@@ -27,15 +27,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** The judge's books on numbers that belong to requests, documents and transactions. */
+/**
+ * Checks the numbers that belong to idempotent requests, documents and transactions.
+ */
 final class DocumentLedger {
 
   private record Document(long namespaceNumber, String ref) {}
 
   /**
-   * A transaction as the log has told of it.
-   *
-   * @param expiresMillis the earliest end by itself, by replicated time
+   * A transaction as observed in the log.
+   * @param expiresMillis the earliest replicated time at which it may expire
    */
   private record Deal(TransactionRecord told, long expiresMillis) {}
 
@@ -45,7 +46,9 @@ final class DocumentLedger {
   private final Map<Document, RefRecord> documents = new HashMap<>();
   private final Map<String, Deal> deals = new HashMap<>();
 
-  /** Values that somebody has for a document, by line. */
+  /**
+   * The values assigned to documents, by line.
+   */
   private final Map<LineKey, TreeSet<Long>> given = new HashMap<>();
 
   DocumentLedger(Coverage coverage, LineLedger lines) {
@@ -62,7 +65,7 @@ final class DocumentLedger {
         if (answered.replayed() != (before != null) || (before != null && !before.equals(told))) {
           throw new InvariantViolation(
               Invariant.REQUEST_ANSWERED_ALIKE,
-              "%s was answered %s, and before %s".formatted(once, answered, before));
+              "%s returned %s, but previously %s".formatted(once, answered, before));
         }
         if (before == null && told instanceof LineOutcome.RangeReserved reserved) {
           LineKey line =
@@ -76,7 +79,7 @@ final class DocumentLedger {
         if (again != (before != null) || (before != null && !before.equals(ref))) {
           throw new InvariantViolation(
               Invariant.DOCUMENT_HAS_ONE_NUMBER,
-              "a document was given %s, and before %s".formatted(ref, before));
+              "a document was assigned %s, but previously %s".formatted(ref, before));
         }
         if (before == null) {
           LineKey line = new LineKey(envelope.tenant(), number, ref.label());
@@ -93,10 +96,10 @@ final class DocumentLedger {
     if (before != null && now.state() == TransactionState.OPEN && !stands.replayed()) {
       if (reply.replicatedTimeMillis() < before.expiresMillis()) {
         throw new InvariantViolation(
-            Invariant.TRANSACTION_EXPIRES_IN_TIME, "%s begins anew as %s".formatted(before, now));
+            Invariant.TRANSACTION_EXPIRES_IN_TIME, "%s was reopened as %s".formatted(before, now));
       }
       coverage.saw(Happening.TRANSACTION_EXPIRED);
-      before = null; // Its time was up, so that nobody has numbers by it.
+      before = null; // It had expired, so its numbers belong to no document.
     }
     long expires =
         before != null
@@ -150,7 +153,7 @@ final class DocumentLedger {
     if (now.state() == TransactionState.EXPIRED && timeMillis < expiresMillis) {
       throw new InvariantViolation(
           Invariant.TRANSACTION_EXPIRES_IN_TIME,
-          "%s ended at %d, and could stay open until %d".formatted(now, timeMillis, expiresMillis));
+          "%s expired at %d, but its deadline was %d".formatted(now, timeMillis, expiresMillis));
     }
   }
 
@@ -173,7 +176,9 @@ final class DocumentLedger {
     }
   }
 
-  /** Each value below the mark of the gapless line is a document's, or a gap says why not. */
+  /**
+   * Checks that each value below the mark of the gapless line belongs to a document or to a recorded gap.
+   */
   void checkRows(SimulatedStore after, long timeMillis) {
     after
         .table(TransactionRecord.TABLE)
@@ -193,7 +198,7 @@ final class DocumentLedger {
     LineKey line = new LineKey(TenantId.DEFAULT, receipts.number(), PeriodLabel.NONE);
     LineRecord stored = after.table(LineRecord.TABLE).get(line);
     if (stored == null) {
-      return; // Not begun, or lost by a failing disk.
+      return; // The line was never used, or a disk fault lost it.
     }
     TreeSet<Long> values = given.getOrDefault(line, new TreeSet<>());
     long[] accounted = {values.size()};
@@ -205,7 +210,7 @@ final class DocumentLedger {
             (key, gap) -> {
               accounted[0] += gap.end() - key.first();
               if (!values.subSet(key.first(), gap.end()).isEmpty()) {
-                throw unaccounted("%s from %d is a document's".formatted(gap, key.first()));
+                throw unaccounted("%s from %d belongs to a document".formatted(gap, key.first()));
               }
               return true;
             });

@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The judge's look at what the core tells of changes. */
+/**
+ * Checks the events that the core emits for changes.
+ */
 final class EventLedger {
 
   private static final Pattern LINE =
@@ -24,7 +26,9 @@ final class EventLedger {
 
   private EventHead last = EventHead.NOTHING;
 
-  /** What an entry's commands did must have been told by its events, in order. */
+  /**
+   * Checks that the events of an entry describe what its commands did, in order.
+   */
   void checkChain(List<Reply> replies, SimulatedStore after) {
     EventHead head = EventHead.of(after);
     List<String> told = new ArrayList<>();
@@ -47,7 +51,7 @@ final class EventLedger {
     told.removeIf(action -> !EXPECTED.matcher(action).matches());
     if (!hash.equals(head.hash()) || (knowsEvents(after) && !told.equals(done))) {
       throw new InvariantViolation(
-          Invariant.EVERY_CHANGE_TOLD, "%s were done, and %s told".formatted(done, told));
+          Invariant.EVERY_CHANGE_TOLD, "the changes were %s, but the events report %s".formatted(done, told));
     }
     last = head;
   }
@@ -56,7 +60,9 @@ final class EventLedger {
     return after.cluster().featureLevel() >= EventRecord.TABLE.featureLevel();
   }
 
-  /** The actions that {@link #action} gives. */
+  /**
+   * The actions that {@link #action} can return.
+   */
   private static final Pattern EXPECTED =
       Pattern.compile("lease\\.acquired|transaction\\.(?!expired).*");
 

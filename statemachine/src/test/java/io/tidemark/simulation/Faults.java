@@ -4,7 +4,9 @@ import io.tidemark.core.line.LineKey;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What goes wrong, at random moments, until it is healed. */
+/**
+ * Injects faults at random times until the cluster is healed.
+ */
 final class Faults {
 
   private static final long HOUR_MILLIS = 3_600_000;
@@ -23,7 +25,9 @@ final class Faults {
         chance.between(200L, (long) world.scenario.faultGapMillisMax()), this::strike);
   }
 
-  /** Ends every fault: all nodes up, connected, in time. */
+  /**
+   * Ends every fault: all nodes are up and connected, and their clocks are correct.
+   */
   void heal() {
     over = true;
     world.network.becomeReliable();
@@ -104,7 +108,7 @@ final class Faults {
         away.add(member.name().value());
       }
     }
-    world.trace.note("partition: %s apart", away);
+    world.trace.note("partition: %s isolated", away);
     world.scheduler.after(chance.between(300L, 12_000L), world.network::join);
   }
 
@@ -118,7 +122,9 @@ final class Faults {
     jump(member, -(chance.percent(60) ? chance.between(1L, 20_000L) : HOUR_MILLIS));
   }
 
-  /** A clock is wild for some time, then synchronised again. */
+  /**
+   * A clock is wrong for some time, and is then synchronised again.
+   */
   private void jump(Member member, long millis) {
     world.trace.note("%s's clock jumps by %d ms", member.name(), millis);
     member.clock().jump(millis);
@@ -146,10 +152,12 @@ final class Faults {
     }
   }
 
-  /** As when appends hang, or a large snapshot is being loaded. */
+  /**
+   * Models hanging appends, or a large snapshot being loaded.
+   */
   private void hang(Member member) {
     world.coverage.saw(Happening.LOG_HUNG);
-    world.trace.note("%s gets nothing of the log", member.name());
+    world.trace.note("%s receives no log entries", member.name());
     member.hang(true);
     world.scheduler.after(chance.between(500L, 40_000L), () -> member.hang(false));
   }

@@ -1,6 +1,8 @@
 package io.tidemark.simulation;
 
-/** What a batch of runs must have met, each at least once: a quiet simulation proves nothing. */
+/**
+ * Events that a batch of runs must cover at least once, to show that it exercised them.
+ */
 enum Happening {
   CRASH,
   POWER_CUT,

@@ -1,8 +1,7 @@
 package io.tidemark.simulation;
 
 /**
- * When a holding was proposed, by the clocks of its machine, and in truth.
- *
- * @param trueMillis for the judge alone
+ * When a holding was proposed, by its machine's clocks and in true time.
+ * @param trueMillis used only by the checker
  */
 record HeldSince(long monotonicMillis, long bootMillis, long trueMillis) {}

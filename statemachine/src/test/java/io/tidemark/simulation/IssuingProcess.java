@@ -20,13 +20,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a node process, as far as issuing goes: a model of the real node by the same rules.
- *
- * <ol>
- *   <li>It holds nothing before it is registered, and nothing after it was halted.
- *   <li>It publishes a holding when the committed reply has arrived, never before.
- *   <li>While paused it does nothing; what it should have done it does when it resumes.
- * </ol>
+ * A model of how one node process issues IDs. It follows the same rules as the real node. <ol> <li>It holds nothing before it is registered or after it has halted. <li>It publishes a holding only after the committed reply has arrived. <li>While paused it does nothing, and it catches up when it resumes. </ol>
  */
 final class IssuingProcess {
 
@@ -76,7 +70,9 @@ final class IssuingProcess {
     return proposer;
   }
 
-  /** Registers, and serves once that is done. */
+  /**
+   * Registers the process, and then starts serving.
+   */
   void begin(List<RangeIssuer.Holding> kept) {
     proposer.propose(
         new IncarnationCommand.RegisterIncarnation(processNonce),
@@ -94,7 +90,9 @@ final class IssuingProcess {
     }
   }
 
-  /** Whether it may be asked for IDs. */
+  /**
+   * Whether it accepts requests for IDs.
+   */
   boolean serves() {
     return alive && !paused && !draining && stamps != null;
   }
@@ -133,7 +131,9 @@ final class IssuingProcess {
     proposer.propose(new IncarnationCommand.ReportClock(), Answer.IGNORED);
   }
 
-  /** Stops serving, gives back what can be given back, and ends. */
+  /**
+   * Stops serving, releases what can be released, and exits.
+   */
   void drain() {
     draining = true;
     ranges.sealAll();
@@ -150,7 +150,9 @@ final class IssuingProcess {
     return ranges.held();
   }
 
-  /** The namespace as the process's own replica shows it, or null if that shows none. */
+  /**
+   * Returns the namespace from the process's own replica, or null if it isn't there.
+   */
   @Nullable NamespaceRecord namespace(NamespaceName name) {
     Replica replica = member.replica();
     NamespaceRecord stored =
@@ -168,10 +170,7 @@ final class IssuingProcess {
   }
 
   /**
-   * Where a window has to end to be of use: some time after it can start, which a time line that
-   * was used up early puts later than now; but within the bound after the replicated time that it
-   * has heard of. A clock beyond the bound asks for what will be refused.
-   *
+   * Returns the window end to request. It is some time after the earliest start, which is in the future if the time line was used up early. It is capped at the bound after the last known replicated time. If the clock is beyond that bound, the request will be rejected.
    * @param startMillis the earliest start of the window, as far as the process knows
    */
   long windowEndWanted(long startMillis) {
@@ -199,8 +198,7 @@ final class IssuingProcess {
   }
 
   /**
-   * Whether the rules that the process's replica shows are known to be in force: a linearizable
-   * read that was asked for lately has reached it. Asks for the next one in time.
+   * Whether the rules in the process's replica are known to be current, because the replica has caught up with a recent linearizable read. Also starts the next read in time.
    */
   boolean isConfirmed() {
     HeldSince last = confirmed;
@@ -218,7 +216,7 @@ final class IssuingProcess {
     confirming = true;
     HeldSince asked = holdingFromNow();
     world.raft.readIndex(this, index -> reach(index, asked));
-    later(READ_MILLIS_MAX, () -> confirming = false); // The question or its answer may be lost.
+    later(READ_MILLIS_MAX, () -> confirming = false); // The request or its response may be lost.
   }
 
   private void reach(long index, HeldSince asked) {
@@ -248,18 +246,24 @@ final class IssuingProcess {
     member.halted(this);
   }
 
-  /** Something that should not be possible, or that the process can't go on from. */
+  /**
+   * Handles an impossible or unrecoverable condition.
+   */
   void fault(String detail) {
     world.trace.note("%s halts: %s", this, detail);
     member.halted(this);
   }
 
-  /** Runs something after a while, unless the process has ended by then. */
+  /**
+   * Runs a task after a delay, unless the process has exited by then.
+   */
   void later(long delayMillis, Runnable action) {
     world.scheduler.after(delayMillis, () -> wake(action));
   }
 
-  /** Runs something now, or once the process resumes. */
+  /**
+   * Runs a task now, or when the process resumes.
+   */
   void wake(Runnable action) {
     if (alive && paused) {
       deferred.add(action);

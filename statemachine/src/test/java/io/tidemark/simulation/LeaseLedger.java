@@ -10,7 +10,9 @@ import io.tidemark.core.value.TimeWindow;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The judge's books on leases, and on the worker numbers of generators outside the cluster. */
+/**
+ * Checks leases, and the worker numbers of generators outside the cluster.
+ */
 final class LeaseLedger {
 
   private record WorkerNumber(NamespaceName pool, int number) {}

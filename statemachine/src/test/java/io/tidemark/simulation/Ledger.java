@@ -37,8 +37,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The judge: sees every entry applied and every ID issued, keeps its own books, and ends the run at
- * the first {@link Invariant} that is broken. It decides nothing by asking the core.
+ * The checker. It observes every applied entry and every issued ID, and fails the run at the first violated {@link Invariant}. It tracks its own state and never relies on the core for a verdict.
  */
 final class Ledger {
 
@@ -60,14 +59,18 @@ final class Ledger {
   private final Map<Long, NamespaceKey> namespaces = new HashMap<>();
   private final Map<Rule, Long> rulesReplaced = new HashMap<>();
 
-  /** The state as the latest entry left it. */
+  /**
+   * The state after the latest entry.
+   */
   private long lastRowsDigest;
 
   private @Nullable ClusterRecord lastCluster;
 
   private record Rule(long namespace, long generation) {}
 
-  /** How long the rules keep former periods open, by the numbers of the namespaces. */
+  /**
+   * How long the rules keep past periods open, by namespace number.
+   */
   private final Map<Long, Long> lateMillis = new HashMap<>();
 
   Ledger(Scenario scenario, Coverage coverage, Scheduler scheduler) {
@@ -81,7 +84,9 @@ final class Ledger {
         new TimeLedger(coverage, scenario.mutant() != Mutant.SUPERSEDED_NOT_FENCED_NOR_WATCHED);
   }
 
-  /** A replica has applied an entry. The first one to do so speaks for the cluster. */
+  /**
+   * Records that a replica applied an entry. The first replica to do so is the reference for the others.
+   */
   void applied(NodeName replica, Logged logged, List<Reply> replies, SimulatedStore after) {
     int index = (int) logged.position().index();
     Decided now = new Decided(replies, after.digest());
@@ -132,7 +137,9 @@ final class Ledger {
     lastCluster = after.cluster();
   }
 
-  /** What has been received from a monotonic line so far, by anyone. */
+  /**
+   * Returns the largest value that any client has received from a monotonic line.
+   */
   long askedAfter(LineKey line) {
     return lines.receivedMax(line);
   }
@@ -207,7 +214,9 @@ final class Ledger {
     }
   }
 
-  /** Whatever generation came before is replaced by now. */
+  /**
+   * All earlier generations have been replaced by now.
+   */
   private void ruleIs(NamespaceRecord namespace) {
     rulesReplaced.putIfAbsent(
         new Rule(namespace.number(), namespace.generation() - 1), scheduler.nowMillis());
@@ -335,7 +344,7 @@ final class Ledger {
     if (key != null && !key.equals(namespace.key())) {
       throw new InvariantViolation(
           Invariant.NAMESPACE_NUMBER_GIVEN_ONCE,
-          "number %d is %s's and %s's".formatted(namespace.number(), key, namespace.key()));
+          "number %d belongs to both %s and %s".formatted(namespace.number(), key, namespace.key()));
     }
   }
 }

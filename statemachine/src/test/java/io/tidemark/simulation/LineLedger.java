@@ -14,7 +14,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The judge's books on number lines: what was reserved, sealed, raised, issued and received. */
+/**
+ * Checks number lines: what was reserved, sealed, raised, issued and received.
+ */
 final class LineLedger {
 
   private static final class Reserved {
@@ -44,7 +46,7 @@ final class LineLedger {
     if (before != null && before.getValue().range.end() > range.first()) {
       throw new InvariantViolation(
           Invariant.RANGES_DISJOINT,
-          "%s was reserved on %s, where %s had been"
+          "%s was reserved on %s, overlapping %s"
               .formatted(range, key, before.getValue().range));
     }
     rise(key, line, range.first());
@@ -53,9 +55,8 @@ final class LineLedger {
   }
 
   /**
-   * Where the period of a reservation lies was decided.
-   *
-   * @param lateMillis how long after its end this reservation may come
+   * Records the period bounds that a reservation was granted with.
+   * @param lateMillis how long after the period's end this reservation is allowed
    */
   void periodIs(LineKey key, TimeWindow period, long replicatedTimeMillis, long lateMillis) {
     Line line = line(key);
@@ -73,7 +74,9 @@ final class LineLedger {
     }
   }
 
-  /** A raise was answered, so nothing below its goal may be reserved any more. */
+  /**
+   * Records an acknowledged raise. Nothing below its target may be reserved afterwards.
+   */
   void raised(TenantId tenant, LineCommand.RaiseHighWaterMark command, SimulatedStore after) {
     NamespaceRecord namespace =
         after.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, command.namespace()));
@@ -85,7 +88,7 @@ final class LineLedger {
     if (stored == null || stored.highWaterMark() < command.to()) {
       throw new InvariantViolation(
           Invariant.MARK_ONLY_RISES,
-          "%s was answered with success, but the line stands as %s".formatted(command, stored));
+          "%s succeeded, but the line is %s".formatted(command, stored));
     }
     Line line = line(key);
     line.mark = Math.max(line.mark, command.to());
@@ -133,7 +136,7 @@ final class LineLedger {
     if (value <= askedAfter) {
       throw new InvariantViolation(
           Invariant.MONOTONIC_IN_ORDER,
-          "%d of %s was asked for after %d had been received".formatted(value, key, askedAfter));
+          "%d of %s was requested after %d had been received".formatted(value, key, askedAfter));
     }
     Line line = line(key);
     line.receivedMax = Math.max(line.receivedMax, value);

@@ -13,13 +13,17 @@ sealed interface Logged {
   /** A batch of commands. */
   record Commands(LogPosition position, ClientCall call, Entry entry) implements Logged {}
 
-  /** Who votes and who listens, as a new leader writes it down. */
+  /**
+   * The voters and listeners, as a new leader appends them.
+   */
   record Voters(LogPosition position, Set<NodeName> names, Set<NodeName> listeners)
       implements Logged {}
 
   /** A new leader's empty entry. */
   record Nothing(LogPosition position) implements Logged {}
 
-  /** What a server's retry cache is keyed by. */
+  /**
+   * The key of a server's retry cache.
+   */
   record ClientCall(long client, long call) {}
 }

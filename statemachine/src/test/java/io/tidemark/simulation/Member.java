@@ -6,8 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine with a disk, a clock and a node process on it; sometimes with a second process that was
- * started on the same directory.
+ * A machine with a disk, a clock and a node process. Sometimes a second process is started on the same directory.
  */
 final class Member {
 
@@ -60,7 +59,9 @@ final class Member {
     slow = slower;
   }
 
-  /** Whether it gets nothing of the log, though it can talk to the leader. */
+  /**
+   * Whether it receives no log entries, although it can reach the leader.
+   */
   boolean hangs() {
     return hangs;
   }
@@ -69,7 +70,9 @@ final class Member {
     hangs = hanging;
   }
 
-  /** Processes that can be asked for IDs. */
+  /**
+   * The processes that accept requests for IDs.
+   */
   List<IssuingProcess> processes() {
     List<IssuingProcess> all = new ArrayList<>(2);
     if (process != null) {
@@ -81,7 +84,9 @@ final class Member {
     return all;
   }
 
-  /** Starts the node from its disk: memory is empty. */
+  /**
+   * Starts the node from its disk, with empty memory.
+   */
   void start() {
     if (process != null) {
       return;
@@ -104,7 +109,9 @@ final class Member {
     world.raft.wake(this);
   }
 
-  /** All that was in memory is gone. */
+  /**
+   * Loses everything that was in memory.
+   */
   void crash() {
     IssuingProcess crashed = process;
     if (crashed == null) {
@@ -155,7 +162,9 @@ final class Member {
     second.begin(List.of());
   }
 
-  /** Stops the machine's processes for a while; they do not notice. */
+  /**
+   * Pauses the machine's processes for a while, without their noticing.
+   */
   void pause(long millis) {
     IssuingProcess pausing = process;
     if (pausing == null || paused) {
@@ -167,7 +176,9 @@ final class Member {
     world.scheduler.after(millis, () -> resume(pausing));
   }
 
-  /** As {@link #pause}, but monotonic time stands still too. */
+  /**
+   * Like {@link #pause}, but the monotonic clock stops too.
+   */
   void sleep(long millis) {
     if (process != null && !paused) {
       clock.slept(millis);
@@ -175,7 +186,9 @@ final class Member {
     }
   }
 
-  /** Starts, resumes or rebuilds it if need be. */
+  /**
+   * Starts, resumes or rebuilds the member as needed.
+   */
   void heal() {
     if (replica != null && replica.isDamaged()) {
       crash();

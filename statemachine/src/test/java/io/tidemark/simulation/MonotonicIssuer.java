@@ -13,8 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Issues sequence values in mode {@code monotonic}: what has arrived by now is reserved together,
- * exactly as many values, and dealt in order of arrival.
+ * Issues sequence values in mode {@code monotonic}. It reserves exactly enough values for the waiting requests in one batch, and assigns them in order of arrival.
  */
 final class MonotonicIssuer {
 
@@ -23,8 +22,7 @@ final class MonotonicIssuer {
 
   /**
    * A request.
-   *
-   * @param askedAfter the largest value that anyone had received when this was asked
+   * @param largestReceived the largest value that any client had received when it was made
    */
   private record Request(LineKey line, long askedAfter) {}
 

@@ -5,30 +5,31 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A deliberately broken variant, with the invariant that must notice it. Whatever else may notice
- * it first in some runs is allowed too.
+ * A deliberately broken variant, with the invariant that must detect it. It also lists the other invariants that may detect it first in some runs.
  */
-// Deciders keep nothing; that they are immutable can't be said to the checker of enums.
+// Deciders are stateless, but Error Prone can't be made to see that.
 @SuppressWarnings("ImmutableEnumChecker")
 enum Mutant {
   /** Nothing is broken. */
   NONE,
-  /** A range is issued from when it is proposed, not when its reply arrives. */
+  /**
+   * Values are issued from a range when it is proposed, before the reply arrives.
+   */
   PUBLISHED_BEFORE_COMMIT(Invariant.VALUE_INSIDE_OWN_RANGE),
-  /** Two proposals have one call id, and the reply's echo isn't looked at. */
+  /**
+   * Two proposals share a call id, and the echo in the reply isn't checked.
+   */
   CALL_ID_USED_TWICE(
       Invariant.VALUE_ISSUED_ONCE,
       Invariant.VALUE_INSIDE_OWN_RANGE,
       Invariant.STAMP_INSIDE_WINDOW,
       Invariant.SEAL_TELLS_THE_TRUTH),
   /**
-   * As {@link #CALL_ID_USED_TWICE}, but the process looks at the echo, and halts. It serves badly,
-   * but it repeats nothing.
+   * Like {@link #CALL_ID_USED_TWICE}, but the process checks the echo and halts. Availability suffers, but no ID repeats.
    */
   CALL_ID_USED_TWICE_AND_ECHO_CHECKED,
   /**
-   * See {@link BrokenCore#COMPARES_NO_WINDOW_END}. It also grants extensions that are older than
-   * the claim that they would change, and then the holder stamps outside of its window.
+   * See {@link BrokenCore#COMPARES_NO_WINDOW_END}. It also grants extensions that predate the current claim, so the holder stamps outside its window.
    */
   WINDOW_END_NOT_COMPARED(
       BrokenCore.COMPARES_NO_WINDOW_END, Invariant.WINDOWS_DISJOINT, Invariant.STAMP_INSIDE_WINDOW),
@@ -41,8 +42,7 @@ enum Mutant {
   /** See {@link BrokenCore#SERVES_THE_SUPERSEDED}. */
   SUPERSEDED_NOT_FENCED(BrokenCore.SERVES_THE_SUPERSEDED, Invariant.SUPERSEDED_GAINS_NOTHING),
   /**
-   * See {@link BrokenCore#SERVES_THE_SUPERSEDED}. Nobody looks at who is served: all that a
-   * superseded incarnation gains is its own, so no ID is issued twice.
+   * See {@link BrokenCore#SERVES_THE_SUPERSEDED}, but without the check for superseded incarnations. What they are granted is still exclusively theirs, so no ID is issued twice.
    */
   SUPERSEDED_NOT_FENCED_NOR_WATCHED(BrokenCore.SERVES_THE_SUPERSEDED),
   /** See {@link BrokenCore#BELIEVES_ONE_CLOCK}. */
@@ -84,20 +84,30 @@ enum Mutant {
   COMPENSATION_NOT_AWAITED(BrokenUndoing.AWAITS_NO_ANSWER, Invariant.COMPENSATION_IN_TURN),
   /** See {@link BrokenUndoing#UNDOES_EVERYTHING}. */
   COMMITTED_UNDONE(BrokenUndoing.UNDOES_EVERYTHING, Invariant.COMPENSATION_IN_TURN),
-  /** Mode monotonic is dealt from a range that was reserved before the request came. */
+  /**
+   * Monotonic values come from a range that was reserved before the request arrived.
+   */
   MONOTONIC_PREFETCHED(Invariant.MONOTONIC_IN_ORDER),
-  /** A restarted process goes on with the ranges of the one before. */
+  /**
+   * A restarted process keeps using the ranges of its predecessor.
+   */
   BUFFER_KEPT_OVER_RESTART(Invariant.VALUE_INSIDE_OWN_RANGE),
-  /** The end of a half-open range is taken for its last value. */
+  /**
+   * The exclusive end of a range is treated as its last value.
+   */
   RANGE_END_ISSUED(
       Invariant.VALUE_INSIDE_OWN_RANGE,
       Invariant.VALUE_ISSUED_ONCE,
       Invariant.SEAL_TELLS_THE_TRUTH),
   /** A range is sealed first and dropped when the reply arrives. */
   SEALED_BEFORE_DROPPED(Invariant.SEAL_TELLS_THE_TRUTH),
-  /** Stamps follow the clock back. */
+  /**
+   * Stamps go back when the clock does.
+   */
   STAMP_FOLLOWS_CLOCK_BACK(Invariant.STAMP_ISSUED_ONCE, Invariant.SNOWFLAKE_ISSUED_ONCE),
-  /** Stamps run out of the window. */
+  /**
+   * Stamps continue past the end of the window.
+   */
   WINDOW_END_IGNORED(Invariant.STAMP_INSIDE_WINDOW),
   /** The first tick of a window is the one that it starts in. */
   TICK_BEFORE_WINDOW(Invariant.STAMP_INSIDE_WINDOW),
@@ -108,11 +118,13 @@ enum Mutant {
       Invariant.WINDOWS_DISJOINT,
       Invariant.SNOWFLAKE_ISSUED_ONCE),
 
-  /** Holdings are timed by a clock that stands still while the machine sleeps. */
+  /**
+   * The age of a holding is measured by a clock that stops while the machine sleeps.
+   */
   SLEEP_UNNOTICED(Invariant.HOLDING_EXPIRES, Invariant.RULE_ENDS),
 
   /**
-   * The leader's word confirms the rules that a node knows before it has applied the log so far.
+   * A node treats its rules as confirmed by the leader's read index before it has applied the log up to that index.
    */
   CONFIRMED_BEFORE_APPLIED(Invariant.RULE_ENDS);
 
@@ -145,17 +157,23 @@ enum Mutant {
     return decider;
   }
 
-  /** Whether only the core writes: most broken ones change rows themselves, whoever is refused. */
+  /**
+   * Whether only the core writes to the tables. Most broken cores edit rows themselves, even for rejected commands.
+   */
   boolean leavesTablesToTheCore() {
     return Set.of(Decider.REAL, BrokenCore.FORGETS_THE_UNDO).contains(decider);
   }
 
-  /** Must be broken by at least one run; empty if the variant does no harm. */
+  /**
+   * The invariant that at least one run must violate, or empty if the variant is harmless.
+   */
   Optional<Invariant> noticedBy() {
     return noticedBy;
   }
 
-  /** What a run may break. */
+  /**
+   * The invariants that a run may violate.
+   */
   Set<Invariant> allowed() {
     return allowed;
   }

@@ -13,8 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A judge that can't fail is worth nothing: every broken variant is noticed, by the right
- * invariant.
+ * Tests the checker itself: the expected invariant must detect every broken variant.
  */
 @Tag("slow")
 class MutantTest {
@@ -25,7 +24,7 @@ class MutantTest {
 
   @ParameterizedTest
   @MethodSource("harmful")
-  void aBrokenVariantIsNoticed(Mutant mutant) {
+  void aBrokenVariantIsDetected(Mutant mutant) {
     for (long seed = 1; seed <= SEEDS_MAX; seed++) {
       Run run = Run.of(seed, mutant);
       if (run.broken().equals(mutant.noticedBy())) {
@@ -36,12 +35,12 @@ class MutantTest {
               failure ->
                   assertTrue(run.broken().filter(mutant.allowed()::contains).isPresent(), failure));
     }
-    fail("%s was not noticed by %s".formatted(mutant, mutant.noticedBy()));
+    fail("%s was not detected by %s".formatted(mutant, mutant.noticedBy()));
   }
 
   @ParameterizedTest
   @MethodSource("harmless")
-  void aVariantThatDoesNoHarmRepeatsNoId(Mutant mutant) {
+  void aHarmlessVariantRepeatsNoId(Mutant mutant) {
     List<String> failures =
         LongStream.rangeClosed(1, SEEDS_FOR_HARMLESS)
             .parallel()

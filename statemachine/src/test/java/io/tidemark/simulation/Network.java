@@ -3,7 +3,9 @@ package io.tidemark.simulation;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Messages between members: late, lost, out of order, twice; and partitions. */
+/**
+ * Delays, drops, reorders and duplicates messages between members, and creates partitions.
+ */
 final class Network {
 
   private static final long DUPLICATE_DELAY_MILLIS_MAX = 20_000;
@@ -20,7 +22,9 @@ final class Network {
     return a == b || sides.isEmpty() || sideOf(a) == sideOf(b);
   }
 
-  /** A copy that is still under way when the network is repaired is gone. */
+  /**
+   * A duplicate that is still in flight when the network heals is dropped.
+   */
   private void unlessReliable(Runnable arrival) {
     if (!reliable) {
       arrival.run();
@@ -44,16 +48,17 @@ final class Network {
     return reliable;
   }
 
-  /** Loses and repeats nothing from now on. */
+  /**
+   * Stops dropping and duplicating messages.
+   */
   void becomeReliable() {
     join();
     reliable = true;
   }
 
   /**
-   * Delivers a message, or not, or more than once.
-   *
-   * @return whether the first copy is on its way
+   * Delivers a message zero or more times.
+   * @return whether the first copy is in flight
    */
   boolean send(Member from, Member to, Runnable arrival) {
     if (from == to) {

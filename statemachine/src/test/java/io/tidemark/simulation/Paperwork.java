@@ -31,9 +31,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Clients whose numbers belong to documents, or who want something for themselves for a while, with
- * few keys, refs and transactions, so that many of them come again, through any node and in any
- * order.
+ * Generates idempotent requests, transactions and leases. It uses few keys, refs and transaction ids, so that many of them repeat, through any node and in any order.
  */
 final class Paperwork {
 
@@ -48,7 +46,9 @@ final class Paperwork {
   private final Chance chance;
   private final Undoing undoing;
 
-  /** By transaction id, the attempts that the clients were given, the oldest first. */
+  /**
+   * The attempts returned to clients for each transaction id, oldest first.
+   */
   private final Map<String, List<Long>> attempts = new HashMap<>();
 
   Paperwork(Chance chance, Undoing undoing) {
@@ -143,7 +143,9 @@ final class Paperwork {
     };
   }
 
-  /** From one line, or twice from it. */
+  /**
+   * Takes one or two items from the same line.
+   */
   private List<Wanted> wanted(int count) {
     List<Wanted> wanted = new ArrayList<>();
     int items = chance.percent(60) ? 1 : 2;

@@ -19,8 +19,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How a process gets commands into the log: groups them into entries, numbers each entry once,
- * sends it again under the same number until it is answered or given up, and checks the echo.
+ * Gets a process's commands into the log. It batches them into entries and gives each entry a call id. It retries under that id until it gets a reply or gives up, and checks the echo in the reply.
  */
 final class Proposer {
 
@@ -46,7 +45,9 @@ final class Proposer {
     this.client = world.chance.anyLong();
   }
 
-  /** A nonce that is larger than all before. */
+  /**
+   * Returns a nonce larger than all previous ones.
+   */
   long nextNonce() {
     return ++lastNonce;
   }
@@ -55,12 +56,16 @@ final class Proposer {
     propose(command, nextNonce(), answer);
   }
 
-  /** Proposes a command under its own nonce: the same again, if it may have been applied. */
+  /**
+   * Proposes a command with the given nonce. A retry reuses the nonce, because the command may have been applied.
+   */
   void propose(Command command, long nonce, Answer answer) {
     enqueue(command, nonce, command.featureLevel(), TenantId.DEFAULT, "", "", answer);
   }
 
-  /** Proposes what may only be understood by members of a later version. */
+  /**
+   * Proposes a command that may need a higher feature level.
+   */
   void proposeAtLevel(Command command, int featureLevel, Answer answer) {
     enqueue(command, nextNonce(), featureLevel, TenantId.DEFAULT, "", "", answer);
   }
@@ -71,7 +76,9 @@ final class Proposer {
     enqueue(command, nextNonce(), command.featureLevel(), TenantId.DEFAULT, "", requestId, answer);
   }
 
-  /** Proposes what somebody wants of a tenant; nobody waits for it. */
+  /**
+   * Proposes a command on behalf of a caller in a tenant, without waiting for the outcome.
+   */
   void proposeAs(Principal principal, TenantId tenant, Command command) {
     enqueue(
         command, nextNonce(), command.featureLevel(), tenant, principal.text(), "", Answer.IGNORED);
@@ -153,10 +160,10 @@ final class Proposer {
       world.coverage.saw(Happening.LATE_REPLY_IGNORED);
       return;
     }
-    world.trace.note("%s is answered %s %s", process, call, replies);
+    world.trace.note("%s receives the reply %s %s", process, call, replies);
     boolean trusting = world.scenario.mutant() == Mutant.CALL_ID_USED_TWICE;
     if (!trusting && !echoes(batch, replies)) {
-      process.fault("the reply to " + call + " is another call's");
+      process.fault("the reply to " + call + " belongs to another call");
       return;
     }
     int answers = Math.min(replies.size(), batch.commands().size());

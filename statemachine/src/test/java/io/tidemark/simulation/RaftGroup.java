@@ -16,9 +16,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log as its users see it: one total order, committed while a majority is together; a leader
- * that appends, answers and remembers calls; and a tail of entries that a leader change may keep or
- * lose. Elections and replication themselves are Ratis's and are not modelled.
+ * Models the Raft log as its users see it. Entries have one total order and commit while there is a quorum. The leader appends, replies and keeps a retry cache. A leader change may keep or lose the uncommitted tail. Elections and replication are Ratis's job and are not modelled.
  */
 final class RaftGroup {
 
@@ -65,7 +63,9 @@ final class RaftGroup {
     return from == null || from == to || !world.network.connected(from, to) ? null : from.disk();
   }
 
-  /** Sends a batch to whoever the process takes for the leader. */
+  /**
+   * Sends a batch to the member that the process believes is the leader.
+   */
   void submit(IssuingProcess from, Logged.ClientCall call, Entry entry) {
     Member target = leaderSeenBy(from.member());
     if (target != null) {
@@ -74,7 +74,9 @@ final class RaftGroup {
     }
   }
 
-  /** Asks the leader how far the log is committed, if it still leads a majority. */
+  /**
+   * Requests the commit index from the leader, which replies only if it still has a quorum.
+   */
   void readIndex(IssuingProcess from, LongConsumer told) {
     Member target = leaderSeenBy(from.member());
     if (target != null) {
@@ -93,7 +95,9 @@ final class RaftGroup {
     }
   }
 
-  /** The proposer waits no more; the call may still be committed. */
+  /**
+   * The proposer has stopped waiting, but the call may still be committed.
+   */
   void gaveUp(Logged.ClientCall call) {
     world.coverage.saw(Happening.PROPOSAL_GIVEN_UP);
     givenUp.add(call);
@@ -108,7 +112,9 @@ final class RaftGroup {
     }
   }
 
-  /** Another member takes over, for no reason that a proposer could know. */
+  /**
+   * Moves the leadership to another member without warning.
+   */
   void changeLeader() {
     List<Member> others =
         world.running().stream().filter(member -> member != leader && hasQuorum(member)).toList();
@@ -119,7 +125,9 @@ final class RaftGroup {
     }
   }
 
-  /** Everyone votes again: the leader that there is, or the next one, writes it down. */
+  /**
+   * Makes all members voters again. The current or next leader appends the configuration.
+   */
   void restoreMembers() {
     if (leader == null) {
       tellsNext = true;
@@ -129,7 +137,9 @@ final class RaftGroup {
     }
   }
 
-  /** Lets the member apply what it has not applied, after a while. */
+  /**
+   * Lets the member apply its pending entries after a delay.
+   */
   void wake(Member member) {
     long delay =
         member == leader
@@ -200,8 +210,7 @@ final class RaftGroup {
   }
 
   /**
-   * Sometimes a member only listens for a while: its clock doesn't count then. And sometimes one is
-   * removed and comes back later, when its former processes are fenced.
+   * Sometimes a member is a listener for a while, and its clock is ignored. Sometimes one is removed and rejoins later, and its former processes are then fenced.
    */
   private Logged.Voters votersNow(LogPosition position) {
     Set<NodeName> voters = world.voters();
@@ -258,7 +267,7 @@ final class RaftGroup {
     List<Reply> cached = replica.answered(call);
     if (cached != null) {
       world.coverage.saw(Happening.ANSWERED_FROM_RETRY_CACHE);
-      world.trace.note("%s answers %s from its retry cache", target.name(), call);
+      world.trace.note("%s replies to %s from its retry cache", target.name(), call);
       answer(target, from, call, cached);
       return;
     }
@@ -271,7 +280,9 @@ final class RaftGroup {
     }
   }
 
-  /** Committed, but the leader has not come to it yet. */
+  /**
+   * Committed, but not yet applied by the leader.
+   */
   private boolean isUnapplied(Replica replica, Logged.ClientCall call) {
     return log.subList((int) replica.applied() + 1, log.size()).stream()
         .anyMatch(
@@ -300,7 +311,7 @@ final class RaftGroup {
     }
     if (givenUp.contains(entry.call())) {
       world.coverage.saw(Happening.COMMITTED_AFTER_GIVEN_UP);
-      world.trace.note("%s is committed after it was given up", entry.call());
+      world.trace.note("%s is committed after its proposer gave up", entry.call());
     }
     log.add(new Logged.Commands(nextPosition(), entry.call(), entry.entry()));
   }

@@ -26,7 +26,9 @@ final class RangeIssuer {
   private static final int RANGES_HELD_MAX = 2;
   private static final int RANGE_VALUES_MAX = 40;
 
-  /** A range in memory, and how far it has been given away. */
+  /**
+   * A range in memory, and how much of it has been issued.
+   */
   static final class Holding {
     private final LineKey line;
     private final IdRange range;
@@ -85,7 +87,9 @@ final class RangeIssuer {
     world.ledger.issued(process.incarnation(), holding.line, value, holding.generation);
   }
 
-  /** Asks for a value of a former hour, which is reserved for this request alone. */
+  /**
+   * Requests a value of a past hour. It is reserved for this request only.
+   */
   void issueLate(NamespaceName name, int hoursBack) {
     NamespaceRecord namespace = process.namespace(name);
     if (namespace == null) {
@@ -111,7 +115,9 @@ final class RangeIssuer {
     }
   }
 
-  /** A value out of memory, for who does not care for order. */
+  /**
+   * Returns a value from memory, for callers that don't need ordering.
+   */
   @Nullable Long takeOrNull(NamespaceName name) {
     Buffer buffer = buffer(name);
     Holding holding = usable(name, buffer);
@@ -133,7 +139,9 @@ final class RangeIssuer {
     return all;
   }
 
-  /** What only a broken process does: goes on with the ranges of the one before it. */
+  /**
+   * Takes over the ranges of the previous process. Only a mutant does this.
+   */
   void keep(List<Holding> kept) {
     for (Holding holding : kept) {
       for (NamespaceName name : Workload.SEQUENCES) {
@@ -167,7 +175,9 @@ final class RangeIssuer {
     return null;
   }
 
-  /** Drops the range, and only then says so. */
+  /**
+   * Drops the range before proposing the seal.
+   */
   private void seal(Buffer buffer, Holding holding) {
     if (world.scenario.mutant() == Mutant.SEALED_BEFORE_DROPPED) {
       process.proposer().propose(holding.sealing(), Answer.IGNORED);

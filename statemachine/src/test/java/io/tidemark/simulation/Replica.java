@@ -12,8 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's copy of the replicated state, built from a snapshot and the log, with the server's
- * retry cache. All of it is memory: a restart makes a new one.
+ * A member's copy of the replicated state, built from a snapshot and the log, plus the server's retry cache. It lives in memory, so a restart creates a new one.
  */
 final class Replica {
 
@@ -82,7 +81,9 @@ final class Replica {
     return true;
   }
 
-  /** What the call was answered with, unless that was too long ago. */
+  /**
+   * Returns the cached reply to the call, unless it has expired.
+   */
   @Nullable List<Reply> answered(Logged.ClientCall call) {
     Answered answered = retryCache.get(call);
     return answered == null

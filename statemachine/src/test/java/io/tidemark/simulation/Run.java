@@ -10,7 +10,7 @@ record Run(long seed, Mutant mutant, Coverage coverage, @Nullable RuntimeExcepti
     try {
       return new Run(seed, mutant, Simulation.run(seed, mutant, null), null);
     } catch (RuntimeException e) {
-      // Whatever it was, people need the seed of it.
+      // Catch everything, so that every failure is reported with its seed.
       return new Run(seed, mutant, new Coverage(), e);
     }
   }
@@ -22,7 +22,9 @@ record Run(long seed, Mutant mutant, Coverage coverage, @Nullable RuntimeExcepti
         : Optional.empty();
   }
 
-  /** What went wrong, and the command that shows how. */
+  /**
+   * Describes the failure, with the command that replays it.
+   */
   Optional<String> failure() {
     return thrown == null
         ? Optional.empty()

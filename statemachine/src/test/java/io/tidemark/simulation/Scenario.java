@@ -5,18 +5,17 @@ import io.tidemark.core.value.IncarnationNumber;
 import java.util.List;
 
 /**
- * What a run is about, beside its seed.
- *
+ * The parameters of a run, apart from its seed.
  * @param members 3 or 5
- * @param durationMillis of trouble; some time to heal follows
+ * @param durationMillis how long faults are injected; time to heal follows
  * @param faultGapMillisMax longest time between two faults
- * @param lossPercent messages lost
- * @param retryCacheMillis how long a server remembers a call
+ * @param lossPercent share of messages lost
+ * @param retryCacheMillis how long a server caches a reply
  * @param giveUpMillis when a proposer stops waiting for a reply
  * @param holdMillisMax when a holding expires
- * @param windowMillis length of the windows that nodes ask for
+ * @param windowMillis length of the windows that nodes request
  * @param snapshotEntries log entries from one snapshot to the next
- * @param rowsMax of the cluster's state
+ * @param rowsMax row limit of the cluster's state
  * @param firstIncarnation the number that the first process gets
  */
 record Scenario(
@@ -33,7 +32,9 @@ record Scenario(
     long rowsMax,
     long firstIncarnation) {
 
-  /** Draws a scenario. Most are roomy; a few start close to a limit. */
+  /**
+   * Generates a random scenario. Most are far from any limit, but a few start close to one.
+   */
   static Scenario drawn(Chance chance, Mutant mutant) {
     boolean crowded = chance.percent(6);
     boolean oldCluster = chance.percent(4);

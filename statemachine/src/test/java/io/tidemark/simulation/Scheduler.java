@@ -22,7 +22,9 @@ final class Scheduler {
     this.nowMillis = startMillis;
   }
 
-  /** True time, which no simulated machine knows exactly. Unix time. */
+  /**
+   * The true Unix time, which no simulated machine knows exactly.
+   */
   long nowMillis() {
     return nowMillis;
   }

@@ -1,8 +1,7 @@
 package io.tidemark.simulation;
 
 /**
- * A machine's clocks. Wall time jumps, drifts and steps back; monotonic time stands still while the
- * machine sleeps; boot time counts the sleep.
+ * A machine's clocks. Wall time jumps, drifts and steps back. Monotonic time stops while the machine sleeps. Boot time includes the sleep.
  */
 final class SimulatedClock {
 
@@ -43,7 +42,9 @@ final class SimulatedClock {
     sleptMillis += millis;
   }
 
-  /** Time synchronisation is back. */
+  /**
+   * Restores time synchronisation.
+   */
   void synchronise() {
     drift(0);
     offsetMillis = 0;

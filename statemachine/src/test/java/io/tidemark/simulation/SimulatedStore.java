@@ -26,12 +26,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's rows, with a digest of them that costs nothing to compare after every entry. Used by
- * the one thread of a run. A write that throws leaves nothing behind.
+ * A replica's rows, with a digest that is cheap to compare after every entry. Used by the single thread of a run. A write that throws is rolled back.
  */
 final class SimulatedStore implements Store, Tables {
 
-  /** Before every worker number. */
+  /**
+   * Sorts before every worker number.
+   */
   static final WorkerKey FIRST_WORKER = new WorkerKey(new WorkerClass(1, 1), 0);
 
   private final Deque<Runnable> undo = new ArrayDeque<>();
@@ -56,12 +57,16 @@ final class SimulatedStore implements Store, Tables {
     return new SimulatedStore(this);
   }
 
-  /** The same for stores that hold the same rows, whatever way they came to them. */
+  /**
+   * Equal for stores with the same rows, regardless of the order of the writes.
+   */
   long digest() {
     return cluster.hashCode() + rowsDigest();
   }
 
-  /** As {@link #digest}, but for what clocks decide: the cluster's record, and how it ages. */
+  /**
+   * Like {@link #digest}, but without the rows that depend on clocks: the cluster record and the age record.
+   */
   long rowsDigest() {
     long digest = 0;
     for (Rows<?, ?> rows : tables) {
@@ -88,14 +93,15 @@ final class SimulatedStore implements Store, Tables {
             .equals(other.tables.stream().map(table -> table.rows).toList());
   }
 
-  /** Damages the store as a failing disk would: a row is gone and nobody was told. */
+  /**
+   * Silently deletes a row, as a failing disk might.
+   */
   void lose(LineKey line) {
     rowsOf(LineRecord.TABLE).rows.remove(line);
   }
 
   /**
-   * The lines whose mark's loss shows: those that never reset, and those with ranges on record. Of
-   * a closed period nothing is left but the mark.
+   * Returns the lines for which a lost mark is detectable: those that never reset, and those with stored ranges. A closed period has nothing but its mark.
    */
   List<LineKey> linesThatShowALoss() {
     return rowsOf(LineRecord.TABLE).rows.entrySet().stream()
@@ -162,7 +168,7 @@ final class SimulatedStore implements Store, Tables {
     return rowsOf(id);
   }
 
-  @SuppressWarnings("unchecked") // What stands at the id's place was put there through the id.
+  @SuppressWarnings("unchecked") // Safe, because the value was stored under the same typed id.
   private <K extends Comparable<? super K>, V> Rows<K, V> rowsOf(TableId<K, V> id) {
     return (Rows<K, V>) tables.get(Schema.CURRENT.indexOf(id));
   }

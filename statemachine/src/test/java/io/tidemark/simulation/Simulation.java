@@ -6,7 +6,9 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One run: trouble, then healing, then proof that everyone serves again. */
+/**
+ * One run: injects faults, heals them, and then checks that every node serves again.
+ */
 final class Simulation {
 
   private static final long HEALING_MILLIS = 9_000;
@@ -26,10 +28,9 @@ final class Simulation {
 
   /**
    * Runs a seed to its end.
-   *
-   * @param out where to write what happens, or null
-   * @return what happened
-   * @throws InvariantViolation at the first thing that must not happen
+   * @param out where to write the trace, or null
+   * @return the coverage of the run
+   * @throws InvariantViolation at the first violated invariant
    */
   static Coverage run(long seed, Mutant mutant, @Nullable PrintStream out) {
     Chance chance = new Chance(seed);
@@ -74,12 +75,14 @@ final class Simulation {
       Replica other = byIndex.putIfAbsent(replica.applied(), replica);
       if (other != null && !other.store().hasSameRowsAs(replica.store())) {
         throw new InvariantViolation(
-            Invariant.REPLICAS_AGREE, member.name() + " holds other rows at the end");
+            Invariant.REPLICAS_AGREE, member.name() + " has different rows at the end");
       }
     }
   }
 
-  /** A cluster that has run out of numbers, of room or ahead of time rightly refuses. */
+  /**
+   * A cluster may reject requests if it is out of numbers or rows, or if its time is too far ahead.
+   */
   private void checkService() {
     boolean inTime =
         world.ledger.replicatedTimeMillis() - world.scheduler.nowMillis() < AHEAD_MILLIS_MAX;

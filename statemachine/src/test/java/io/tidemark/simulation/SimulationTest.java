@@ -18,14 +18,18 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Many clusters in trouble, none of which may break an {@link Invariant}. */
+/**
+ * Simulates many clusters with faults. None may violate an {@link Invariant}.
+ */
 @Tag("slow")
 class SimulationTest {
 
   private static final String SEED = "simulation.seed";
   private static final int SEEDS_DEFAULT = 2_000;
 
-  /** From so many runs on, everything must have happened at least once. */
+  /**
+   * A batch of at least this many runs must cover every event.
+   */
   private static final int SEEDS_FOR_COVERAGE_MIN = 1_000;
 
   private static final int FAILURES_SHOWN_MAX = 5;
@@ -47,7 +51,7 @@ class SimulationTest {
     Coverage coverage = new Coverage();
     runs.forEach(run -> coverage.add(run.coverage()));
     if (seeds >= SEEDS_FOR_COVERAGE_MIN) {
-      assertEquals(new TreeSet<>(), coverage.missing(), () -> "never happened; did:" + coverage);
+      assertEquals(new TreeSet<>(), coverage.missing(), () -> "events that never happened; the coverage was:" + coverage);
     }
   }
 
@@ -60,9 +64,7 @@ class SimulationTest {
   }
 
   /**
-   * Seeds that failed once: releases and extensions that came after a later claim, and raises that
-   * were taken for the repeat of another node's raise; a line whose first range made the state
-   * nearly full.
+   * Regression seeds. They cover releases and extensions that arrived after a later claim, raises that were mistaken for a retry of another node's raise, and a line whose first range made the state nearly full.
    */
   @ParameterizedTest
   @ValueSource(
@@ -76,12 +78,12 @@ class SimulationTest {
         37_113_722_712_041L,
         51_964_672_344_278L
       })
-  void aSeedThatOnceFailedBreaksNoInvariant(long seed) {
+  void regressionSeedsBreakNoInvariant(long seed) {
     Run.of(seed, Mutant.NONE).failure().ifPresent(failure -> fail(failure));
   }
 
   @Test
-  void theSameSeedRunsTheSameWayTwice() {
+  void theSameSeedProducesTheSameRun() {
     String once = trace(42);
     assertTrue(once.lines().count() > 100, once);
     assertEquals(once, trace(42));

@@ -11,9 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues what a snowflake carries: (tick, worker, sequence). Claims a worker number when it is
- * asked for one, and gives it back when it is told to. A claim may find a number of before, with
- * the same window even; so the ticks of a number never go back, however often it is claimed.
+ * Issues the parts of a snowflake: (tick, worker, sequence). It claims a worker number on demand and releases it on request. A claim may return a number that it held before, even with the same window, so the ticks of a number never go back across claims.
  */
 final class SnowflakeIssuer {
 
@@ -93,7 +91,9 @@ final class SnowflakeIssuer {
     }
   }
 
-  /** Stops stamping, and only then says so. */
+  /**
+   * Stops stamping before proposing the release.
+   */
   void release() {
     Worker released = worker;
     if (released != null) {

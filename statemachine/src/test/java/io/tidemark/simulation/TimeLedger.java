@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The judge's books on time: incarnations, windows, stamps and replicated time. */
+/**
+ * Checks incarnations, windows, stamps and replicated time.
+ */
 final class TimeLedger {
 
   private record Held(WindowOwner line, IncarnationNumber by) {}
@@ -59,7 +61,9 @@ final class TimeLedger {
     reports.keySet().retainAll(voters);
   }
 
-  /** Takes the proposer's clock and looks at what replicated time has made of it. */
+  /**
+   * Records the proposer's clock, and checks the resulting replicated time.
+   */
   void passed(Envelope envelope, Reply reply) {
     boolean heard =
         !(reply.outcome() instanceof Outcome.Rejected rejected)
@@ -149,7 +153,9 @@ final class TimeLedger {
         .put(window.startMillis(), window);
   }
 
-  /** The holder has said that it stamps no more; what is left of its windows is nobody's. */
+  /**
+   * The holder has released the number, so the rest of its windows has no owner.
+   */
   void released(WorkerKey worker, IncarnationNumber by, long usedUntilMillis) {
     WindowOwner owner = new WindowOwner.Worker(worker);
     TimeLine line = timeLines.computeIfAbsent(owner, ignored -> new TimeLine());

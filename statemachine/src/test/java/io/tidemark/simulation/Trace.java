@@ -3,7 +3,9 @@ package io.tidemark.simulation;
 import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
 
-/** What happened, one line an event, for people. Silent unless one seed is replayed. */
+/**
+ * A readable log with one line per event. It is printed only when a single seed is replayed.
+ */
 final class Trace {
 
   private final @Nullable PrintStream out;
@@ -17,9 +19,9 @@ final class Trace {
   }
 
   /**
-   * Notes a line. The arguments are put in with {@code String.formatted}, only if it is printed.
+   * Logs a line. The arguments are formatted with {@code String.formatted} only if it is printed.
    */
-  @SuppressWarnings("AnnotateFormatMethod") // Its annotation is not among the dependencies.
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation that this check requires is not on the class path.
   void note(String pattern, Object... arguments) {
     if (out != null) {
       long sinceStart = scheduler.nowMillis() - startMillis;

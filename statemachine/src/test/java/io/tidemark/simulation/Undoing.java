@@ -19,8 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Nodes that call compensations, each as if it were the leader, with receivers that refuse, and
- * answers that get lost; and people who interfere.
+ * Generates compensation traffic. Each node makes calls as if it were the leader, receivers fail, responses get lost, and operators intervene.
  */
 final class Undoing {
 
@@ -33,7 +32,9 @@ final class Undoing {
     this.chance = chance;
   }
 
-  /** One of few, none of them twice. */
+  /**
+   * Picks distinct steps from a small set.
+   */
   List<Compensation> compensations() {
     List<Compensation> calls = new ArrayList<>();
     int count = chance.percent(60) ? 0 : chance.between(1, 3);

@@ -9,8 +9,7 @@ import io.tidemark.core.window.WindowOwner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for one window after the other on one time line, compare-and-set. A request of unknown fate
- * is made again word for word, under its old nonce, until it is answered.
+ * Requests consecutive windows on one time line by compare-and-set. A request with an unknown outcome is retried unchanged, with the same nonce, until it gets a reply.
  */
 final class WindowExtension {
 
@@ -27,7 +26,7 @@ final class WindowExtension {
 
   /**
    * @param grantedEndMillis the end of the window already held; 0 if there is none
-   * @param onLost called when the time line turns out to be someone else's
+   * @param onLost called when the time line turns out to have another owner
    */
   WindowExtension(
       IssuingProcess process,
@@ -69,7 +68,9 @@ final class WindowExtension {
     process.proposer().propose(request.command(), request.nonce(), answer(request));
   }
 
-  /** Takes no window any more, not even one that was asked for. */
+  /**
+   * Stops accepting windows, including one that was already requested.
+   */
   void end() {
     ended = true;
   }

@@ -6,20 +6,13 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes stamps inside granted windows. A tick belongs to the window that its first millisecond lies
- * in; so windows that do not overlap have no tick in common, whatever the time unit.
- *
- * <ol>
- *   <li>(tick, counter) never goes back in one process.
- *   <li>A clock that steps back makes logical time, not repeats.
- * </ol>
+ * Generates stamps inside granted windows. A tick belongs to the window that contains its first millisecond, so disjoint windows share no tick, whatever the time unit. <ol> <li>(tick, counter) never goes back in one process. <li>If the clock steps back, stamps continue in logical time and don't repeat. </ol>
  */
 final class WindowStamper {
 
   /**
-   * A place in time.
-   *
-   * @param since when the window it comes from was proposed
+   * A tick and a counter.
+   * @param since when its window was proposed
    */
   record Stamp(long tick, int counter, HeldSince since) {}
 
@@ -60,7 +53,9 @@ final class WindowStamper {
     return lastTick < 0 ? 0 : lastTick * unitMillis + 1;
   }
 
-  /** The next stamp, or null if no window has one left that is not before the clock. */
+  /**
+   * Returns the next stamp, or null if no window has one left at or after the clock's time.
+   */
   @Nullable Stamp nextOrNull() {
     long clockMillis = process.member().clock().wallMillis();
     for (Held head = held.peek(); head != null; head = held.peek()) {

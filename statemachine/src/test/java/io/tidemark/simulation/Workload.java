@@ -23,7 +23,9 @@ import io.tidemark.period.Reset;
 import java.util.List;
 import java.util.TreeMap;
 
-/** What clients and operators do, sense and nonsense. */
+/**
+ * Generates valid and invalid requests from clients and operators.
+ */
 final class Workload {
 
   private static final NamespaceName ORDERS = new NamespaceName("orders");
@@ -32,13 +34,19 @@ final class Workload {
   private static final NamespaceName TICKETS = new NamespaceName("tickets");
   private static final NamespaceName HOURS = new NamespaceName("hours");
 
-  /** All sequences that clients ask for values of. */
+  /**
+   * All sequences that clients request values from.
+   */
   static final List<NamespaceName> SEQUENCES = List.of(ORDERS, PARCELS, TICKETS, INVOICES, HOURS);
 
-  /** For how long former hours may be kept open; an hour lasts for eight seconds. */
+  /**
+   * How long past hours may be kept open. A simulated hour lasts eight seconds.
+   */
   private static final List<Long> LATE_MILLIS = List.of(0L, 6_000L, 20_000L);
 
-  /** One whose ticks don't divide a second, and one with very few numbers, among them. */
+  /**
+   * Includes a class whose ticks don't divide a second, and one with very few numbers.
+   */
   static final List<WorkerClass> WORKER_CLASSES =
       List.of(
           WorkerClass.DEFAULT,
@@ -72,7 +80,9 @@ final class Workload {
     operations();
   }
 
-  /** Only plain requests from now on. */
+  /**
+   * Generates only plain requests from now on.
+   */
   void becomeQuiet() {
     quiet = true;
   }
@@ -124,7 +134,9 @@ final class Workload {
     }
   }
 
-  /** Often the same one, so that it is claimed again soon after it was given back. */
+  /**
+   * Often picks the same class, so that a number is claimed again soon after its release.
+   */
   private WorkerClass workerClass() {
     return chance.percent(60) ? WorkerClass.DEFAULT : chance.oneOf(WORKER_CLASSES);
   }
@@ -172,7 +184,9 @@ final class Workload {
     }
   }
 
-  /** The second may not exist, or have no values for this period: then the first keeps its own. */
+  /**
+   * The second namespace may not exist or may have no values for this period. The first reservation is then rolled back.
+   */
   private void reserveBoth(IssuingProcess process, NamespaceName first, NamespaceName second) {
     NamespaceRecord namespace = process.namespace(first);
     if (namespace != null) {
@@ -211,7 +225,9 @@ final class Workload {
     }
   }
 
-  /** What is not the process's own to play with, or what can't be granted by chance. */
+  /**
+   * Whether the command targets something that the process doesn't own, or can't be granted by accident.
+   */
   private boolean isHarmless(IssuingProcess process, Command command) {
     return !(command
             instanceof WindowCommand.ExtendWindow(WindowOwner.TimeLine line, long a, long b)
@@ -226,7 +242,9 @@ final class Workload {
     return new NamespaceCommand.DeleteNamespace(name, precondition);
   }
 
-  /** What is over, as if it were not. */
+  /**
+   * A past period, with its end moved past the present.
+   */
   private Command stretched(IssuingProcess process) {
     NamespaceRecord namespace = process.namespace(HOURS);
     SimulatedCalendar.Span span =
@@ -302,7 +320,9 @@ final class Workload {
     propose(process, put(frozen ? name : passing(), otherwise(name), Precondition.none()));
   }
 
-  /** A rule that prints other IDs, or is none at all. */
+  /**
+   * Returns a rule that prints different IDs, or an invalid one.
+   */
   private NamespaceRule otherwise(NamespaceName name) {
     return switch (chance.between(0, 2)) {
       case 0 -> NamespaceRule.of(Kind.ULID);

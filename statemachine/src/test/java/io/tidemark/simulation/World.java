@@ -8,10 +8,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that a run consists of. Used by one thread. */
+/**
+ * All components of a run. Used by one thread.
+ */
 final class World {
 
-  /** When every run begins. */
+  /**
+   * The start time of every run.
+   */
   static final long START_MILLIS = 1_800_000_000_000L;
 
   final Scenario scenario;
@@ -44,7 +48,9 @@ final class World {
     return names;
   }
 
-  /** Members that run, and are not paused. */
+  /**
+   * The members that are running and not paused.
+   */
   List<Member> running() {
     List<Member> running = new ArrayList<>(members.size());
     for (Member member : members) {
