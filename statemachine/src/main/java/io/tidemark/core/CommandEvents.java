@@ -165,12 +165,13 @@ final class CommandEvents {
 
   private static void idempotent(
       Transition transition, Actor actor, Command command, Outcome outcome) {
-    if (!(command instanceof IdempotentCommand.Execute once)) {
+    if (!(command instanceof IdempotentCommand.Execute execute)) {
       return;
     }
     switch (outcome) {
-      case LineOutcome.HighWaterMarkRaised o -> raised(transition, actor, once.command(), o);
-      case LineOutcome.RangeReserved o when once.command() instanceof LineCommand.ReserveRange c ->
+      case LineOutcome.HighWaterMarkRaised o -> raised(transition, actor, execute.command(), o);
+      case LineOutcome.RangeReserved o
+          when execute.command() instanceof LineCommand.ReserveRange c ->
           reserved(transition, actor.principal(), actor.tenant(), c.namespace(), o);
       default -> {}
     }

@@ -180,22 +180,22 @@ final class IdempotencyEncoding {
     };
   }
 
-  static void writeIdempotencyRecord(CborWriter out, IdempotencyRecord answer) {
+  static void writeIdempotencyRecord(CborWriter out, IdempotencyRecord record) {
     out.array(5)
         .number(VERSION)
-        .text(answer.fingerprint().hex())
-        .number(answer.endMillis())
-        .number(answer.epoch())
-        .item(answer.outcome(), OutcomeEncoding::write)
+        .text(record.fingerprint().hex())
+        .number(record.endMillis())
+        .number(record.epoch())
+        .item(record.outcome(), OutcomeEncoding::write)
         .end();
   }
 
   static IdempotencyRecord readIdempotencyRecord(CborReader in) {
     in.open().version(VERSION);
-    IdempotencyRecord answer =
+    IdempotencyRecord record =
         new IdempotencyRecord(readHash(in), in.number(), in.number(), OutcomeEncoding.read(in));
     in.close();
-    return answer;
+    return record;
   }
 
   static void writeRef(CborWriter out, RefRecord ref) {

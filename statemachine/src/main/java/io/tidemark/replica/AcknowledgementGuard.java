@@ -207,18 +207,18 @@ final class AcknowledgementGuard {
 
     /** Reads the fsynced index first, because the term must still be the request's after that. */
     private void poll() throws IOException {
-      long forced = member.syncedIndex(request.getServerRequest());
+      long synced = member.syncedIndex(request.getServerRequest());
       long term = member.currentTerm(request.getServerRequest());
       if (term != request.getLeaderTerm()) {
         outcome.complete(notLeader(term));
-      } else if (response.getMatchIndex() <= forced) {
+      } else if (response.getMatchIndex() <= synced) {
         outcome.complete(response);
       } else if (polls++ < POLLS_MAX) {
         later.execute(this);
       } else {
         throw new IOException(
             "entry %d is in the log, but the log is only fsynced up to %d; the leader must resend it"
-                .formatted(response.getMatchIndex(), forced));
+                .formatted(response.getMatchIndex(), synced));
       }
     }
 

@@ -69,7 +69,7 @@ final class Replica {
 
   /** The state that is available once Ratis has opened its storage. */
   private record Opened(
-      String clusterId, RaftFiles raft, DurabilityMarkerFile witness, SkippedEntries skips) {}
+      String clusterId, RaftFiles raft, DurabilityMarkerFile markerFile, SkippedEntries skips) {}
 
   Replica(
       ReplicaDirectory directory,
@@ -98,15 +98,15 @@ final class Replica {
         () -> {
           directory.create();
           snapshots.open();
-          DurabilityMarkerFile witness = DurabilityMarkerFile.open(directory.durabilityMarker());
-          new StartCheck(raft, snapshots.position()).require(witness.marker(), clusterId);
-          opened = new Opened(clusterId, raft, witness, SkippedEntries.open(directory.root()));
+          DurabilityMarkerFile markerFile = DurabilityMarkerFile.open(directory.durabilityMarker());
+          new StartCheck(raft, snapshots.position()).require(markerFile.marker(), clusterId);
+          opened = new Opened(clusterId, raft, markerFile, SkippedEntries.open(directory.root()));
           live.clear();
           rebuild();
-          if (witness.marker() == null) {
-            witness.begin(DurabilityMarker.empty(clusterId));
+          if (markerFile.marker() == null) {
+            markerFile.begin(DurabilityMarker.empty(clusterId));
           }
-          witness.update(last -> last.withSnapshot(snapshots.position()));
+          markerFile.update(last -> last.withSnapshot(snapshots.position()));
         });
   }
 
@@ -136,7 +136,7 @@ final class Replica {
         () -> {
           snapshots.endInstall();
           rebuild();
-          opened().witness().update(last -> last.withSnapshot(snapshots.position()));
+          opened().markerFile().update(last -> last.withSnapshot(snapshots.position()));
         });
   }
 
@@ -229,7 +229,7 @@ final class Replica {
     publishApplied(position);
     if (!appliedSinceStart) {
       appliedSinceStart = true;
-      writer.record(opened().witness(), last -> last.withApplied(position));
+      writer.record(opened().markerFile(), last -> last.withApplied(position));
     }
   }
 
@@ -270,7 +270,7 @@ final class Replica {
           }
           raft.fsyncDirectory();
           StoredConfiguration confirmed = stored.at(position.index());
-          writer.record(opened().witness(), last -> last.withConfiguration(confirmed));
+          writer.record(opened().markerFile(), last -> last.withConfiguration(confirmed));
         });
   }
 
@@ -296,7 +296,7 @@ final class Replica {
    */
   long snapshot() {
     faults.requireHealthy();
-    return schedule.poll(applied.index(), () -> writer.begin(opened().witness()));
+    return schedule.poll(applied.index(), () -> writer.begin(opened().markerFile()));
   }
 
   /**
@@ -306,7 +306,7 @@ final class Replica {
    */
   CompletableFuture<LogPosition> takeSnapshotNow() {
     faults.requireHealthy();
-    return writer.takeNow(opened().witness());
+    return writer.takeNow(opened().markerFile());
   }
 
   <R> R read(Function<? super View, R> query) {
@@ -331,7 +331,7 @@ final class Replica {
     live.close();
     Opened files = opened;
     if (files != null && faults.isHealthy() && applied.index() >= 0) {
-      files.witness().update(last -> last.withApplied(applied));
+      files.markerFile().update(last -> last.withApplied(applied));
     }
   }
 

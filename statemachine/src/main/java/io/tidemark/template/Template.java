@@ -139,7 +139,7 @@ public final class Template {
    * @throws IllegalArgumentException if the value is above {@link #valueMax}, or {@link #prints}
    *     rejects the period
    */
-  public String print(@Nullable Period period, long number, TemplateContext surroundings) {
+  public String print(@Nullable Period period, long number, TemplateContext context) {
     if (number < 0 || number > valueMax) {
       throw new IllegalArgumentException(
           "value %d is not within 0..%d, what %s can print".formatted(number, valueMax, text));
@@ -153,7 +153,7 @@ public final class Template {
         case Token.Sequence(_, int widthMin, _, NumberBase base) ->
             base.append(id, number, widthMin);
         case Token.Opaque(_, int width, NumberBase base) ->
-            base.append(id, surroundings.permuted(number), width);
+            base.append(id, context.permuted(number), width);
         case Token.Date(_, DateField field) ->
             NumberBase.BASE10.append(id, field.of(required(period)), field.width());
         case Token.Check check -> {
@@ -167,11 +167,11 @@ public final class Template {
         }
         case Token.Random(_, int width, NumberBase base) -> {
           for (int i = 0; i < width; i++) {
-            id.append(base.symbol(surroundings.random(base.radix())));
+            id.append(base.symbol(context.random(base.radix())));
           }
         }
-        case Token.Node _ -> id.append(surroundings.node());
-        case Token.Epoch _ -> NumberBase.BASE10.append(id, surroundings.epoch(), 1);
+        case Token.Node _ -> id.append(context.node());
+        case Token.Epoch _ -> NumberBase.BASE10.append(id, context.epoch(), 1);
       }
     }
     if (inFront != null) {

@@ -196,7 +196,7 @@ final class UniquenessProof {
     }
     if (!token.alphabet().isWithin(checksum.alphabet())) {
       throw new MalformedTemplateException(
-          "%s reads digits alone, but %s prints more; use {check:mod97} or base10"
+          "%s reads only digits, but %s prints more; use {check:mod97} or base10"
               .formatted(check.text(), token.text()));
     }
     if (checksum == Checksum.MOD97 && hasBothCases(token.alphabet())) {

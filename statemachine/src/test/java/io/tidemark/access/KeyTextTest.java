@@ -13,9 +13,7 @@ import org.junit.jupiter.api.Test;
 final class KeyTextTest {
   private static final KeyId ID = new KeyId("k3ztq8x0w1abcdef");
 
-  /**
-   * The format is published, and secret scanners rely on it.
-   */
+  /** The format is published, and secret scanners rely on it. */
   @Test
   void theKeyFormatIsStable() {
     byte[] zeros = new byte[KeyText.SECRET_BYTES];

@@ -15,7 +15,8 @@ import io.tidemark.core.window.WorkerClass;
 import org.junit.jupiter.api.Test;
 
 /**
- * Commands that reach the log late or twice, because the proposer timed out or a retry missed the server's retry cache. The simulation found these cases.
+ * Commands that reach the log late or twice, because the proposer timed out or a retry missed the
+ * server's retry cache. The simulation found these cases.
  */
 class LateCommandTest {
 

@@ -67,10 +67,10 @@ class MembershipTest {
 
   @Test
   void aConfigurationThatANewLeaderRepeatsChangesNothing() {
-    Membership told = Membership.of(Set.of(N1, N2), Set.of(N4), Map.of(N1, "a:1", N2, "b:1"));
-    cluster.changeMembers(told);
+    Membership members = Membership.of(Set.of(N1, N2), Set.of(N4), Map.of(N1, "a:1", N2, "b:1"));
+    cluster.changeMembers(members);
     Membership before = cluster.cluster().members();
-    cluster.changeMembers(told);
+    cluster.changeMembers(members);
     assertEquals(before, cluster.cluster().members());
     assertTrue(cluster.cluster().applied().index() > before.index());
   }

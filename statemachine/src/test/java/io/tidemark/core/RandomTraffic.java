@@ -63,7 +63,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Generates the entries that three nodes might propose: mostly valid commands that build on earlier replies, plus some duplicate, stale or invalid ones. The same seed and replies produce the same entries.
+ * Generates the entries that three nodes might propose: mostly valid commands that build on earlier
+ * replies, plus some duplicate, stale or invalid ones. The same seed and replies produce the same
+ * entries.
  */
 public final class RandomTraffic {
 
@@ -94,9 +96,7 @@ public final class RandomTraffic {
   private final Map<NodeName, WorkerKey> workers = new HashMap<>();
   private final List<LineCommand.SealRange> ranges = new ArrayList<>();
 
-  /**
-   * The number of calls made for each known compensation.
-   */
+  /** The number of calls made for each known compensation. */
   private final Map<CompensationKey, Integer> compensations = new TreeMap<>();
 
   private List<Envelope> sent = List.of();
@@ -107,9 +107,7 @@ public final class RandomTraffic {
     this.random = new Random(seed);
   }
 
-  /**
-   * Initializes an empty store and sets the voters.
-   */
+  /** Initializes an empty store and sets the voters. */
   public void begin(Tables tables) {
     ReplicatedState.begin(tables, CLUSTER_ID);
     ReplicatedState.changeMembers(tables, nextPosition(), Membership.ofVoters(Set.copyOf(NODES)));
@@ -143,9 +141,7 @@ public final class RandomTraffic {
     return new Entry(envelopes);
   }
 
-  /**
-   * Records the replies to the last entry.
-   */
+  /** Records the replies to the last entry. */
   public void learn(List<Reply> replies) {
     for (int i = 0; i < replies.size(); i++) {
       learn(sent.get(i), replies.get(i).outcome());
@@ -271,9 +267,7 @@ public final class RandomTraffic {
     };
   }
 
-  /**
-   * A voided transaction can't be reopened, so the ids have to change over time.
-   */
+  /** A voided transaction can't be reopened, so the ids have to change over time. */
   private String nextId() {
     return "t%d-%d".formatted(index / 50, random.nextInt(5));
   }
@@ -317,9 +311,7 @@ public final class RandomTraffic {
     };
   }
 
-  /**
-   * Picks from a small set, so that values repeat.
-   */
+  /** Picks from a small set, so that values repeat. */
   private RequestHash nextHash() {
     return new RequestHash("%040x".formatted(random.nextInt(4)));
   }
@@ -340,9 +332,7 @@ public final class RandomTraffic {
     };
   }
 
-  /**
-   * A worker class with only two numbers, so that they run out.
-   */
+  /** A worker class with only two numbers, so that they run out. */
   private static WorkerClass tiny() {
     return new WorkerClass(1_000, 1);
   }

@@ -124,9 +124,7 @@ final class ReplicatedStateTest {
     }
   }
 
-  /**
-   * Checks the invariants of {@link ReplicatedState} on randomly generated logs.
-   */
+  /** Checks the invariants of {@link ReplicatedState} on randomly generated logs. */
   @Property(tries = 200)
   void rangesAndWindowsNeverOverlapInRandomLogs(@ForAll long seed) {
     try (MemoryStore store = new MemoryStore()) {

@@ -147,9 +147,7 @@ final class ReplicatedTimeTest {
     assertEquals(T, reply.replicatedTimeMillis());
   }
 
-  /**
-   * A process that registered without a valid clock reading.
-   */
+  /** A process that registered without a valid clock reading. */
   private TestProcess silent(String node) {
     NodeName name = new NodeName(node);
     Reply reply =

@@ -35,9 +35,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A replicated state with voters n1, n2 and n3. Processes propose to it one at a time.
- */
+/** A replicated state with voters n1, n2 and n3. Processes propose to it one at a time. */
 public final class TestCluster {
 
   public static final String ID = "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab";
@@ -66,9 +64,7 @@ public final class TestCluster {
     return nowMillis;
   }
 
-  /**
-   * Advances the clock of every node, and has every voter report it.
-   */
+  /** Advances the clock of every node, and has every voter report it. */
   public void passMillis(long millis) {
     nowMillis += millis;
     for (NodeName voter : cluster().voters()) {
@@ -146,9 +142,7 @@ public final class TestCluster {
     return apply(List.of(envelope)).get(0);
   }
 
-  /**
-   * Applies one entry, and checks that the row counts in the cluster record match the tables.
-   */
+  /** Applies one entry, and checks that the row counts in the cluster record match the tables. */
   public List<Reply> apply(List<Envelope> envelopes) {
     List<Reply> replies =
         store.write(tables -> ReplicatedState.apply(tables, nextPosition(), new Entry(envelopes)));
@@ -160,37 +154,30 @@ public final class TestCluster {
     return store.read(View::cluster);
   }
 
-  /**
-   * Returns the result of the query, if there is one.
-   */
+  /** Returns the result of the query, if there is one. */
   public <R> Optional<R> find(Function<View, @Nullable R> query) {
     return store.read(view -> Optional.ofNullable(query.apply(view)));
   }
 
-  /**
-   * Corrupts the state on purpose.
-   */
+  /** Corrupts the state on purpose. */
   public void corrupt(Consumer<Tables> change) {
     store.writeOnly(change);
   }
 
-  /**
-   * Lowers the row limit until the state is nearly full.
-   */
+  /** Lowers the row limit until the state is nearly full. */
   public void fillUp() {
     long rows = cluster().rows();
     changeCluster(rows, Math.max(5, rows));
   }
 
-  /**
-   * Restores the row limit.
-   */
+  /** Restores the row limit. */
   public void makeRoom() {
     changeCluster(cluster().rows(), 1_000_000);
   }
 
   /**
-   * Lowers the row limit so that one more row makes the state nearly full. The row count must be one less than a multiple of four.
+   * Lowers the row limit so that one more row makes the state nearly full. The row count must be
+   * one less than a multiple of four.
    */
   public void fillUpButForOneRow() {
     long rows = cluster().rows();
@@ -198,9 +185,7 @@ public final class TestCluster {
     assertFalse(cluster().isNearlyFull());
   }
 
-  /**
-   * Sets the feature level, as in a cluster formed by an older version.
-   */
+  /** Sets the feature level, as in a cluster formed by an older version. */
   public void changeFeatureLevel(int level) {
     ClusterRecord c = cluster();
     corrupt(
@@ -271,9 +256,7 @@ public final class TestCluster {
     assertEquals(reason, assertInstanceOf(Rejected.class, outcome, outcome::toString).reason());
   }
 
-  /**
-   * Also checks that a rejected command changed no row.
-   */
+  /** Also checks that a rejected command changed no row. */
   public Outcome assertRejectedWithoutTrace(RejectionReason reason, Supplier<Outcome> proposal) {
     Map<String, String> before = dump();
     Outcome outcome = proposal.get();
@@ -282,9 +265,7 @@ public final class TestCluster {
     return outcome;
   }
 
-  /**
-   * The number of rows that count towards the cluster's row limit.
-   */
+  /** The number of rows that count towards the cluster's row limit. */
   private long rows() {
     return store.read(
         view ->
@@ -299,9 +280,7 @@ public final class TestCluster {
     return store.read(TestCluster::dump);
   }
 
-  /**
-   * All rows except the cluster record, as text.
-   */
+  /** All rows except the cluster record, as text. */
   static Map<String, String> dump(View view) {
     Map<String, String> rows = new TreeMap<>();
     for (TableEncoding<?, ?> table : Schema.CURRENT.tables()) {

@@ -19,18 +19,14 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
 
-/**
- * A process that proposes to a {@link TestCluster} and uses that cluster's clock.
- */
+/** A process that proposes to a {@link TestCluster} and uses that cluster's clock. */
 public record TestProcess(TestCluster cluster, NodeName node, IncarnationNumber incarnation) {
 
   public Outcome propose(Command command) {
     return propose(cluster.nextNonce(), command);
   }
 
-  /**
-   * Proposes with the given nonce. Reusing a nonce makes the proposal a retry.
-   */
+  /** Proposes with the given nonce. Reusing a nonce makes the proposal a retry. */
   public Outcome propose(long nonce, Command command) {
     return cluster.apply(envelope(nonce, command)).outcome();
   }

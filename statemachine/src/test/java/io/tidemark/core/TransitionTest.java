@@ -38,9 +38,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/**
- * Commands are atomic.
- */
+/** Commands are atomic. */
 final class TransitionTest {
 
   private static final NamespaceName ORDERS = new NamespaceName("orders");
@@ -49,7 +47,8 @@ final class TransitionTest {
   private record State(Map<String, String> rows, ClusterRecord cluster) {
 
     static State of(MemoryStore store) {
-      return store.read(view -> new State(TestCluster.dump(view), Timeless.of(view.cluster())));
+      return store.read(
+          view -> new State(TestCluster.dump(view), StableClusterFields.of(view.cluster())));
     }
   }
 
@@ -64,7 +63,8 @@ final class TransitionTest {
         LogPosition refusedAt = traffic.nextPosition();
         store.writeOnly(
             tables ->
-                ReplicatedState.apply(tables, refusedAt, entry, TransitionTest::refuseInTheEnd));
+                ReplicatedState.apply(
+                    tables, refusedAt, entry, TransitionTest::rejectAfterWriting));
         assertEquals(before, State.of(store), () -> "after " + entry);
         LogPosition position = traffic.nextPosition();
         traffic.learn(store.write(tables -> ReplicatedState.apply(tables, position, entry)));
@@ -72,10 +72,8 @@ final class TransitionTest {
     }
   }
 
-  /**
-   * Performs all of the command's writes, and then rejects it.
-   */
-  private static Outcome refuseInTheEnd(Transition transition, Envelope envelope) {
+  /** Performs all of the command's writes, and then rejects it. */
+  private static Outcome rejectAfterWriting(Transition transition, Envelope envelope) {
     Dispatcher.decide(transition, envelope);
     return Rejected.of(RejectionReason.BAD_COMMAND, "on purpose");
   }
@@ -173,14 +171,14 @@ final class TransitionTest {
             cluster.nextNonce(),
             TenantId.DEFAULT,
             "",
-            ComposedCommands.and(INVOICES),
+            CompositeCommands.and(INVOICES),
             command.featureLevel(),
             command);
     return cluster
         .store
         .write(
             tables ->
-                ComposedCommands.apply(
+                CompositeCommands.apply(
                     tables, cluster.nextPosition(), new Entry(List.of(envelope))))
         .getFirst()
         .outcome();

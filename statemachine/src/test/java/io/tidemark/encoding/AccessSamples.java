@@ -24,9 +24,7 @@ import io.tidemark.core.command.Outcome;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * One sample of each access type. No two fields have the same value.
- */
+/** One sample of each access type. No two fields have the same value. */
 final class AccessSamples {
 
   static final KeyId KEY = new KeyId("4k2j9x0s7dq1mzbe");
@@ -124,10 +122,8 @@ final class AccessSamples {
         new TokenOutcome.TokenIssuerDeleted(ISSUER));
   }
 
-  /**
-   * Includes every role and mode that a feature level added, to pin their encoded names.
-   */
-  static List<Command> everyWord(int level) {
+  /** Includes every role and mode that a feature level added, to pin their encoded names. */
+  static List<Command> everyEnumName(int level) {
     return java.util.stream.Stream.concat(
             Arrays.stream(Role.values())
                 .<Command>map(

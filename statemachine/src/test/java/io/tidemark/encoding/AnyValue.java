@@ -60,7 +60,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates seeded random values of each type, biased towards edge cases. Rules can be as invalid as a client might send them.
+ * Generates seeded random values of each type, biased towards edge cases. Rules can be as invalid
+ * as a client might send them.
  */
 final class AnyValue {
 
@@ -319,9 +320,7 @@ final class AnyValue {
     return new NamespaceName(name());
   }
 
-  /**
-   * Uses a small alphabet, so that one name is often a prefix of another.
-   */
+  /** Uses a small alphabet, so that one name is often a prefix of another. */
   private String name() {
     StringBuilder name = new StringBuilder(random.nextBoolean() ? "a" : "0");
     int length = random.nextInt(10) == 0 ? 62 : random.nextInt(3);

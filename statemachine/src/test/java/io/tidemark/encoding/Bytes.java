@@ -4,16 +4,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
 
-/**
- * Corrupts bytes on purpose.
- */
+/** Corrupts bytes on purpose. */
 final class Bytes {
 
   private Bytes() {}
 
-  /**
-   * Replaces the first occurrence of the text with another text of the same length.
-   */
+  /** Replaces the first occurrence of the text with another text of the same length. */
   static byte[] replaceText(byte[] bytes, String text, String other) {
     String all = new String(bytes, StandardCharsets.ISO_8859_1);
     int at = all.indexOf(text);
@@ -24,9 +20,7 @@ final class Bytes {
         .getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  /**
-   * Randomly changes, truncates or appends some bytes.
-   */
+  /** Randomly changes, truncates or appends some bytes. */
   static byte[] damage(byte[] bytes, long seed) {
     Random random = new Random(seed);
     byte[] damaged =

@@ -16,9 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * One sample of each compensation type. No two fields have the same value.
- */
+/** One sample of each compensation type. No two fields have the same value. */
 final class CompensationSamples {
 
   static final CompensationKey KEY =
@@ -73,9 +71,7 @@ final class CompensationSamples {
         new CompensationCommand.DeleteDestination(Samples.ORDERS));
   }
 
-  /**
-   * A compensation in every state, and the other outcomes.
-   */
+  /** A compensation in every state, and the other outcomes. */
   static List<Outcome> outcomes() {
     List<Outcome> outcomes = new ArrayList<>();
     for (CompensationState state : CompensationState.values()) {

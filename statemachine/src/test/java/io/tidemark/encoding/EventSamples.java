@@ -11,9 +11,7 @@ import io.tidemark.core.state.EventHead;
 import io.tidemark.core.value.PeriodLabel;
 import java.util.List;
 
-/**
- * One sample of each event type. No two fields have the same value.
- */
+/** One sample of each event type. No two fields have the same value. */
 final class EventSamples {
 
   static final EventRecord EVENT =

@@ -12,7 +12,8 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
 /**
- * Bytes that an earlier version wrote and every later version must read. The file has a descriptive comment, followed by hex.
+ * Bytes that an earlier version wrote and every later version must read. The file has a descriptive
+ * comment, followed by hex.
  */
 record GoldenFile(Path path) {
 
@@ -39,9 +40,7 @@ record GoldenFile(Path path) {
                 .collect(Collectors.joining()));
   }
 
-  /**
-   * Never replaces a file, because existing data must stay readable.
-   */
+  /** Never replaces a file, because existing data must stay readable. */
   void create(String comment, byte[] bytes) throws IOException {
     StringBuilder text = new StringBuilder("# ").append(comment).append('\n');
     for (int i = 0; i < bytes.length; i += LINE_BYTES) {
@@ -52,9 +51,7 @@ record GoldenFile(Path path) {
     Files.writeString(path, text, StandardOpenOption.CREATE_NEW);
   }
 
-  /**
-   * The diagnostic notation of RFC 8949, section 8, for the types that the encodings use.
-   */
+  /** The diagnostic notation of RFC 8949, section 8, for the types that the encodings use. */
   static String diagnosticOf(byte[] bytes) throws IOException {
     try (JsonParser parser = new CBORFactory().createParser(bytes)) {
       parser.nextToken();

@@ -56,7 +56,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Checks that the current writer produces exactly the bytes of the golden files, and that the current reader reads them. With {@code -Dgolden.write=true}, missing files are written and the test fails so that they get reviewed. Existing files are never overwritten: to change one on purpose, delete it first.
+ * Checks that the current writer produces exactly the bytes of the golden files, and that the
+ * current reader reads them. With {@code -Dgolden.write=true}, missing files are written and the
+ * test fails so that they get reviewed. Existing files are never overwritten: to change one on
+ * purpose, delete it first.
  */
 final class GoldenFilesTest {
 
@@ -77,8 +80,7 @@ final class GoldenFilesTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> theWriterProducesTheGoldenBytesAndTheReaderReadsThem()
-      throws IOException {
+  Stream<DynamicTest> theWriterProducesTheGoldenBytesAndTheReaderReadsThem() throws IOException {
     return goldens().stream().map(golden -> dynamicTest(golden.name(), golden::check));
   }
 
@@ -104,7 +106,7 @@ final class GoldenFilesTest {
     Set<Class<?>> commands =
         Samples.commands().stream().map(Object::getClass).collect(Collectors.toSet());
     AccessSamples.commands().forEach(command -> commands.add(command.getClass()));
-    OnceSamples.commands().forEach(command -> commands.add(command.getClass()));
+    IdempotencySamples.commands().forEach(command -> commands.add(command.getClass()));
     TransactionSamples.commands().forEach(command -> commands.add(command.getClass()));
     LeaseSamples.commands().forEach(command -> commands.add(command.getClass()));
     EventSamples.commands().forEach(command -> commands.add(command.getClass()));
@@ -116,7 +118,7 @@ final class GoldenFilesTest {
         Stream.of(
                 Samples.outcomes(),
                 AccessSamples.outcomes(),
-                OnceSamples.outcomes(),
+                IdempotencySamples.outcomes(),
                 TransactionSamples.outcomes(),
                 LeaseSamples.outcomes(),
                 CompensationSamples.outcomes(),
@@ -193,8 +195,8 @@ final class GoldenFilesTest {
     for (Command command : Samples.commands()) {
       goldens.add(entry("entry-%02d-%s".formatted(number++, nameOf(command)), command));
     }
-    Map<String, NamespaceRule> rules = new TreeMap<>(Samples.formedRules());
-    rules.putAll(Samples.dutifulRules());
+    Map<String, NamespaceRule> rules = new TreeMap<>(Samples.level2Rules());
+    rules.putAll(Samples.level4Rules());
     for (Map.Entry<String, NamespaceRule> rule : rules.entrySet()) {
       goldens.add(
           entry(
@@ -294,9 +296,9 @@ final class GoldenFilesTest {
     return goldens;
   }
 
-  private static Golden<?> accessWords(String name, int level) throws IOException {
+  private static Golden<?> accessEnumNames(String name, int level) throws IOException {
     Entry words =
-        new Entry(AccessSamples.everyWord(level).stream().map(Samples::envelope).toList());
+        new Entry(AccessSamples.everyEnumName(level).stream().map(Samples::envelope).toList());
     return cbor(name, words, EntryEncoding.encode(words), EntryEncoding::decode);
   }
 
@@ -304,8 +306,8 @@ final class GoldenFilesTest {
     for (Command command : AccessSamples.commands()) {
       goldens.add(entry("entry-access-" + nameOf(command), command));
     }
-    goldens.add(accessWords("entry-access-words", FeatureLevel.ACCESS));
-    goldens.add(accessWords("entry-access-words-level6", FeatureLevel.REGISTRY));
+    goldens.add(accessEnumNames("entry-access-words", FeatureLevel.ACCESS));
+    goldens.add(accessEnumNames("entry-access-words-level6", FeatureLevel.REGISTRY));
     for (Outcome outcome : AccessSamples.outcomes()) {
       goldens.add(replies("reply-access-" + nameOf(outcome), List.of(outcome)));
     }
@@ -313,10 +315,10 @@ final class GoldenFilesTest {
         replies(
             "reply-access-rejections",
             Samples.rejections(RejectionReason.NOT_ALLOWED, RejectionReason.LIMIT_REACHED)));
-    for (Command command : OnceSamples.commands()) {
+    for (Command command : IdempotencySamples.commands()) {
       goldens.add(entry("entry-" + nameOf(command), command));
     }
-    for (Outcome outcome : OnceSamples.outcomes()) {
+    for (Outcome outcome : IdempotencySamples.outcomes()) {
       goldens.add(replies("reply-" + nameOf(outcome), List.of(outcome)));
     }
     goldens.add(
@@ -324,19 +326,22 @@ final class GoldenFilesTest {
             "reply-once-rejections",
             Samples.rejections(RejectionReason.KEY_REUSED, RejectionReason.NOT_REPEATABLE)));
     addRow(
-        goldens, IdempotencyEncoding.IDEMPOTENCY_BATCHES, 1_800_086_400_000L, OnceSamples.ANSWERS);
+        goldens,
+        IdempotencyEncoding.IDEMPOTENCY_BATCHES,
+        1_800_086_400_000L,
+        IdempotencySamples.IDEMPOTENCY_BATCH);
     addRow(
         goldens,
         IdempotencyEncoding.IDEMPOTENCY_COUNT,
         OneRow.KEY,
         new IdempotencyCount(10_000_000));
-    addRow(goldens, IdempotencyEncoding.REFS, OnceSamples.REF_KEY, OnceSamples.REF);
+    addRow(goldens, IdempotencyEncoding.REFS, IdempotencySamples.REF_KEY, IdempotencySamples.REF);
     addRow(
         goldens,
         IdempotencyEncoding.REFS_BY_VALUE,
         new RangeKey(Samples.LINE, 4_711),
-        OnceSamples.REF_OF_VALUE);
-    addRow(goldens, IdempotencyEncoding.AGE, OneRow.KEY, OnceSamples.AGE);
+        IdempotencySamples.REF_OF_VALUE);
+    addRow(goldens, IdempotencyEncoding.AGE, OneRow.KEY, IdempotencySamples.AGE);
     addRow(goldens, AccessEncoding.ACCESS, OneRow.KEY, AccessSamples.ACCESS_RECORD);
     addRow(goldens, AccessEncoding.KEYS, AccessSamples.KEY, AccessSamples.KEY_RECORD);
     addRow(goldens, AccessEncoding.TENANTS, Samples.TENANT, AccessSamples.TENANT_RECORD);
@@ -448,7 +453,9 @@ final class GoldenFilesTest {
       goldens.add(entry("entry-compensation-" + nameOf(command), command));
     }
     goldens.add(
-        entry("entry-transaction-reserve-with-compensations", TransactionSamples.undoable()));
+        entry(
+            "entry-transaction-reserve-with-compensations",
+            TransactionSamples.withCompensations()));
     goldens.add(
         entry(
             "entry-compensation-endcall-retry-after",

@@ -12,9 +12,7 @@ import io.tidemark.core.lease.PoolRecord;
 import io.tidemark.core.value.NamespaceKey;
 import java.util.List;
 
-/**
- * One sample of each lease type. No two fields have the same value.
- */
+/** One sample of each lease type. No two fields have the same value. */
 final class LeaseSamples {
 
   static final NamespaceKey KEY = new NamespaceKey(Samples.TENANT, Samples.ORDERS);

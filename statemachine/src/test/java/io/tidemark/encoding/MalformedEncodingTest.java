@@ -16,9 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * For any input, a reader returns a value or throws {@link EncodingException}.
- */
+/** For any input, a reader returns a value or throws {@link EncodingException}. */
 final class MalformedEncodingTest {
 
   private static final List<Function<byte[], ?>> READERS =

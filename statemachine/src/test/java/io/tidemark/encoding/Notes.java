@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * A test-only table, with the minimum that a new table needs.
- */
+/** A test-only table, with the minimum that a new table needs. */
 public final class Notes {
 
   public record Key(TenantId tenant, String title) implements Comparable<Key> {
@@ -33,9 +31,7 @@ public final class Notes {
           Notes::write,
           Notes::read);
 
-  /**
-   * The current tables plus this one.
-   */
+  /** The current tables plus this one. */
   public static final Schema SCHEMA = schema();
 
   private Notes() {}

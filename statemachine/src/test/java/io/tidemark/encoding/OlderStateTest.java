@@ -36,7 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Loads a snapshot written at feature level 1 (three nodes, a sequence with its mark at 301, a time window and a worker), and checks that the cluster continues from it.
+ * Loads a snapshot written at feature level 1 (three nodes, a sequence with its mark at 301, a time
+ * window and a worker), and checks that the cluster continues from it.
  */
 class OlderStateTest {
 

@@ -56,9 +56,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * One sample of each stored type, for the golden files. No two fields have the same value.
- */
+/** One sample of each stored type, for the golden files. No two fields have the same value. */
 final class Samples {
 
   static final NamespaceName ORDERS = new NamespaceName("orders");
@@ -136,9 +134,7 @@ final class Samples {
           SECRET,
           CLUSTER.lineage());
 
-  /**
-   * A cluster with the addresses of its current and former members.
-   */
+  /** A cluster with the addresses of its current and former members. */
   static final ClusterRecord LOCATED =
       new ClusterRecord(
           CLUSTER.clusterId(),
@@ -203,9 +199,7 @@ final class Samples {
           FLOORED.lineage(),
           new EpochFloor(8_640_000, 1_800_086_520_000L, true));
 
-  /**
-   * A new namespace in a restored cluster that an operator declared never issued.
-   */
+  /** A new namespace in a restored cluster that an operator declared never issued. */
   static final NamespaceRecord VOUCHED =
       new NamespaceRecord(
           TENANT, ORDERS, 12, 1, RULE, false, false, -55, INCARNATION, 1_800_000_000_123L, 0, true);
@@ -288,10 +282,8 @@ final class Samples {
             12, new PeriodLabel("2026-11-22"), new IdRange(1_000, 26_000, 5), 3, DAY));
   }
 
-  /**
-   * Rules of feature level 2 (kinds and forms), keyed by golden file name.
-   */
-  static SortedMap<String, NamespaceRule> formedRules() {
+  /** Rules of feature level 2 (kinds and forms), keyed by golden file name. */
+  static SortedMap<String, NamespaceRule> level2Rules() {
     SortedMap<String, NamespaceRule> rules = new TreeMap<>();
     for (Kind kind : List.of(Kind.SNOWFLAKE53, Kind.KSUID, Kind.NANOID, Kind.OBJECTID)) {
       rules.put(kind.name().toLowerCase(Locale.ROOT), NamespaceRule.of(kind));
@@ -313,10 +305,8 @@ final class Samples {
     return rules;
   }
 
-  /**
-   * Rules of feature level 4, keyed by golden file name.
-   */
-  static SortedMap<String, NamespaceRule> dutifulRules() {
+  /** Rules of feature level 4, keyed by golden file name. */
+  static SortedMap<String, NamespaceRule> level4Rules() {
     SequenceRule quarterly =
         SEQUENCE.withTemplate("{date:yyyy'Q'Q}-{seq:6}", Reset.QUARTERLY, "Europe/Berlin");
     SequenceRule fiscal =
@@ -337,9 +327,7 @@ final class Samples {
   static final Command LATE_RESERVATION =
       new LineCommand.ReserveRange(ORDERS, 3, new PeriodLabel("2026-11-22"), 1, 1, DAY, true);
 
-  /**
-   * A namespace whose old lines may have been deleted before its rule kept periods open.
-   */
+  /** A namespace whose old lines may have been deleted before its rule kept periods open. */
   static final NamespaceRecord CLOSED_NAMESPACE =
       new NamespaceRecord(
           TENANT,
@@ -378,9 +366,7 @@ final class Samples {
             List.of(new FieldFault("step", "0 is not within 1..10"))));
   }
 
-  /**
-   * One rejection for each reason of the first release.
-   */
+  /** One rejection for each reason of the first release. */
   static List<Outcome> everyRejection() {
     return rejections(RejectionReason.UNKNOWN_FEATURE, RejectionReason.INCARNATIONS_EXHAUSTED);
   }

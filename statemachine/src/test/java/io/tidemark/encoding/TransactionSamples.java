@@ -19,9 +19,7 @@ import io.tidemark.core.value.IdRange;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * One sample of each transaction type. No two fields have the same value.
- */
+/** One sample of each transaction type. No two fields have the same value. */
 final class TransactionSamples {
 
   static final TransactionKey KEY = new TransactionKey(Samples.TENANT, "order-8812.A_1");
@@ -32,26 +30,31 @@ final class TransactionSamples {
   static final GapRecord GAP = gap(GapRecord.Cause.VOIDED);
 
   private static final TransactionCommand.Place PLACE =
-      new TransactionCommand.Place(OnceSamples.LABEL, Samples.DAY);
+      new TransactionCommand.Place(IdempotencySamples.LABEL, Samples.DAY);
   private static final TransactionItem NUMBERED =
       new TransactionItem(
           Samples.ORDERS,
           12,
           3,
           true,
-          OnceSamples.LABEL,
+          IdempotencySamples.LABEL,
           Samples.DAY,
           new IdRange(1_000, 1_015, 5),
           2);
   private static final TransactionItem PROMISE =
       new TransactionItem(
-          Samples.ORDERS, 12, 4, false, OnceSamples.LABEL, Samples.DAY, TransactionItem.NONE, 0);
+          Samples.ORDERS,
+          12,
+          4,
+          false,
+          IdempotencySamples.LABEL,
+          Samples.DAY,
+          TransactionItem.NONE,
+          0);
 
   static final TransactionRecord RECORD = record(TransactionState.COMMITTED);
 
-  /**
-   * A transaction with compensations.
-   */
+  /** A transaction with compensations. */
   static final TransactionRecord UNDOABLE =
       new TransactionRecord(
           KEY.id(),
@@ -69,9 +72,7 @@ final class TransactionSamples {
   private static final IssueScope SCOPE =
       new IssueScope(List.of(new NamePattern("orders"), new NamePattern("inv*")));
 
-  /**
-   * A transaction that two callers voided before it was opened.
-   */
+  /** A transaction that two callers voided before it was opened. */
   static final TransactionRecord VOIDED_EARLY =
       new TransactionRecord(
           KEY.id(),
@@ -128,10 +129,8 @@ final class TransactionSamples {
         new TransactionCommand.Cancel(KEY.id(), "zurückgeschickt"));
   }
 
-  /**
-   * Opens a transaction with compensations.
-   */
-  static Command undoable() {
+  /** Opens a transaction with compensations. */
+  static Command withCompensations() {
     return new TransactionCommand.Reserve(
         KEY.id(),
         List.of(new TransactionCommand.Wanted(Samples.ORDERS, 3, true, PLACE)),
@@ -140,18 +139,14 @@ final class TransactionSamples {
         List.of(CompensationSamples.CALL));
   }
 
-  /**
-   * A transaction in every state.
-   */
+  /** A transaction in every state. */
   static List<Outcome> outcomes() {
     return Stream.of(TransactionState.values())
         .<Outcome>map(state -> new TransactionOutcome.TransactionStored(record(state), true))
         .toList();
   }
 
-  /**
-   * A gap for every cause.
-   */
+  /** A gap for every cause. */
   static List<GapRecord> gaps() {
     return Stream.of(GapRecord.Cause.values()).map(TransactionSamples::gap).toList();
   }

@@ -87,7 +87,7 @@ class CopiedTextTest {
   }
 
   @Property
-  void onlyNumbersWithGroupedDigitsAreDetected(@ForAll @LongRange(min = 0) long number) {
+  void aNumberWithGroupedDigitsIsParsedToItsValue(@ForAll @LongRange(min = 0) long number) {
     String grouped = "%,d".formatted(number);
     Set<String> numbers = CopiedText.numbers(grouped);
     assertTrue(numbers.contains(Long.toString(number)), grouped);

@@ -24,7 +24,7 @@ class DecimalTextTest {
   }
 
   @Example
-  void everyLengthIsWritten() {
+  void numbersOfEveryLengthAreWritten() {
     for (long power = 1; power > 0 && power <= 1_000_000_000_000_000_000L; power *= 10) {
       assertWritten(power - 1);
       assertWritten(power);
@@ -43,7 +43,7 @@ class DecimalTextTest {
   }
 
   @Example
-  void theBoundsAre0And2ToThe63Less1() {
+  void valuesRangeFromZeroToLongMaxValue() {
     assertEquals(OptionalLong.of(0), DecimalText.parse("0"));
     assertEquals(OptionalLong.of(Long.MAX_VALUE), DecimalText.parse("9223372036854775807"));
     assertThrows(IllegalArgumentException.class, () -> DecimalText.format(-1));

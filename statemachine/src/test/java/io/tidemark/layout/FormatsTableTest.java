@@ -14,15 +14,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks that each example in the documentation's table of formats is an ID of its kind.
- */
+/** Checks that each example in the documentation's table of formats is an ID of its kind. */
 class FormatsTableTest {
 
   private static final Pattern LINE =
       Pattern.compile("\\| [^|]* \\| `([a-z0-9]+)`[^|]* \\| `([^`]+)` \\|");
 
-  private final IdRecognizer recognition =
+  private final IdRecognizer recognizer =
       new IdRecognizer(new InstanceField(new byte[InstanceField.KEY_BYTES]));
 
   private static Kind kindOf(DecodedId decoded) {
@@ -50,7 +48,7 @@ class FormatsTableTest {
       String example = line.group(2);
       shown.add(kind);
       assertTrue(
-          recognition.readings(example).stream().anyMatch(read -> kindOf(read) == kind), example);
+          recognizer.readings(example).stream().anyMatch(read -> kindOf(read) == kind), example);
     }
     assertEquals(EnumSet.allOf(Kind.class), shown);
   }

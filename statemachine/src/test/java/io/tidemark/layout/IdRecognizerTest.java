@@ -28,7 +28,7 @@ class IdRecognizerTest {
 
   private final InstanceField instanceField = new InstanceField(new byte[InstanceField.KEY_BYTES]);
   private final SnowflakeLayout layout = SnowflakeLayout.DEFAULT;
-  private final IdRecognizer recognition = new IdRecognizer(instanceField);
+  private final IdRecognizer recognizer = new IdRecognizer(instanceField);
 
   @Property
   void aUuid7RevealsItsIncarnation(
@@ -42,7 +42,7 @@ class IdRecognizerTest {
             Uuid7Layout.least(counter, instanceField.encode(incarnation), random));
 
     assertEquals(
-        List.of(new Uuid7Id(millis, counter, incarnation, random)), recognition.readings(text));
+        List.of(new Uuid7Id(millis, counter, incarnation, random)), recognizer.readings(text));
   }
 
   @Property
@@ -57,7 +57,7 @@ class IdRecognizerTest {
             UlidLayout.least(counter, instanceField.encode(incarnation), random));
 
     assertEquals(
-        List.of(new UlidId(millis, counter, incarnation, random)), recognition.readings(text));
+        List.of(new UlidId(millis, counter, incarnation, random)), recognizer.readings(text));
   }
 
   @Property
@@ -66,7 +66,7 @@ class IdRecognizerTest {
 
     assertEquals(
         List.of(new Uuid4Id(uuid)),
-        recognition.readings(UuidText.format(uuid.most(), uuid.least())));
+        recognizer.readings(UuidText.format(uuid.most(), uuid.least())));
   }
 
   @Property
@@ -83,11 +83,11 @@ class IdRecognizerTest {
       expected.add(new Snowflake53Id(SnowflakeId.of(id, SnowflakeLayout.DEFAULT_53)));
     }
     expected.add(new SequenceId(id));
-    assertEquals(expected, recognition.readings(DecimalText.format(id)));
+    assertEquals(expected, recognizer.readings(DecimalText.format(id)));
   }
 
   @Example
-  void aSnowflakeIsReadByTheLayoutThatIsGiven() {
+  void aSnowflakeIsDecodedWithTheGivenLayout() {
     SnowflakeLayout sonyflake = SnowflakePreset.SONYFLAKE.layout();
     long id = sonyflake.encode(1_000, 7, 3);
 
@@ -108,11 +108,11 @@ class IdRecognizerTest {
     Uuid7Id expected = new Uuid7Id(millis, counter, incarnation, 1);
 
     for (UuidRendering rendering : UuidRendering.values()) {
-      assertEquals(List.of(expected), recognition.readings(rendering.format(most, least)));
+      assertEquals(List.of(expected), recognizer.readings(rendering.format(most, least)));
     }
     assertEquals(
         List.of(new TypeId("order_line", expected)),
-        recognition.readings(TypeIdText.format("order_line", most, least)));
+        recognizer.readings(TypeIdText.format("order_line", most, least)));
   }
 
   @Example
@@ -125,7 +125,7 @@ class IdRecognizerTest {
         List.of(
             UlidId.of(new Bits128(most, least), instanceField),
             new TypeId("", new Uuid7Id(1_800_000_000_000L, 5, 9, 1))),
-        recognition.readings(text));
+        recognizer.readings(text));
   }
 
   @Property
@@ -145,19 +145,18 @@ class IdRecognizerTest {
             ObjectIdLayout.most(millis / 1_000, instance, instanceField.mark()),
             ObjectIdLayout.least(instanceField.mark(), counter));
 
-    assertEquals(List.of(new KsuidId(millis, counter, incarnation)), recognition.readings(ksuid));
+    assertEquals(List.of(new KsuidId(millis, counter, incarnation)), recognizer.readings(ksuid));
     assertEquals(
-        List.of(new ObjectId(millis / 1_000, counter, incarnation)),
-        recognition.readings(objectId));
+        List.of(new ObjectId(millis / 1_000, counter, incarnation)), recognizer.readings(objectId));
   }
 
   @Example
   void aNanoidIsRecognizedByItsLength() {
-    assertEquals(List.of(new NanoId()), recognition.readings("V1StGXR8_Z5jdHi6B-myT"));
+    assertEquals(List.of(new NanoId()), recognizer.readings("V1StGXR8_Z5jdHi6B-myT"));
   }
 
   @Example
-  void whatNoKindLooksLikeHasNoReading() {
+  void textThatMatchesNoKindIsNotRecognized() {
     for (String text :
         List.of(
             "",
@@ -171,7 +170,7 @@ class IdRecognizerTest {
             "c232ab00-9414-11ec-b3c8-9f6bdeced846", // version 1
             "017f22e2-79b0-7cc3-58c4-dc0c0c07398f", // version 7 of another variant
             "017f22e2-79b0-7cc3-98c4_dc0c0c07398f")) {
-      assertEquals(List.of(), recognition.readings(text), text);
+      assertEquals(List.of(), recognizer.readings(text), text);
     }
   }
 }

@@ -84,7 +84,8 @@ class InstanceFieldTest {
   }
 
   /**
-   * The IDs of running clusters depend on this permutation: another one could repeat an older field. The expected values come from a second implementation, in Python.
+   * The IDs of running clusters depend on this permutation: another one could repeat an older
+   * field. The expected values come from a second implementation, in Python.
    */
   @Example
   void thePermutationIsFrozen() {
@@ -100,7 +101,7 @@ class InstanceFieldTest {
   }
 
   @Example
-  void incarnationsThatAreUsedUpAndKeysOfAnotherLengthAreRefused() {
+  void incarnationsOutOfRangeAndKeysOfTheWrongLengthAreRefused() {
     InstanceField field = keyed("00112233445566778899aabbccddeeff");
 
     assertThrows(IllegalArgumentException.class, () -> field.encode(NUMBER_MAX + 1L));
@@ -113,7 +114,7 @@ class InstanceFieldTest {
   }
 
   @Example
-  void theMarkOfAClusterHasKnownAnswers() {
+  void theMarkOfAClusterMatchesKnownVectors() {
     assertEquals(2111, keyed("00000000000000000000000000000000").mark());
     assertEquals(2281, keyed("00112233445566778899aabbccddeeff").mark());
   }

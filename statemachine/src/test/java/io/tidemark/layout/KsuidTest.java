@@ -75,9 +75,9 @@ class KsuidTest {
         ByteBuffer.allocate(20).putInt((int) seconds).putLong(most).putLong(least).array();
     String text = KsuidText.format(seconds, most, least);
 
-    Ksuid judged = Ksuid.fromString(text);
-    assertArrayEquals(bytes, judged.asBytes());
-    assertEquals(judged.toString(), text);
+    Ksuid reference = Ksuid.fromString(text);
+    assertArrayEquals(bytes, reference.asBytes());
+    assertEquals(reference.toString(), text);
     assertEquals(
         Optional.of(new KsuidText.Parts(seconds, new Bits128(most, least))), KsuidText.parse(text));
   }
@@ -88,14 +88,12 @@ class KsuidTest {
           long sinceStart,
       @ForAll @IntRange(max = COUNTER_MAX) int counter) {
     long millis = START_MILLIS + sinceStart;
-    Ksuid judged = Ksuid.fromString(text(millis, counter, 1, 2));
+    Ksuid reference = Ksuid.fromString(text(millis, counter, 1, 2));
 
-    assertEquals(Instant.ofEpochSecond(millis / 1_000), judged.getInstant());
+    assertEquals(Instant.ofEpochSecond(millis / 1_000), reference.getInstant());
   }
 
-  /**
-   * The example from the reference implementation's documentation.
-   */
+  /** The example from the reference implementation's documentation. */
   @Example
   void theDocumentedExampleIsReadAndWritten() {
     KsuidText.Parts ksuid = parts("0ujtsYcgvSTl8PAuAdqWYSMnLOv");
@@ -109,7 +107,7 @@ class KsuidTest {
 
   /** Bounds and broken texts from the reference implementation's tests. */
   @Example
-  void theLeastAndTheGreatestHave27DigitsAndWhatIsLargerIsRefused() {
+  void minAndMaxHave27DigitsAndLargerValuesAreRefused() {
     assertEquals("0".repeat(27), KsuidText.format(0, 0, 0));
     assertEquals("aWgEPTl1tmebfsQzFP4bxwgy80V", KsuidText.format(0xFFFF_FFFFL, -1, -1));
     for (String text :
@@ -127,7 +125,7 @@ class KsuidTest {
   }
 
   @Example
-  void aPayloadThatIsNotOursShowsTheSecondOnly() {
+  void aForeignKsuidRevealsItsTimeOnlyToTheSecond() {
     KsuidText.Parts foreign = new KsuidText.Parts(5, new Bits128(-1, -1));
 
     assertEquals(START_MILLIS + 5_000, KsuidLayout.millis(foreign));

@@ -46,7 +46,7 @@ class NanoIdTextTest {
   }
 
   @Example
-  void everySymbolOfTheAlphabetOccursAtEveryPlace() {
+  void everySymbolOfTheAlphabetOccursAtEveryPosition() {
     for (int place = 0; place < NanoIdText.LENGTH; place++) {
       Set<Character> seen = new HashSet<>();
       for (long symbol = 0; symbol < 64; symbol++) {
@@ -62,7 +62,7 @@ class NanoIdTextTest {
   }
 
   @Example
-  void anythingBut21SymbolsIsNoNanoid() {
+  void anythingBut21SymbolsIsNotANanoid() {
     assertTrue(NanoIdText.matches("V1StGXR8_Z5jdHi6B-myT"));
     for (String text :
         List.of(

@@ -50,11 +50,11 @@ class ObjectIdTest {
       @ForAll @IntRange(max = MARK_MAX) int mark,
       @ForAll @IntRange(max = COUNTER_MAX) int counter) {
     String text = text(seconds, instance, mark, counter);
-    ObjectId judged = new ObjectId(text);
+    ObjectId reference = new ObjectId(text);
 
-    assertEquals(Instant.ofEpochSecond(seconds), judged.getDate().toInstant());
-    assertEquals(text, judged.toHexString());
-    byte[] bytes = judged.toByteArray();
+    assertEquals(Instant.ofEpochSecond(seconds), reference.getDate().toInstant());
+    assertEquals(text, reference.toHexString());
+    byte[] bytes = reference.toByteArray();
     assertEquals(counter, (bytes[9] & 0xFF) << 16 | (bytes[10] & 0xFF) << 8 | (bytes[11] & 0xFF));
   }
 
@@ -71,7 +71,7 @@ class ObjectIdTest {
   }
 
   @Example
-  void theFieldsStandOnTheDigitsThatTheFormatShows() {
+  void theFieldsOccupyTheDocumentedDigits() {
     assertEquals("ffffffff0000000000000000", text(SECONDS_MAX, 0, 0, 0));
     assertEquals("00000000fffffff000000000", text(0, INSTANCE_MAX, 0, 0));
     assertEquals("000000000000000fff000000", text(0, 0, MARK_MAX, 0));

@@ -98,9 +98,9 @@ class SnowflakeLayoutTest {
       @ForAll @LongRange(max = (1L << 41) - 1) long tick,
       @ForAll @IntRange(max = 1023) int worker,
       @ForAll @IntRange(max = 4095) int sequence) {
-    Tsid judged = Tsid.from(DEFAULT.encode(tick, worker, sequence));
+    Tsid reference = Tsid.from(DEFAULT.encode(tick, worker, sequence));
 
-    assertEquals(Instant.ofEpochMilli(DEFAULT.millisAt(tick)), judged.getInstant(EPOCH));
+    assertEquals(Instant.ofEpochMilli(DEFAULT.millisAt(tick)), reference.getInstant(EPOCH));
   }
 
   @Property
@@ -139,7 +139,7 @@ class SnowflakeLayoutTest {
   }
 
   @Example
-  void aPresetLastsUntil() {
+  void eachPresetHasTheExpectedExhaustionDate() {
     assertEquals(Instant.parse("2080-07-10T17:30:30.209Z"), exhaustion(SnowflakePreset.TWITTER));
     assertEquals(Instant.parse("2188-11-16T03:28:58.880Z"), exhaustion(SnowflakePreset.SONYFLAKE));
     assertEquals(Instant.parse("2046-06-27T17:00:49.497Z"), exhaustion(SnowflakePreset.INSTAGRAM));
@@ -163,7 +163,7 @@ class SnowflakeLayoutTest {
 
   /** The example of Wikipedia's article Snowflake ID, a post of June 2022. */
   @Example
-  void aKnownPostOfTwitterShowsItsTimeByThePreset() {
+  void theTwitterPresetDecodesTheTimeOfAKnownPost() {
     SnowflakeLayout twitter = SnowflakePreset.TWITTER.layout();
     long post = 1_541_815_603_606_036_480L;
 

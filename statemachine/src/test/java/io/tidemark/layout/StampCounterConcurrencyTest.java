@@ -26,9 +26,7 @@ class StampCounterConcurrencyTest {
   /** Narrow, so that nearly every block carries into a new tick. */
   private static final int COUNTER_BITS = 3;
 
-  /**
-   * Enough races between poisoning and issuing to detect a poisoning that gets lost.
-   */
+  /** Enough races between poisoning and issuing to detect a poisoning that gets lost. */
   private static final int POISONINGS = 1_000;
 
   private static final int DEALERS = 2;
@@ -64,22 +62,22 @@ class StampCounterConcurrencyTest {
     try (ExecutorService threads = Executors.newFixedThreadPool(DEALERS)) {
       for (int round = 0; round < POISONINGS; round++) {
         StampCounter counter = new StampCounter(IdBits.COUNTER_BITS, 0);
-        CountDownLatch allDealing = new CountDownLatch(DEALERS);
+        CountDownLatch allIssuing = new CountDownLatch(DEALERS);
         AtomicBoolean poisoned = new AtomicBoolean();
-        List<Future<Long>> dealers = new ArrayList<>();
+        List<Future<Long>> issuers = new ArrayList<>();
         for (int i = 0; i < DEALERS; i++) {
-          dealers.add(threads.submit(() -> dealUntilPoisoned(counter, allDealing, poisoned)));
+          issuers.add(threads.submit(() -> issueUntilPoisoned(counter, allIssuing, poisoned)));
         }
-        assertTrue(allDealing.await(30, TimeUnit.SECONDS));
+        assertTrue(allIssuing.await(30, TimeUnit.SECONDS));
 
         long last = counter.poison();
         poisoned.set(true);
 
-        long highestDealt = -1;
-        for (Future<Long> dealer : dealers) {
-          highestDealt = Math.max(highestDealt, dealer.get(30, TimeUnit.SECONDS));
+        long highestIssued = -1;
+        for (Future<Long> issuer : issuers) {
+          highestIssued = Math.max(highestIssued, issuer.get(30, TimeUnit.SECONDS));
         }
-        assertEquals(last, highestDealt);
+        assertEquals(last, highestIssued);
       }
     }
   }
@@ -96,11 +94,9 @@ class StampCounterConcurrencyTest {
     return blocks;
   }
 
-  /**
-   * Returns the last stamp. Fails if a call that began after the poisoning still got a stamp.
-   */
-  private static long dealUntilPoisoned(
-      StampCounter counter, CountDownLatch allDealing, AtomicBoolean poisoned) {
+  /** Returns the last stamp. Fails if a call that began after the poisoning still got a stamp. */
+  private static long issueUntilPoisoned(
+      StampCounter counter, CountDownLatch allIssuing, AtomicBoolean poisoned) {
     long last = -1;
     while (true) {
       boolean poisonedBefore = poisoned.get();
@@ -111,7 +107,7 @@ class StampCounterConcurrencyTest {
       assertFalse(poisonedBefore);
       assertTrue(stamp > last);
       if (last < 0) {
-        allDealing.countDown();
+        allIssuing.countDown();
       }
       last = stamp;
     }

@@ -24,13 +24,12 @@ class StampCounterTest {
   /** One call of {@link StampCounter#next}. */
   record Call(long now, long floor, long end, int count, long randomStart) {}
 
-  /**
-   * The parts of one stamp.
-   */
+  /** The parts of one stamp. */
   record Stamp(long tick, int counter) {}
 
   /**
-   * A reference model of the counter. It issues one stamp at a time, and keeps tick and count separately.
+   * A reference model of the counter. It issues one stamp at a time, and keeps tick and count
+   * separately.
    */
   static final class Model {
     private final int counterEnd;
@@ -86,8 +85,9 @@ class StampCounterTest {
         .ofMaxSize(80);
   }
 
-  private static Arbitrary<Long> mostly(Arbitrary<Long> usual, Long... wild) {
-    return Arbitraries.frequencyOf(List.of(Tuple.of(20, usual), Tuple.of(1, Arbitraries.of(wild))));
+  private static Arbitrary<Long> mostly(Arbitrary<Long> usual, Long... extreme) {
+    return Arbitraries.frequencyOf(
+        List.of(Tuple.of(20, usual), Tuple.of(1, Arbitraries.of(extreme))));
   }
 
   private static List<Stamp> enumerate(StampCounter counter, long first, int count) {
@@ -125,7 +125,7 @@ class StampCounterTest {
       @ForAll @LongRange(max = 30) long origin,
       @ForAll("calls") List<Call> calls) {
     StampCounter counter = new StampCounter(counterBits, origin);
-    Set<Stamp> dealt = new HashSet<>();
+    Set<Stamp> issued = new HashSet<>();
     long last = -1;
     for (Call call : calls) {
       long first = counter.next(call.now, call.floor, call.end, call.count, call.randomStart);
@@ -135,7 +135,7 @@ class StampCounterTest {
       assertTrue(first > last, call::toString);
       last = first + call.count - 1;
       for (Stamp stamp : enumerate(counter, first, call.count)) {
-        assertTrue(dealt.add(stamp), call::toString);
+        assertTrue(issued.add(stamp), call::toString);
         assertTrue(stamp.tick >= Math.max(origin, call.floor), call::toString);
         assertTrue(stamp.tick < call.end, call::toString);
       }
@@ -153,7 +153,7 @@ class StampCounterTest {
   }
 
   @Example
-  void aBatchOfTenThousandSnowflakesRunsOverThreeTicks() {
+  void aBatchOfTenThousandSnowflakesSpansThreeTicks() {
     SnowflakeLayout layout = SnowflakeLayout.DEFAULT;
     StampCounter counter = new StampCounter(layout.sequenceBits(), 0);
 
@@ -172,7 +172,7 @@ class StampCounterTest {
   }
 
   @Example
-  void aClockThatStepsBackAnHourMakesLogicalTime() {
+  void stampsContinueInLogicalTimeWhenTheClockStepsBackAnHour() {
     StampCounter counter = new StampCounter(IdBits.COUNTER_BITS, 0);
     long before = counter.next(10_000_000, 0, 20_000_000, 1, 7);
 
@@ -200,7 +200,7 @@ class StampCounterTest {
   }
 
   @Example
-  void aPoisonedCounterDealsNothingHoweverOftenItIsAsked() {
+  void aPoisonedCounterNeverIssuesAgain() {
     StampCounter counter = new StampCounter(12, 0);
     assertEquals(0, counter.next(0, 0, 10, 3, 0));
 
@@ -213,7 +213,7 @@ class StampCounterTest {
   }
 
   @Example
-  void poisoningACounterThatDealtNothingTellsSo() {
+  void poisoningAnUnusedCounterReportsThatNothingWasIssued() {
     assertTrue(new StampCounter(12, 0).poison() < 0);
   }
 

@@ -68,16 +68,16 @@ class UlidLayoutTest {
       @ForAll @IntRange(max = INSTANCE_MAX) int instance,
       @ForAll long random) {
     Bits128 ulid = ulid(millis, counter, instance, random);
-    Ulid judged = Ulid.from(text(ulid));
+    Ulid reference = Ulid.from(text(ulid));
 
-    assertEquals(ulid.most(), judged.getMostSignificantBits());
-    assertEquals(ulid.least(), judged.getLeastSignificantBits());
-    assertEquals(millis, judged.getTime());
-    assertEquals(text(ulid), judged.toString());
+    assertEquals(ulid.most(), reference.getMostSignificantBits());
+    assertEquals(ulid.least(), reference.getLeastSignificantBits());
+    assertEquals(millis, reference.getTime());
+    assertEquals(text(ulid), reference.toString());
   }
 
   @Example
-  void theFieldsStandOnTheSymbolsThatTheFormatShows() {
+  void theFieldsOccupyTheDocumentedSymbols() {
     assertEquals("7ZZZZZZZZZ0000000000000000", text(ulid(MILLIS_MAX, 0, 0, 0)));
     assertEquals("0000000000ZZZZR00000000000", text(ulid(0, COUNTER_MAX, 0, 0)));
     assertEquals("000000000000007ZZZZZ000000", text(ulid(0, 0, INSTANCE_MAX, 0)));

@@ -16,7 +16,8 @@ import net.jqwik.api.Property;
 class UlidTextTest {
 
   @Property
-  void theTextMatchesUlidCreatorAndRoundTripsInUpperAndLowerCase(@ForAll long most, @ForAll long least) {
+  void theTextMatchesUlidCreatorAndRoundTripsInUpperAndLowerCase(
+      @ForAll long most, @ForAll long least) {
     String text = UlidText.format(most, least);
 
     assertEquals(new Ulid(most, least).toString(), text);
@@ -47,7 +48,7 @@ class UlidTextTest {
   }
 
   @Example
-  void theLargestUlidIs2ToThe128Less1AndLargerTextsAreRefused() {
+  void theLargestUlidHasAll128BitsSetAndLargerTextsAreRefused() {
     assertEquals(Optional.of(new Bits128(-1, -1)), UlidText.parse("7ZZZZZZZZZZZZZZZZZZZZZZZZZ"));
     assertEquals(281_474_976_710_655L, millis("7ZZZZZZZZZZZZZZZZZZZZZZZZZ"));
     assertEquals(Optional.empty(), UlidText.parse("80000000000000000000000000"));
@@ -55,7 +56,7 @@ class UlidTextTest {
   }
 
   @Example
-  void lettersThatLookLikeDigitsAreReadAsThose() {
+  void lettersThatLookLikeDigitsAreReadAsDigits() {
     Optional<Bits128> plain = UlidText.parse("01ARZ3NDEKTSV4RRFFQ6110110");
 
     assertEquals(plain, UlidText.parse("OlARZ3NDEKTSV4RRFFQ6ILoiLO"));

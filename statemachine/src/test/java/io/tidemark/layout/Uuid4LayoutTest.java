@@ -27,7 +27,7 @@ class Uuid4LayoutTest {
   }
 
   @Example
-  void theVectorOfRfc9562AppendixA3ComesOutOfItsOwnBits() {
+  void theVectorOfRfc9562AppendixA3IsReproduced() {
     assertEquals(
         "919108f7-52d1-4320-9bac-f847db4148a8",
         UuidText.format(

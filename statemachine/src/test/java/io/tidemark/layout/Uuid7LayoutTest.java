@@ -96,7 +96,7 @@ class Uuid7LayoutTest {
   }
 
   @Example
-  void theFieldsStandOnTheDigitsThatTheFormatShows() {
+  void theFieldsOccupyTheDocumentedDigits() {
     assertEquals(
         "0123456789ab-7fff-bff0-000000000000",
         text(uuid7(0x0123_4567_89ABL, COUNTER_MAX, 0, 0)).replaceFirst("-", ""));

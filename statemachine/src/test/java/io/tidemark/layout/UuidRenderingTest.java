@@ -21,7 +21,7 @@ class UuidRenderingTest {
   private static final long MOST = 0x017F_22E2_79B0_7CC3L;
   private static final long LEAST = 0x98C4_DC0C_0C07_398FL;
 
-  private static String judged(UuidRendering rendering, UUID uuid) {
+  private static String reference(UuidRendering rendering, UUID uuid) {
     return switch (rendering) {
       case CANONICAL -> StandardStringCodec.INSTANCE.encode(uuid);
       case NO_DASHES -> Base16Codec.INSTANCE.encode(uuid);
@@ -36,7 +36,7 @@ class UuidRenderingTest {
     for (UuidRendering rendering : UuidRendering.values()) {
       String text = rendering.format(most, least);
 
-      assertEquals(judged(rendering, new UUID(most, least)), text);
+      assertEquals(reference(rendering, new UUID(most, least)), text);
       assertEquals(Optional.of(new Bits128(most, least)), rendering.parse(text));
       assertEquals(Optional.of(new Bits128(most, least)), UuidRendering.parseAny(text));
     }
@@ -66,7 +66,7 @@ class UuidRenderingTest {
   }
 
   @Example
-  void base58Is22DigitsWideFromTheLeastToTheGreatest() {
+  void base58IsAlways22DigitsWide() {
     assertEquals("1".repeat(22), UuidRendering.BASE58.format(0, 0));
     assertEquals("YcVfxkQb6JRzqk5kF2tNLv", UuidRendering.BASE58.format(-1, -1));
     assertEquals(Optional.empty(), UuidRendering.BASE58.parse("YcVfxkQb6JRzqk5kF2tNLw"));
@@ -74,7 +74,7 @@ class UuidRenderingTest {
   }
 
   @Example
-  void whatNoRenderingWritesIsRefused() {
+  void textThatMatchesNoRenderingIsRefused() {
     for (String text :
         List.of(
             "",

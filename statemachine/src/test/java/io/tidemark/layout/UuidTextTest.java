@@ -44,7 +44,7 @@ class UuidTextTest {
   }
 
   @Example
-  void anythingBut36WellPlacedCharactersIsRefused() {
+  void anythingButTheCanonical36CharacterFormIsRefused() {
     for (String text :
         List.of(
             "",

@@ -37,71 +37,65 @@ class AcknowledgementGuardTest {
 
   @Test
   void aReplyWaitsForAllEarlierRequests() throws IOException {
-    CompletableFuture<AppendEntriesReplyProto> first = underWay();
-    CompletableFuture<AppendEntriesReplyProto> second = underWay();
-    CompletableFuture<AppendEntriesReplyProto> firstAnswer = guard.append(entries());
-    CompletableFuture<AppendEntriesReplyProto> secondAnswer = guard.append(entries());
-    member.forced = 9; // The truncation caused by the first request has not finished yet.
+    CompletableFuture<AppendEntriesReplyProto> first = inFlight();
+    CompletableFuture<AppendEntriesReplyProto> second = inFlight();
+    CompletableFuture<AppendEntriesReplyProto> firstResponse = guard.append(entries());
+    CompletableFuture<AppendEntriesReplyProto> secondResponse = guard.append(entries());
+    member.synced = 9; // The truncation caused by the first request has not finished yet.
     second.complete(reply(AppendResult.SUCCESS, 7));
-    assertFalse(secondAnswer.isDone());
-    member.forced = 7;
+    assertFalse(secondResponse.isDone());
+    member.synced = 7;
     first.complete(reply(AppendResult.SUCCESS, 7));
-    assertEquals(7, firstAnswer.join().getMatchIndex());
-    assertEquals(7, secondAnswer.join().getMatchIndex());
+    assertEquals(7, firstResponse.join().getMatchIndex());
+    assertEquals(7, secondResponse.join().getMatchIndex());
   }
 
-  /**
-   * For example, the entries of a leader that was deposed before it fsynced them.
-   */
+  /** For example, the entries of a leader that was deposed before it fsynced them. */
   @Test
   void aReplyWaitsUntilEntriesAlreadyInTheLogAreFsynced() throws IOException {
-    underWay().complete(reply(AppendResult.SUCCESS, 7));
-    member.forced = 6;
-    CompletableFuture<AppendEntriesReplyProto> answer = guard.append(entries());
+    inFlight().complete(reply(AppendResult.SUCCESS, 7));
+    member.synced = 6;
+    CompletableFuture<AppendEntriesReplyProto> response = guard.append(entries());
     later.remove().run();
-    assertFalse(answer.isDone());
-    member.forced = 7;
+    assertFalse(response.isDone());
+    member.synced = 7;
     later.remove().run();
-    assertEquals(7, answer.join().getMatchIndex());
+    assertEquals(7, response.join().getMatchIndex());
     assertTrue(later.isEmpty());
   }
 
-  /**
-   * A failed write is never fsynced, even though the earlier request has completed.
-   */
+  /** A failed write is never fsynced, even though the earlier request has completed. */
   @Test
   void entriesWhoseFirstRequestFailedAreNotAcknowledged() throws IOException {
-    CompletableFuture<AppendEntriesReplyProto> first = underWay();
-    CompletableFuture<AppendEntriesReplyProto> second = underWay();
-    CompletableFuture<AppendEntriesReplyProto> firstAnswer = guard.append(entries());
-    CompletableFuture<AppendEntriesReplyProto> secondAnswer = guard.append(entries());
+    CompletableFuture<AppendEntriesReplyProto> first = inFlight();
+    CompletableFuture<AppendEntriesReplyProto> second = inFlight();
+    CompletableFuture<AppendEntriesReplyProto> firstResponse = guard.append(entries());
+    CompletableFuture<AppendEntriesReplyProto> secondResponse = guard.append(entries());
     second.complete(reply(AppendResult.SUCCESS, 7));
     first.completeExceptionally(new IOException("no space left"));
-    assertThrows(CompletionException.class, firstAnswer::join);
+    assertThrows(CompletionException.class, firstResponse::join);
     int polls = 0;
     while (!later.isEmpty()) {
       later.remove().run();
       polls++;
     }
     assertEquals(AcknowledgementGuard.POLLS_MAX, polls);
-    CompletionException thrown = assertThrows(CompletionException.class, secondAnswer::join);
+    CompletionException thrown = assertThrows(CompletionException.class, secondResponse::join);
     IOException cause = assertInstanceOf(IOException.class, thrown.getCause());
     assertTrue(cause.getMessage().startsWith("entry 7 is in the log"), cause::getMessage);
   }
 
-  /**
-   * While these entries were in flight, this member may have voted based on a log without them.
-   */
+  /** While these entries were in flight, this member may have voted based on a log without them. */
   @Test
   void nothingIsAcknowledgedToALeaderWhoseTermIsOver() throws IOException {
-    CompletableFuture<AppendEntriesReplyProto> pending = underWay();
-    CompletableFuture<AppendEntriesReplyProto> answer = guard.append(entries());
-    member.forced = 7;
+    CompletableFuture<AppendEntriesReplyProto> pending = inFlight();
+    CompletableFuture<AppendEntriesReplyProto> response = guard.append(entries());
+    member.synced = 7;
     member.term = TERM + 1;
     pending.complete(reply(AppendResult.SUCCESS, 7));
-    assertNotLeader(answer);
+    assertNotLeader(response);
     member.term = TERM;
-    underWay().complete(reply(AppendResult.SUCCESS, 8));
+    inFlight().complete(reply(AppendResult.SUCCESS, 8));
     CompletableFuture<AppendEntriesReplyProto> waiting = guard.append(entries());
     member.term = TERM + 1;
     later.remove().run();
@@ -113,17 +107,13 @@ class AcknowledgementGuardTest {
     assertWaitsForTheLog(() -> guard.vote(RequestVoteRequestProto.getDefaultInstance()));
   }
 
-  /**
-   * The newer leader may report that entries other than those of the request are committed.
-   */
+  /** The newer leader may report that entries other than those of the request are committed. */
   @Test
   void aNewerLeaderIsNotAcceptedWhileAnAppendIsInFlight() throws Exception {
     assertWaitsForTheLog(() -> guard.append(heartbeat(TERM + 1)));
   }
 
-  /**
-   * Otherwise the guard would wait forever for a request that the snapshot made obsolete.
-   */
+  /** Otherwise the guard would wait forever for a request that the snapshot made obsolete. */
   @Test
   void noSnapshotIsInstalledWhileAnAppendIsInFlight() throws Exception {
     assertWaitsForTheLog(() -> guard.install(member.others::incrementAndGet, installed -> false));
@@ -140,7 +130,7 @@ class AcknowledgementGuardTest {
           }
           assertEquals(before, member.others.get());
         };
-    underWay().complete(reply(AppendResult.SUCCESS, 0));
+    inFlight().complete(reply(AppendResult.SUCCESS, 0));
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<CompletableFuture<AppendEntriesReplyProto>> append =
           threads.submit(() -> guard.append(entries()));
@@ -152,33 +142,31 @@ class AcknowledgementGuardTest {
     }
   }
 
-  /**
-   * Ratis never replies to the requests that it drops when a snapshot replaces the log.
-   */
+  /** Ratis never replies to the requests that it drops when a snapshot replaces the log. */
   @Test
   void aReplyDoesNotWaitForRequestsThatASnapshotMadeObsolete() throws IOException {
-    underWay();
+    inFlight();
     CompletableFuture<AppendEntriesReplyProto> first = guard.append(entries());
-    underWay().complete(reply(AppendResult.SUCCESS, 7));
+    inFlight().complete(reply(AppendResult.SUCCESS, 7));
     CompletableFuture<AppendEntriesReplyProto> second = guard.append(entries());
     assertEquals("refused", guard.install(() -> "refused", "installed"::equals));
     assertFalse(first.isDone());
     guard.install(() -> "installed", "installed"::equals);
-    assertSentAgain(first);
-    assertSentAgain(second);
-    underWay().complete(reply(AppendResult.SUCCESS, 7));
-    member.forced = 7;
+    assertResendRequested(first);
+    assertResendRequested(second);
+    inFlight().complete(reply(AppendResult.SUCCESS, 7));
+    member.synced = 7;
     assertEquals(7, guard.append(entries()).join().getMatchIndex());
   }
 
   @Test
   void aReplyThatAcknowledgesNothingDoesNotWait() throws IOException {
-    underWay();
+    inFlight();
     guard.append(entries());
     assertTrue(guard.append(heartbeat(TERM)).isDone());
-    underWay().complete(reply(AppendResult.INCONSISTENCY, 7));
+    inFlight().complete(reply(AppendResult.INCONSISTENCY, 7));
     assertEquals(AppendResult.INCONSISTENCY, guard.append(entries()).join().getResult());
-    underWay().completeExceptionally(new IOException("no space left"));
+    inFlight().completeExceptionally(new IOException("no space left"));
     assertThrows(CompletionException.class, guard.append(entries())::join);
   }
 
@@ -190,23 +178,23 @@ class AcknowledgementGuardTest {
         };
     assertThrows(IOException.class, () -> guard.append(entries()));
     member.onAppend = () -> {};
-    underWay().complete(reply(AppendResult.SUCCESS, 0));
+    inFlight().complete(reply(AppendResult.SUCCESS, 0));
     assertTrue(guard.append(entries()).isDone());
   }
 
-  private static void assertSentAgain(CompletableFuture<AppendEntriesReplyProto> answer) {
-    CompletionException thrown = assertThrows(CompletionException.class, answer::join);
+  private static void assertResendRequested(CompletableFuture<AppendEntriesReplyProto> response) {
+    CompletionException thrown = assertThrows(CompletionException.class, response::join);
     assertInstanceOf(IOException.class, thrown.getCause());
   }
 
-  private static void assertNotLeader(CompletableFuture<AppendEntriesReplyProto> answer) {
-    assertEquals(AppendResult.NOT_LEADER, answer.join().getResult());
-    assertFalse(answer.join().getServerReply().getSuccess());
-    assertEquals(TERM + 1, answer.join().getTerm());
-    assertEquals(-1, answer.join().getMatchIndex());
+  private static void assertNotLeader(CompletableFuture<AppendEntriesReplyProto> response) {
+    assertEquals(AppendResult.NOT_LEADER, response.join().getResult());
+    assertFalse(response.join().getServerReply().getSuccess());
+    assertEquals(TERM + 1, response.join().getTerm());
+    assertEquals(-1, response.join().getMatchIndex());
   }
 
-  private CompletableFuture<AppendEntriesReplyProto> underWay() {
+  private CompletableFuture<AppendEntriesReplyProto> inFlight() {
     CompletableFuture<AppendEntriesReplyProto> reply = new CompletableFuture<>();
     member.replies.add(reply);
     return reply;
@@ -223,9 +211,7 @@ class AcknowledgementGuardTest {
         .build();
   }
 
-  /**
-   * The reply has the previous term, as Ratis's reply to a new leader's first request does.
-   */
+  /** The reply has the previous term, as Ratis's reply to a new leader's first request does. */
   private static AppendEntriesReplyProto reply(AppendResult result, long matchIndex) {
     return AppendEntriesReplyProto.newBuilder()
         .setTerm(TERM - 1)
@@ -238,7 +224,7 @@ class AcknowledgementGuardTest {
 
     private final Queue<CompletableFuture<AppendEntriesReplyProto>> replies = new ArrayDeque<>();
     private OnAppend onAppend = () -> {};
-    private volatile long forced;
+    private volatile long synced;
     private volatile long term = TERM;
 
     /** Votes and heartbeats. */
@@ -271,7 +257,7 @@ class AcknowledgementGuardTest {
 
     @Override
     public long syncedIndex(RaftRpcRequestProto request) {
-      return forced;
+      return synced;
     }
 
     @Override

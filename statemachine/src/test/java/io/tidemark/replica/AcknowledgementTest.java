@@ -33,9 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Every entry that a follower acknowledges is on its disk.
- */
+/** Every entry that a follower acknowledges is on its disk. */
 @Timeout(120)
 @Tag("slow")
 class AcknowledgementTest {
@@ -47,9 +45,7 @@ class AcknowledgementTest {
   @TempDir Path home;
   private long callId;
 
-  /**
-   * A leader resends with more entries while the first request is in flight.
-   */
+  /** A leader resends with more entries while the first request is in flight. */
   @Test
   void entriesThatALongerRequestAddsAreStoredBeforeTheyAreAcknowledged() throws Exception {
     try (TestCluster cluster = new TestCluster(home, 3)) {
@@ -72,7 +68,8 @@ class AcknowledgementTest {
   }
 
   /**
-   * This happens after a broken stream or a leader change. Within one stream, Ratis replies in order.
+   * This happens after a broken stream or a leader change. Within one stream, Ratis replies in
+   * order.
    */
   @Test
   void entriesInMemoryAreFsyncedBeforeTheyAreAcknowledged() throws Exception {
@@ -86,7 +83,7 @@ class AcknowledgementTest {
           replies.add(
               server
                   .appendEntriesAsync(request(cluster, (long) i * ENTRIES, ENTRIES))
-                  .thenAccept(reply -> requireForced(follower, reply)));
+                  .thenAccept(reply -> requireSynced(follower, reply)));
         }
         for (CompletableFuture<?> reply : replies) {
           reply.get(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
@@ -109,11 +106,11 @@ class AcknowledgementTest {
           .get(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
       Collection<RaftPeer> peers = follower.division().getRaftConf().getCurrentPeers();
       long next = follower.division().getRaftLog().getNextIndex();
-      for (int piece = 0; piece < 2; piece++) {
+      for (int chunk = 0; chunk < 2; chunk++) {
         InstallSnapshotReplyProto reply =
-            server.installSnapshot(pieceOfADeposedLeader(cluster, piece));
+            server.installSnapshot(chunkOfADeposedLeader(cluster, chunk));
         assertEquals(InstallSnapshotResult.NOT_LEADER, reply.getResult());
-        assertEquals(piece, reply.getRequestIndex());
+        assertEquals(chunk, reply.getRequestIndex());
         assertEquals(TERM, reply.getTerm());
         assertEquals(peers, follower.division().getRaftConf().getCurrentPeers());
         assertEquals(next, follower.division().getRaftLog().getNextIndex());
@@ -121,9 +118,7 @@ class AcknowledgementTest {
     }
   }
 
-  /**
-   * Otherwise another cluster's leader would see a foreign term and step down.
-   */
+  /** Otherwise another cluster's leader would see a foreign term and step down. */
   @Test
   void requestsForAnotherGroupAreRefusedAsRatisRefusesThem() throws Exception {
     try (TestCluster cluster = new TestCluster(home, 3)) {
@@ -142,7 +137,7 @@ class AcknowledgementTest {
           GroupMismatchException.class,
           () ->
               server.installSnapshot(
-                  pieceOfADeposedLeader(cluster, 0).toBuilder()
+                  chunkOfADeposedLeader(cluster, 0).toBuilder()
                       .setServerRequest(elsewhere)
                       .build()));
       assertThrows(
@@ -153,7 +148,7 @@ class AcknowledgementTest {
     }
   }
 
-  private InstallSnapshotRequestProto pieceOfADeposedLeader(TestCluster cluster, int index) {
+  private InstallSnapshotRequestProto chunkOfADeposedLeader(TestCluster cluster, int index) {
     RaftPeerProto only = cluster.member(2).peer().getRaftPeerProto();
     return InstallSnapshotRequestProto.newBuilder()
         .setServerRequest(fromMember2(cluster))
@@ -179,12 +174,12 @@ class AcknowledgementTest {
         .setCallId(++callId);
   }
 
-  private static void requireForced(Member follower, AppendEntriesReplyProto reply) {
+  private static void requireSynced(Member follower, AppendEntriesReplyProto reply) {
     assertEquals(AppendResult.SUCCESS, reply.getResult());
-    long forced = follower.forcedIndex();
+    long synced = follower.syncedIndex();
     assertTrue(
-        reply.getMatchIndex() <= forced,
-        () -> "acknowledged %d, but fsynced %d".formatted(reply.getMatchIndex(), forced));
+        reply.getMatchIndex() <= synced,
+        () -> "acknowledged %d, but fsynced %d".formatted(reply.getMatchIndex(), synced));
   }
 
   private static void requireStored(Member follower, AppendEntriesReplyProto reply)

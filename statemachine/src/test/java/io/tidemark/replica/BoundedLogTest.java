@@ -23,9 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The log stays bounded, and a member that was down for long catches up from a snapshot.
- */
+/** The log stays bounded, and a member that was down for long catches up from a snapshot. */
 @Timeout(3_600)
 @Tag("slow")
 class BoundedLogTest {
@@ -80,7 +78,8 @@ class BoundedLogTest {
   }
 
   /**
-   * Reserves many small ranges of one line, a thousand per entry. Use {@code -Dtidemark.test.reservations} to raise the count to five million.
+   * Reserves many small ranges of one line, a thousand per entry. Use {@code
+   * -Dtidemark.test.reservations} to raise the count to five million.
    */
   @Test
   void continuousReservationsKeepTheLogBoundedAndNeverOverlap() throws Exception {
@@ -140,9 +139,7 @@ class BoundedLogTest {
     assertFalse(again.index() < taken.index());
   }
 
-  /**
-   * Snapshots are written in the background, and the log is purged when a later entry arrives.
-   */
+  /** Snapshots are written in the background, and the log is purged when a later entry arrives. */
   private void awaitBound(Member member) {
     soon()
         .pollInterval(Duration.ofMillis(100)) // Each poll appends to the log.
@@ -153,9 +150,7 @@ class BoundedLogTest {
             });
   }
 
-  /**
-   * Polls immediately and often, because the condition usually holds already.
-   */
+  /** Polls immediately and often, because the condition usually holds already. */
   private static ConditionFactory soon() {
     return await()
         .atMost(TestCluster.PATIENCE)
@@ -168,20 +163,19 @@ class BoundedLogTest {
     return Proposal.registration("process-0", "x".repeat(LARGE_BYTES));
   }
 
-  /**
-   * Each part of the bound may be exceeded by one entry.
-   */
+  /** Each part of the bound may be exceeded by one entry. */
   private static long bound(Member member) throws IOException {
     long snapshot = 0;
     for (Path file : DurableFiles.list(member.replicaDirectory().resolve("snapshots"))) {
-      snapshot = Math.max(snapshot, file.toFile().length()); // Returns 0 if the file has been deleted meanwhile.
+      snapshot =
+          Math.max(
+              snapshot,
+              file.toFile().length()); // Returns 0 if the file has been deleted meanwhile.
     }
     return BOUNDS.logBytesMax(Member.SEGMENT_BYTES, snapshot) + 5 * (LARGE_BYTES + 200);
   }
 
-  /**
-   * Ignore a segment that was deleted concurrently.
-   */
+  /** Ignore a segment that was deleted concurrently. */
   private static long logBytes(Member member) throws IOException {
     Path current =
         member

@@ -18,9 +18,7 @@ import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A member joins as a listener, and is then promoted to voter.
- */
+/** A member joins as a listener, and is then promoted to voter. */
 class ConfigurationTest {
 
   @TempDir Path home;

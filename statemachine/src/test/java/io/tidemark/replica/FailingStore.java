@@ -24,9 +24,7 @@ final class FailingStore implements Store {
     failure = exception;
   }
 
-  /**
-   * New snapshots block until the latch is released.
-   */
+  /** New snapshots block until the latch is released. */
   void stallSnapshots(CountDownLatch latch) {
     stall = latch;
   }

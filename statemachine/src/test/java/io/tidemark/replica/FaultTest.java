@@ -34,7 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Faults that halt a node. The fault handler in these tests returns, so they can also check what happens afterwards.
+ * Faults that halt a node. The fault handler in these tests returns, so they can also check what
+ * happens afterwards.
  */
 @Tag("slow")
 class FaultTest {
@@ -82,9 +83,7 @@ class FaultTest {
     await().atMost(TestCluster.PATIENCE).until(() -> member.hasNamespace("filler-599"));
   }
 
-  /**
-   * The member may have closed itself already. That is fine too: no more entries reach it.
-   */
+  /** The member may have closed itself already. That is fine too: no more entries reach it. */
   private CompletableFuture<RaftClientReply> submitLate(Entry entry) {
     try {
       return cluster.submitTo(member, entry);
@@ -143,9 +142,9 @@ class FaultTest {
     LogPosition applied = member.applied();
     member.stop();
     assertEquals(List.of(), member.faults().all());
-    DurabilityMarker witness =
+    DurabilityMarker marker =
         DurabilityMarkerFile.open(member.replicaDirectory().resolve("witness")).marker();
-    assertEquals(applied, witness == null ? null : witness.applied());
+    assertEquals(applied, marker == null ? null : marker.applied());
   }
 
   private void assertHaltedBy(Cause cause) {
@@ -163,9 +162,7 @@ class FaultTest {
     return new LogPosition(applied.term(), applied.index() + 1);
   }
 
-  /**
-   * Applies a log entry the way Ratis does.
-   */
+  /** Applies a log entry the way Ratis does. */
   private void apply(LogPosition position, byte[] content) {
     LogEntryProto entry =
         LogEntryProto.newBuilder()
@@ -185,9 +182,7 @@ class FaultTest {
                     .build());
   }
 
-  /**
-   * Throws the exception of the reply or of the future.
-   */
+  /** Throws the exception of the reply or of the future. */
   private static void succeed(CompletableFuture<RaftClientReply> submitted) throws Exception {
     RaftClientReply reply = submitted.get(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
     if (!reply.isSuccess()) {

@@ -31,14 +31,10 @@ class LiveStoreTest {
   private final List<Store> opened = new ArrayList<>();
   private LiveStore live;
 
-  /**
-   * Closing a store blocks until this latch is released.
-   */
+  /** Closing a store blocks until this latch is released. */
   private volatile CountDownLatch closing = new CountDownLatch(0);
 
-  /**
-   * A store that is slow to close.
-   */
+  /** A store that is slow to close. */
   private final class SlowlyClosed implements Store {
 
     private final Store store;

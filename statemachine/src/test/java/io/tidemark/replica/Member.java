@@ -48,9 +48,7 @@ final class Member implements AutoCloseable {
     this.home = home;
   }
 
-  /**
-   * Small limits, so that a few entries cause segment rolls, snapshots and purges.
-   */
+  /** Small limits, so that a few entries cause segment rolls, snapshots and purges. */
   private RaftSettings settings(int members) {
     int electionMillisMin = members == 1 ? 100 : 600;
     return new RaftSettings(
@@ -61,9 +59,7 @@ final class Member implements AutoCloseable {
     segmentBytes = bytes;
   }
 
-  /**
-   * Overrides for the default settings.
-   */
+  /** Overrides for the default settings. */
   void useProperties(Consumer<RaftProperties> changing) {
     changes = changing;
   }
@@ -72,9 +68,7 @@ final class Member implements AutoCloseable {
     stores = factory;
   }
 
-  /**
-   * Starts from the directory only, as a new process would.
-   */
+  /** Starts from the directory only, as a new process would. */
   void start(RaftGroup group) throws IOException {
     start(group, BOUNDS);
   }
@@ -104,9 +98,7 @@ final class Member implements AutoCloseable {
     server.start();
   }
 
-  /**
-   * Shuts down gracefully.
-   */
+  /** Shuts down gracefully. */
   void stop() throws IOException {
     if (server != null) {
       machine().expectClose();
@@ -160,7 +152,7 @@ final class Member implements AutoCloseable {
     return server().getDivision(TestCluster.GROUP_ID);
   }
 
-  long forcedIndex() {
+  long syncedIndex() {
     try {
       return division().getRaftLog().getFlushIndex();
     } catch (IOException e) {
@@ -197,9 +189,7 @@ final class Member implements AutoCloseable {
     return machine().read(view -> view.cluster().voters());
   }
 
-  /**
-   * The state and its log index, for comparing members.
-   */
+  /** The state and its log index, for comparing members. */
   StateAt state() {
     return machine()
         .read(view -> new StateAt(view.cluster().applied().index(), StateHash.of(view)));

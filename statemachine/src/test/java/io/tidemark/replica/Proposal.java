@@ -42,9 +42,7 @@ final class Proposal {
             .toList());
   }
 
-  /**
-   * One entry that adds the given number of rows, named {@code filler-0} and so on.
-   */
+  /** One entry that adds the given number of rows, named {@code filler-0} and so on. */
   static Entry fillers(IncarnationNumber incarnation, int count) {
     return new Entry(
         IntStream.range(0, count)

@@ -19,9 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * How a single member handles requests.
- */
+/** How a single member handles requests. */
 class ProposalTest {
 
   @TempDir static Path home;

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Measures how each Ratis setting affects commits that are fsynced on two of three members, both one at a time and with many in flight. The settings alternate in rounds, each with its own in-process cluster. The build skips this class because its name doesn't end in Test. Run it with {@code -Dtest=RaftSettingsSpeed}.
+ * Measures how each Ratis setting affects commits that are fsynced on two of three members, both
+ * one at a time and with many in flight. The settings alternate in rounds, each with its own
+ * in-process cluster. The build skips this class because its name doesn't end in Test. Run it with
+ * {@code -Dtest=RaftSettingsSpeed}.
  */
 final class RaftSettingsSpeed {
 
@@ -54,7 +57,8 @@ final class RaftSettingsSpeed {
       }
     }
     List<Speed> usual = measured.values().iterator().next();
-    System.out.println("| setting | one at a time, p50 | vs. baseline | 64 in flight | vs. baseline |");
+    System.out.println(
+        "| setting | one at a time, p50 | vs. baseline | 64 in flight | vs. baseline |");
     System.out.println("| --- | ---: | ---: | ---: | ---: |");
     measured.forEach(
         (name, speeds) ->
@@ -166,9 +170,7 @@ final class RaftSettingsSpeed {
     return sorted[sorted.length / 2];
   }
 
-  /**
-   * The median of the per-round ratios.
-   */
+  /** The median of the per-round ratios. */
   private static double ratio(
       List<Speed> speeds, List<Speed> usual, ToDoubleFunction<Speed> figure) {
     double[] ratios = new double[speeds.size()];

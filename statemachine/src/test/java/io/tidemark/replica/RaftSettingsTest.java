@@ -77,17 +77,15 @@ class RaftSettingsTest {
     assertTrue(RaftServerConfigKeys.LeaderElection.preVote(PROPERTIES));
   }
 
-  /**
-   * Ratis waits for the combined timeout of all chunks in flight.
-   */
+  /** Ratis waits for the combined timeout of all chunks in flight. */
   @Test
   void aBrokenTransferBlocksTheLeaderOnlyForSeconds() {
-    int pieces = GrpcConfigKeys.Server.installSnapshotRequestElementLimit(PROPERTIES);
-    long pieceMillis =
+    int chunks = GrpcConfigKeys.Server.installSnapshotRequestElementLimit(PROPERTIES);
+    long chunkMillis =
         GrpcConfigKeys.Server.installSnapshotRequestTimeout(PROPERTIES)
             .toLong(TimeUnit.MILLISECONDS);
-    assertTrue(pieces > 0, "no limit at all");
-    assertTrue(pieces * pieceMillis <= 5_000, () -> pieces + " times " + pieceMillis);
+    assertTrue(chunks > 0, "no limit at all");
+    assertTrue(chunks * chunkMillis <= 5_000, () -> chunks + " times " + chunkMillis);
   }
 
   @Test
@@ -99,8 +97,7 @@ class RaftSettingsTest {
 
   @ParameterizedTest
   @CsvSource({"0, 600, 1", "600, 600, 1", "600, 500, 1", "300, 600, 0"})
-  void inconsistentBoundsAreRefused(
-      int electionMin, int electionMax, int segmentBytes) {
+  void inconsistentBoundsAreRefused(int electionMin, int electionMax, int segmentBytes) {
     assertThrows(
         IllegalArgumentException.class,
         () -> new RaftSettings(Path.of("/data/raft"), electionMin, electionMax, segmentBytes));

@@ -5,9 +5,7 @@ import io.tidemark.core.fault.FaultHandler;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/**
- * Records faults and, unlike the real handler, returns.
- */
+/** Records faults and, unlike the real handler, returns. */
 final class RecordingFaults implements FaultHandler {
 
   private final List<Fault> faults = new CopyOnWriteArrayList<>();

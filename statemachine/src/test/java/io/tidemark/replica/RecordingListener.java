@@ -14,9 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Records what a replica reports.
- */
+/** Records what a replica reports. */
 final class RecordingListener implements AppliedListener, RaftEvents {
 
   private final List<LogPosition> applied = new CopyOnWriteArrayList<>();
@@ -29,18 +27,14 @@ final class RecordingListener implements AppliedListener, RaftEvents {
   private volatile Runnable whileReported = () -> {};
   private volatile Consumer<LogPosition> whileAdvanced = position -> {};
 
-  /**
-   * Runs while an applied entry is being reported.
-   */
-  void whileReported(Runnable look) {
-    whileReported = look;
+  /** Runs while an applied entry is being reported. */
+  void whileReported(Runnable action) {
+    whileReported = action;
   }
 
-  /**
-   * Runs while a position is being reported.
-   */
-  void whileAdvanced(Consumer<LogPosition> look) {
-    whileAdvanced = look;
+  /** Runs while a position is being reported. */
+  void whileAdvanced(Consumer<LogPosition> action) {
+    whileAdvanced = action;
   }
 
   @Override
@@ -88,30 +82,22 @@ final class RecordingListener implements AppliedListener, RaftEvents {
     return refusedSnapshots.get();
   }
 
-  /**
-   * The positions of the applied entries that had commands, in callback order.
-   */
+  /** The positions of the applied entries that had commands, in callback order. */
   List<LogPosition> applied() {
     return List.copyOf(applied);
   }
 
-  /**
-   * The states that were installed.
-   */
+  /** The states that were installed. */
   List<ClusterRecord> replaced() {
     return List.copyOf(replaced);
   }
 
-  /**
-   * The configurations that took effect.
-   */
+  /** The configurations that took effect. */
   List<Membership> members() {
     return List.copyOf(members);
   }
 
-  /**
-   * The reported leaders. An empty name means that there was no leader.
-   */
+  /** The reported leaders. An empty name means that there was no leader. */
   List<String> leaders() {
     return List.copyOf(leaders);
   }

@@ -26,17 +26,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Starts a member on a damaged or modified directory.
- */
+/** Starts a member on a damaged or modified directory. */
 @Tag("slow")
 class RecoveryTest {
 
   private static final int REGISTERED = 60;
 
-  /**
-   * This many entries trigger one snapshot, and twice as many trigger two.
-   */
+  /** This many entries trigger one snapshot, and twice as many trigger two. */
   private static final int PAST_A_SNAPSHOT = 22;
 
   @TempDir static Path kept;
@@ -73,9 +69,7 @@ class RecoveryTest {
     await().atMost(TestCluster.PATIENCE).until(() -> listener.snapshots().size() > taken);
   }
 
-  /**
-   * A change to the directory of a stopped member.
-   */
+  /** A change to the directory of a stopped member. */
   @FunctionalInterface
   interface Damage {
     void to(Path member) throws IOException;
@@ -118,7 +112,9 @@ class RecoveryTest {
   static Stream<Arguments> fatal() {
     return Stream.of(
         refused(
-            "the newest snapshot has a flipped bit", "snapshot", m -> flipByte(snapshotsOf(m).getLast())),
+            "the newest snapshot has a flipped bit",
+            "snapshot",
+            m -> flipByte(snapshotsOf(m).getLast())),
         refused(
             "the newest snapshot is gone",
             "the newest snapshot ends at",
@@ -162,9 +158,18 @@ class RecoveryTest {
             "the configuration is garbage",
             "can't be rebuilt",
             m -> write(current(m).resolve("raft-meta.conf"), "garbage")),
-        refused("the durability marker is gone", "the witness file is gone", m -> Files.delete(witness(m))),
-        refused("the durability marker is torn", "not a witness", m -> write(witness(m), "tidemark wit")),
-        refused("the durability marker has a flipped bit", "not a witness", m -> flipByte(witness(m))));
+        refused(
+            "the durability marker is gone",
+            "the durability marker (witness file) is missing",
+            m -> Files.delete(marker(m))),
+        refused(
+            "the durability marker is torn",
+            "not a durability marker",
+            m -> write(marker(m), "tidemark wit")),
+        refused(
+            "the durability marker has a flipped bit",
+            "not a durability marker",
+            m -> flipByte(marker(m))));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -244,7 +249,7 @@ class RecoveryTest {
     return member.resolve("replica/live");
   }
 
-  private static Path witness(Path member) {
+  private static Path marker(Path member) {
     return member.resolve("replica/witness");
   }
 

@@ -33,9 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A replica without a Raft server. The test supplies the log entries.
- */
+/** A replica without a Raft server. The test supplies the log entries. */
 class ReplicaTest {
 
   private static final String CLUSTER = TestCluster.GROUP_ID.getUuid().toString();
@@ -46,7 +44,7 @@ class ReplicaTest {
   private ReplicaDirectory directory;
   private RaftStorage storage;
   private Replica replica;
-  private final List<Path> forced = new ArrayList<>();
+  private final List<Path> fsynced = new ArrayList<>();
   private boolean diskFails;
   private long index = -1;
 
@@ -69,7 +67,7 @@ class ReplicaTest {
             new FaultLatch(faults),
             listener,
             listener);
-    replica.start(CLUSTER, new RaftFiles(storage, this::force));
+    replica.start(CLUSTER, new RaftFiles(storage, this::fsync));
   }
 
   @AfterEach
@@ -92,17 +90,17 @@ class ReplicaTest {
 
   @Test
   void aPositionIsReportedToTheListenerBeforeItsWaitersWakeUp() {
-    List<LogPosition> told = new ArrayList<>();
+    List<LogPosition> reported = new ArrayList<>();
     listener.whileAdvanced(
         position -> {
           assertEquals(position, replica.applied());
-          told.add(position);
+          reported.add(position);
         });
 
     replica.apply(new LogPosition(1, 0), 0, () -> Proposal.registration(1));
     replica.advance(new LogPosition(1, 1));
 
-    assertEquals(List.of(new LogPosition(1, 0), new LogPosition(1, 1)), told);
+    assertEquals(List.of(new LogPosition(1, 0), new LogPosition(1, 1)), reported);
   }
 
   @Test
@@ -136,8 +134,8 @@ class ReplicaTest {
     assertEquals(SnapshotSchedule.NO_SNAPSHOT, replica.snapshot(), "reported twice");
     awaitSnapshot(14);
     assertEquals(14, replica.snapshot());
-    DurabilityMarker witness = DurabilityMarkerFile.open(directory.durabilityMarker()).marker();
-    assertEquals(new LogPosition(1, 14), witness == null ? null : witness.snapshot());
+    DurabilityMarker marker = DurabilityMarkerFile.open(directory.durabilityMarker()).marker();
+    assertEquals(new LogPosition(1, 14), marker == null ? null : marker.snapshot());
   }
 
   @Test
@@ -208,14 +206,14 @@ class ReplicaTest {
   void aSegmentsDirectoryEntryIsFsyncedOnceBeforeItsEntriesAreAcknowledged() throws Exception {
     Path current = storage.getStorageDir().getCurrentDir().toPath();
     replica.syncSegments();
-    forced.clear();
+    fsynced.clear();
     Path open = Files.createFile(current.resolve("log_inprogress_0"));
     replica.syncSegments();
     replica.syncSegments();
-    assertEquals(List.of(current), forced);
+    assertEquals(List.of(current), fsynced);
     Files.move(open, current.resolve("log_0-9"));
     replica.syncSegments();
-    assertEquals(List.of(current, current), forced);
+    assertEquals(List.of(current, current), fsynced);
   }
 
   @Test
@@ -227,16 +225,16 @@ class ReplicaTest {
     replica.syncSegments();
     Files.delete(open);
     Files.createFile(open);
-    forced.clear();
+    fsynced.clear();
     replica.syncSegments();
-    assertEquals(List.of(current), forced);
+    assertEquals(List.of(current), fsynced);
   }
 
   @Test
   void everyVoteIsFsynced() {
     replica.syncVote();
     replica.syncVote();
-    assertEquals(2, forced.size());
+    assertEquals(2, fsynced.size());
   }
 
   @Test
@@ -246,11 +244,11 @@ class ReplicaTest {
     assertEquals(List.of(Fault.Cause.LOG_FAILED), faults.causes());
   }
 
-  private void force(Path directory) throws IOException {
+  private void fsync(Path directory) throws IOException {
     if (diskFails) {
       throw new IOException("Input/output error");
     }
-    forced.add(directory);
+    fsynced.add(directory);
   }
 
   private void advance(long entries) {

@@ -20,9 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Replication among three members.
- */
+/** Replication among three members. */
 @Tag("slow")
 class ReplicationTest {
 
@@ -100,7 +98,8 @@ class ReplicationTest {
   }
 
   /**
-   * Proposes fast enough that one follower isn't needed for the quorum. Retrying a registration is idempotent.
+   * Proposes fast enough that one follower isn't needed for the quorum. Retrying a registration is
+   * idempotent.
    */
   private static void registerWithoutPause(TestCluster cluster, int first, int count)
       throws Exception {

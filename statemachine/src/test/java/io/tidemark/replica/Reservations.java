@@ -21,9 +21,7 @@ import io.tidemark.core.value.TenantId;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Reserves from one line through a real cluster, and checks that no value is reserved twice.
- */
+/** Reserves from one line through a real cluster, and checks that no value is reserved twice. */
 final class Reservations {
 
   private static final NamespaceName ORDERS = new NamespaceName("orders");
@@ -71,9 +69,7 @@ final class Reservations {
     return made;
   }
 
-  /**
-   * Proposes the given number of reservations in one entry.
-   */
+  /** Proposes the given number of reservations in one entry. */
   void make(int count) throws Exception {
     List<Envelope> envelopes = new ArrayList<>();
     for (int i = 0; i < count; i++) {

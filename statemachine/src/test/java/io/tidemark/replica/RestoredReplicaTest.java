@@ -34,9 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A Raft group that starts from the state of a backup.
- */
+/** A Raft group that starts from the state of a backup. */
 @Tag("slow")
 class RestoredReplicaTest {
 

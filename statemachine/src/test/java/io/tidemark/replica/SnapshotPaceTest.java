@@ -82,7 +82,7 @@ class SnapshotPaceTest {
     applyTo(1, 3_000, 1_000);
     long purgeable = pace.purgeable(3_000);
     assertTrue(purgeable <= 2_900 && purgeable > 2_890, purgeable + "");
-    assertEquals(purgeable, pace.purgeable(3_000), "asked again");
+    assertEquals(purgeable, pace.purgeable(3_000), "on a second call");
     assertEquals(1_000, pace.purgeable(1_000), "never more than a snapshot covers");
   }
 

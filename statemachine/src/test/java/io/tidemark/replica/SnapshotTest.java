@@ -11,9 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Snapshots are taken concurrently with the apply thread.
- */
+/** Snapshots are taken concurrently with the apply thread. */
 class SnapshotTest {
 
   @TempDir Path home;

@@ -38,9 +38,7 @@ class SnapshotTransferTest {
     assertEquals(List.of("a0", "b0", "b1", "a0"), taken);
   }
 
-  /**
-   * For example, an abandoned connection still delivers the chunks that were in flight.
-   */
+  /** For example, an abandoned connection still delivers the chunks that were in flight. */
   @Test
   void aLateTransferDoesNotCancelANewerOne() throws Exception {
     take("newer", 4, 200, 0);
@@ -60,7 +58,7 @@ class SnapshotTransferTest {
         IllegalStateException.class,
         () ->
             transfer.take(
-                piece("a", 1, 1, 1),
+                chunk("a", 1, 1, 1),
                 () -> {
                   throw new IllegalStateException("the disk is full");
                 }));
@@ -80,10 +78,10 @@ class SnapshotTransferTest {
   }
 
   private void take(String id, long term, long snapshotIndex, int index) throws IOException {
-    transfer.take(piece(id, term, snapshotIndex, index), () -> taken.add(id + index));
+    transfer.take(chunk(id, term, snapshotIndex, index), () -> taken.add(id + index));
   }
 
-  private static InstallSnapshotRequestProto piece(
+  private static InstallSnapshotRequestProto chunk(
       String id, long term, long snapshotIndex, int index) {
     return InstallSnapshotRequestProto.newBuilder()
         .setLeaderTerm(term)

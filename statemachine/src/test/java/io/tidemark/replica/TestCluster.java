@@ -30,9 +30,7 @@ final class TestCluster implements AutoCloseable {
 
   private static final AtomicInteger PORTS = new AtomicInteger(21_000);
 
-  /**
-   * Each test uses different ports, so members of different tests can't connect to each other.
-   */
+  /** Each test uses different ports, so members of different tests can't connect to each other. */
   static final RaftGroupId GROUP_ID =
       RaftGroupId.valueOf(UUID.fromString("7f3c0a52-1c7e-4e0a-9d0b-3c1b5a8e2f10"));
 
@@ -153,9 +151,7 @@ final class TestCluster implements AutoCloseable {
         .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
-  /**
-   * Waits until every running member has reached the same log position.
-   */
+  /** Waits until every running member has reached the same log position. */
   void awaitEqual() {
     await()
         .atMost(PATIENCE)

@@ -18,9 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * Tracks which API keys the log has created and not yet revoked.
- */
+/** Tracks which API keys the log has created and not yet revoked. */
 final class AccessLedger {
 
   private final Coverage coverage;
@@ -31,9 +29,7 @@ final class AccessLedger {
     this.coverage = coverage;
   }
 
-  /**
-   * Checks an access command that succeeded, whether or not it changed anything.
-   */
+  /** Checks an access command that succeeded, whether or not it changed anything. */
   void decided(Envelope envelope, Reply reply, AccessOutcome outcome) {
     if (isRepeat(envelope, outcome)) {
       return;
@@ -69,9 +65,7 @@ final class AccessLedger {
     }
   }
 
-  /**
-   * A retried change gets its original result, even if the caller's key was revoked meanwhile.
-   */
+  /** A retried change gets its original result, even if the caller's key was revoked meanwhile. */
   private boolean isRepeat(Envelope envelope, AccessOutcome outcome) {
     KeyRecord known =
         outcome instanceof AccessOutcome.KeyStored(KeyRecord key) ? live.get(key.id()) : null;
@@ -90,9 +84,7 @@ final class AccessLedger {
     }
   }
 
-  /**
-   * Checks that the rows are exactly the live keys, and that the key counters match them.
-   */
+  /** Checks that the rows are exactly the live keys, and that the key counters match them. */
   void checkRows(SimulatedStore after) {
     Map<TenantId, Long> counted = new HashMap<>();
     Set<KeyId> roots = new TreeSet<>();

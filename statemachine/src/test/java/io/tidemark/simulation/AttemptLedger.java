@@ -14,17 +14,15 @@ import java.util.Map;
 /** Checks {@link Invariant#STALE_ATTEMPT_REFUSED}. */
 final class AttemptLedger {
 
-  /**
-   * The attempts of each transaction id, in the order in which they were opened.
-   */
+  /** The attempts of each transaction id, in the order in which they were opened. */
   private final Map<String, List<Long>> attempts = new HashMap<>();
 
   /** Checks a command that was granted. */
   void decided(Command command, Outcome outcome) {
     switch (command) {
       case TransactionCommand.Reserve reserve -> {
-        if (outcome instanceof TransactionOutcome.TransactionStored stands && !stands.replayed()) {
-          opened(reserve.id(), stands.transaction().attempt());
+        if (outcome instanceof TransactionOutcome.TransactionStored stored && !stored.replayed()) {
+          opened(reserve.id(), stored.transaction().attempt());
         }
       }
       case TransactionCommand other -> granted(command, other.id(), other.attempt());

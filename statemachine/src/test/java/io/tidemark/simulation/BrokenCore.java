@@ -2,7 +2,7 @@ package io.tidemark.simulation;
 
 import io.tidemark.access.KeyId;
 import io.tidemark.access.Principal;
-import io.tidemark.core.ComposedCommands;
+import io.tidemark.core.CompositeCommands;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -54,29 +54,26 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cores that each lack one rule. Each edits the tables so that the real core decides as it would without that rule.
+ * Cores that each lack one rule. Each edits the tables so that the real core decides as it would
+ * without that rule.
  */
 final class BrokenCore {
 
   private BrokenCore() {}
 
-  /**
-   * Accepts whatever window end the claimant expects.
-   */
+  /** Accepts whatever window end the claimant expects. */
   static final Decider COMPARES_NO_WINDOW_END =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
           if (envelope.command() instanceof WindowCommand.ExtendWindow extend
               && extend.expectedEndMillis() >= 0) {
-            believe(tables, extend.owner(), envelope.nonce(), extend.expectedEndMillis());
+            acceptProposed(tables, extend.owner(), envelope.nonce(), extend.expectedEndMillis());
           }
         }
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /**
-   * Restarts a line whose mark is missing.
-   */
+  /** Restarts a line whose mark is missing. */
   static final Decider RESTARTS_LINES =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
@@ -86,16 +83,14 @@ final class BrokenCore {
                     .table(NamespaceRecord.TABLE)
                     .get(new NamespaceKey(envelope.tenant(), reserve.namespace()));
             if (namespace != null) {
-              forgetIfMarkIsMissing(tables, namespace);
+              resetIfMarkIsMissing(tables, namespace);
             }
           }
         }
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /**
-   * Gives a restarted node its previous incarnation number.
-   */
+  /** Gives a restarted node its previous incarnation number. */
   static final Decider REUSES_INCARNATIONS =
       (tables, position, entry) -> {
         ClusterRecord cluster = tables.cluster();
@@ -110,9 +105,7 @@ final class BrokenCore {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /**
-   * Reassigns a worker number before its window has ended.
-   */
+  /** Reassigns a worker number before its window has ended. */
   static final Decider HANDS_WORKERS_OVER_EARLY =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
@@ -123,10 +116,8 @@ final class BrokenCore {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /**
-   * Doesn't check whether a release is older than the claim that it would undo.
-   */
-  static final Decider BELIEVES_LATE_RELEASES =
+  /** Doesn't check whether a release is older than the claim that it would undo. */
+  static final Decider ACCEPTS_LATE_RELEASES =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
           if (envelope.command() instanceof WindowCommand.ReleaseWorker release) {
@@ -143,10 +134,8 @@ final class BrokenCore {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /**
-   * Uses the period bounds of the latest proposer instead of the stored ones.
-   */
-  static final Decider BELIEVES_PROPOSED_PERIODS =
+  /** Uses the period bounds of the latest proposer instead of the stored ones. */
+  static final Decider ACCEPTS_PROPOSED_PERIODS =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
           if (envelope.command() instanceof LineCommand.ReserveRange reserve) {
@@ -170,10 +159,8 @@ final class BrokenCore {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /**
-   * Deletes a closed period together with its mark, so that it can reopen.
-   */
-  static final Decider FORGETS_CLOSED_LINES =
+  /** Deletes a closed period together with its mark, so that it can reopen. */
+  static final Decider DELETES_CLOSED_LINES =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
           if (envelope.command() instanceof LineCommand.ReserveRange reserve) {
@@ -183,16 +170,14 @@ final class BrokenCore {
                 && line != null
                 && !key.label().equals(PeriodLabel.NONE)
                 && line.period().endMillis() <= tables.cluster().replicatedTimeMillis()) {
-              forget(tables, key);
+              deleteLine(tables, key);
             }
           }
         }
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /**
-   * Assumes that the node has checked the key, although it may have been revoked since.
-   */
+  /** Assumes that the node has checked the key, although it may have been revoked since. */
   static final Decider TRUSTS_THE_NODE =
       (tables, position, entry) -> {
         List<KeyId> roots = AccessRecord.of(tables).roots();
@@ -222,26 +207,22 @@ final class BrokenCore {
             envelope.command());
   }
 
-  /**
-   * Deletes idempotency records before their retention has passed.
-   */
-  static final Decider FORGETS_ANSWERS_EARLY =
+  /** Deletes idempotency records before their retention has passed. */
+  static final Decider DELETES_IDEMPOTENCY_RECORDS_EARLY =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
-          if (envelope.command() instanceof IdempotentCommand.Execute once) {
+          if (envelope.command() instanceof IdempotentCommand.Execute execute) {
             List<Long> ends = new ArrayList<>();
             tables
                 .requests()
-                .find(new IdempotencyRecordKey(envelope.tenant(), once.request()), ends::add);
+                .find(new IdempotencyRecordKey(envelope.tenant(), execute.request()), ends::add);
             ends.forEach(tables.table(IdempotencyBatch.TABLE)::delete);
           }
         }
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /**
-   * Expires a transaction as soon as any node's clock passes its deadline.
-   */
+  /** Expires a transaction as soon as any node's clock passes its deadline. */
   static final Decider EXPIRES_BY_ONE_CLOCK =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
@@ -276,10 +257,8 @@ final class BrokenCore {
     tables.table(TransactionDeadline.TABLE).put(new TransactionDeadline(false, 0, key), OneRow.KEY);
   }
 
-  /**
-   * Records no gap for the numbers of a voided transaction.
-   */
-  static final Decider EXPLAINS_NO_GAP =
+  /** Records no gap for the numbers of a voided transaction. */
+  static final Decider RECORDS_NO_GAP =
       (tables, position, entry) -> {
         List<Reply> replies = Decider.REAL.apply(tables, position, entry);
         List<RangeKey> voided = new ArrayList<>();
@@ -290,9 +269,7 @@ final class BrokenCore {
         return replies;
       };
 
-  /**
-   * Grants a lease to the latest requester, even while it is held.
-   */
+  /** Grants a lease to the latest requester, even while it is held. */
   static final Decider ENDS_LEASES_EARLY =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
@@ -310,9 +287,7 @@ final class BrokenCore {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /**
-   * Discards the time up to which the previous holder of a worker number may have issued IDs.
-   */
+  /** Discards the time up to which the previous holder of a worker number may have issued IDs. */
   static final Decider REUSES_POOL_NUMBERS =
       (tables, position, entry) -> {
         List<PoolNumberKey> numbers = new ArrayList<>();
@@ -329,10 +304,8 @@ final class BrokenCore {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /**
-   * Drops the last event of some entries.
-   */
-  static final Decider TELLS_NOT_ALL =
+  /** Drops the last event of some entries. */
+  static final Decider DROPS_EVENTS =
       (tables, position, entry) -> {
         EventHead before = EventHead.of(tables);
         List<Reply> replies = Decider.REAL.apply(tables, position, entry);
@@ -343,14 +316,10 @@ final class BrokenCore {
         return replies;
       };
 
-  /**
-   * Doesn't roll back the writes of a rejected command.
-   */
-  static final Decider FORGETS_THE_UNDO = ComposedCommands::applyWithoutUndo;
+  /** Doesn't roll back the writes of a rejected command. */
+  static final Decider SKIPS_ROLLBACK = CompositeCommands::applyWithoutUndo;
 
-  /**
-   * Keeps a period open for the longest time that any rule allows, ignoring its own rule.
-   */
+  /** Keeps a period open for the longest time that any rule allows, ignoring its own rule. */
   static final Decider KEEPS_PERIODS_OPEN =
       (tables, position, entry) -> {
         Map<NamespaceKey, NamespaceRule> rules = new HashMap<>();
@@ -380,14 +349,14 @@ final class BrokenCore {
   /**
    * Lets a node with a slow clock continue in a past period, as if that period had been requested.
    */
-  static final Decider TAKES_ANYONE_FOR_LATE =
+  static final Decider TREATS_ALL_REQUESTS_AS_LATE =
       (tables, position, entry) ->
           Decider.REAL.apply(
               tables,
               position,
-              new Entry(entry.envelopes().stream().map(BrokenCore::takenForLate).toList()));
+              new Entry(entry.envelopes().stream().map(BrokenCore::asLateRequest).toList()));
 
-  private static Envelope takenForLate(Envelope envelope) {
+  private static Envelope asLateRequest(Envelope envelope) {
     return envelope.command() instanceof LineCommand.ReserveRange reserve
             && !reserve.period().equals(TimeWindow.EMPTY)
         ? new Envelope(
@@ -437,7 +406,7 @@ final class BrokenCore {
         : new LineKey(namespace.tenant(), namespace.number(), reserve.label());
   }
 
-  private static void forget(Tables tables, LineKey line) {
+  private static void deleteLine(Tables tables, LineKey line) {
     List<RangeKey> ranges = new ArrayList<>();
     tables
         .table(RangeRecord.TABLE)
@@ -470,10 +439,8 @@ final class BrokenCore {
         return replies;
       };
 
-  /**
-   * Uses the proposer's clock as replicated time.
-   */
-  static final Decider BELIEVES_ONE_CLOCK =
+  /** Uses the proposer's clock as replicated time. */
+  static final Decider TRUSTS_ONE_CLOCK =
       (tables, position, entry) -> {
         ClusterRecord cluster = tables.cluster();
         SortedMap<NodeName, Long> clocks = new TreeMap<>(cluster.clockMillis());
@@ -484,7 +451,8 @@ final class BrokenCore {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  private static void believe(Tables tables, WindowOwner owner, long nonce, long expectedEnd) {
+  private static void acceptProposed(
+      Tables tables, WindowOwner owner, long nonce, long expectedEnd) {
     switch (owner) {
       case WindowOwner.TimeLine(IncarnationNumber number) -> {
         IncarnationRecord stored = tables.table(IncarnationRecord.TABLE).get(number);
@@ -516,7 +484,7 @@ final class BrokenCore {
     }
   }
 
-  private static void forgetIfMarkIsMissing(Tables tables, NamespaceRecord namespace) {
+  private static void resetIfMarkIsMissing(Tables tables, NamespaceRecord namespace) {
     LineKey line = new LineKey(namespace.tenant(), namespace.number(), PeriodLabel.NONE);
     if (tables.table(LineRecord.TABLE).get(line) != null || !namespace.reserved()) {
       return;

@@ -3,9 +3,7 @@ package io.tidemark.simulation;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/**
- * The source of all randomness in a run. The same seed produces the same values.
- */
+/** The source of all randomness in a run. The same seed produces the same values. */
 final class Chance {
 
   private final SplittableRandom random;
@@ -24,9 +22,7 @@ final class Chance {
     return random.nextInt(min, max + 1);
   }
 
-  /**
-   * Returns true with the given probability in percent.
-   */
+  /** Returns true with the given probability in percent. */
   boolean percent(int share) {
     return random.nextInt(100) < share;
   }

@@ -22,19 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Checks the invariants of compensations.
- */
+/** Checks the invariants of compensations. */
 final class CompensationLedger {
 
-  /**
-   * The limit on how far a proposer's clock may count as ahead of replicated time.
-   */
+  /** The limit on how far a proposer's clock may count as ahead of replicated time. */
   private static final long AHEAD_MILLIS_MAX = 60_000;
 
-  /**
-   * The compensations of one transaction.
-   */
+  /** The compensations of one transaction. */
   private static final class Saga {
     final String name;
     final String transaction;
@@ -62,10 +56,10 @@ final class CompensationLedger {
     this.coverage = coverage;
   }
 
-  void decided(Envelope envelope, TransactionOutcome.TransactionStored stands) {
-    TransactionRecord now = stands.transaction();
+  void decided(Envelope envelope, TransactionOutcome.TransactionStored stored) {
+    TransactionRecord now = stored.transaction();
     if (envelope.command() instanceof TransactionCommand.Reserve reserve
-        && !stands.replayed()
+        && !stored.replayed()
         && !reserve.compensations().isEmpty()) {
       Saga saga = new Saga(now.saga(), now.id());
       saga.calls.addAll(reserve.compensations());
@@ -82,9 +76,9 @@ final class CompensationLedger {
   void decided(
       Envelope envelope,
       Reply reply,
-      CompensationOutcome.CompensationStored stands,
+      CompensationOutcome.CompensationStored stored,
       SimulatedStore after) {
-    CompensationKey key = stands.key();
+    CompensationKey key = stored.key();
     long now =
         Math.clamp(
             envelope.clockMillis(),
@@ -92,12 +86,12 @@ final class CompensationLedger {
             reply.replicatedTimeMillis() + AHEAD_MILLIS_MAX);
     Saga saga =
         sagas.computeIfAbsent(
-            key.saga(), name -> new Saga(name, stands.compensation().transaction()));
+            key.saga(), name -> new Saga(name, stored.compensation().transaction()));
     switch (envelope.command()) {
-      case CompensationCommand.Register register when !stands.replayed() ->
+      case CompensationCommand.Register register when !stored.replayed() ->
           saga.calls.add(register.call());
       case CompensationCommand.BeginCall begin
-          when !stands.replayed() && stands.compensation().state() == CompensationState.PENDING -> {
+          when !stored.replayed() && stored.compensation().state() == CompensationState.PENDING -> {
         checkTurn(saga, key, now, after);
         saga.calledLast = key.step();
         saga.attemptLast = begin.attempt();
@@ -156,7 +150,8 @@ final class CompensationLedger {
   }
 
   /**
-   * Checks that every pending compensation is stored, and that exactly one step of each saga is next.
+   * Checks that every pending compensation is stored, and that exactly one step of each saga is
+   * next.
    */
   void checkRows(SimulatedStore after) {
     for (Map.Entry<String, Saga> entry : sagas.entrySet()) {

@@ -6,9 +6,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Counts how often each event happened, in one run or in a batch. Sorted by name.
- */
+/** Counts how often each event happened, in one run or in a batch. Sorted by name. */
 final class Coverage {
 
   private final Map<String, Long> counts = new TreeMap<>();
@@ -33,9 +31,7 @@ final class Coverage {
     counts.merge(name, times, Long::sum);
   }
 
-  /**
-   * Returns the events that a large batch should have covered but didn't.
-   */
+  /** Returns the events that a large batch should have covered but didn't. */
   SortedSet<String> missing() {
     Coverage wanted = new Coverage();
     for (Happening happening : Happening.values()) {

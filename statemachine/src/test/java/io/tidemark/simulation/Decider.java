@@ -1,6 +1,6 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.ComposedCommands;
+import io.tidemark.core.CompositeCommands;
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Reply;
@@ -8,14 +8,12 @@ import io.tidemark.core.state.Tables;
 import io.tidemark.core.value.LogPosition;
 import java.util.List;
 
-/**
- * The core as a replica calls it, so that a broken core can replace the real one.
- */
+/** The core as a replica calls it, so that a broken core can replace the real one. */
 @FunctionalInterface
 interface Decider {
 
   /** The real core. */
-  Decider REAL = ComposedCommands::apply;
+  Decider REAL = CompositeCommands::apply;
 
   /** As {@link ReplicatedState#apply}. */
   List<Reply> apply(Tables tables, LogPosition position, Entry entry);

@@ -27,29 +27,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/**
- * Checks the numbers that belong to idempotent requests, documents and transactions.
- */
+/** Checks the numbers that belong to idempotent requests, documents and transactions. */
 final class DocumentLedger {
 
   private record Document(long namespaceNumber, String ref) {}
 
   /**
    * A transaction as observed in the log.
+   *
    * @param expiresMillis the earliest replicated time at which it may expire
    */
-  private record Deal(TransactionRecord told, long expiresMillis) {}
+  private record ObservedTransaction(TransactionRecord record, long expiresMillis) {}
 
   private final Coverage coverage;
   private final LineLedger lines;
-  private final Map<RequestHash, Outcome> answers = new HashMap<>();
+  private final Map<RequestHash, Outcome> results = new HashMap<>();
   private final Map<Document, RefRecord> documents = new HashMap<>();
-  private final Map<String, Deal> deals = new HashMap<>();
+  private final Map<String, ObservedTransaction> transactions = new HashMap<>();
 
-  /**
-   * The values assigned to documents, by line.
-   */
-  private final Map<LineKey, TreeSet<Long>> given = new HashMap<>();
+  /** The values assigned to documents, by line. */
+  private final Map<LineKey, TreeSet<Long>> assigned = new HashMap<>();
 
   DocumentLedger(Coverage coverage, LineLedger lines) {
     this.coverage = coverage;
@@ -58,19 +55,19 @@ final class DocumentLedger {
 
   void decided(Envelope envelope, IdempotentOutcome outcome) {
     switch (outcome) {
-      case IdempotentOutcome.Executed answered
-          when envelope.command() instanceof IdempotentCommand.Execute once -> {
-        Outcome told = answered.stored().outcome();
-        Outcome before = answers.putIfAbsent(once.request(), told);
-        if (answered.replayed() != (before != null) || (before != null && !before.equals(told))) {
+      case IdempotentOutcome.Executed executed
+          when envelope.command() instanceof IdempotentCommand.Execute execute -> {
+        Outcome result = executed.stored().outcome();
+        Outcome before = results.putIfAbsent(execute.request(), result);
+        if (executed.replayed() != (before != null) || (before != null && !before.equals(result))) {
           throw new InvariantViolation(
               Invariant.REQUEST_ANSWERED_ALIKE,
-              "%s returned %s, but previously %s".formatted(once, answered, before));
+              "%s returned %s, but previously %s".formatted(execute, executed, before));
         }
-        if (before == null && told instanceof LineOutcome.RangeReserved reserved) {
+        if (before == null && result instanceof LineOutcome.RangeReserved reserved) {
           LineKey line =
               new LineKey(envelope.tenant(), reserved.namespaceNumber(), reserved.label());
-          give(envelope, line, reserved.range());
+          assign(envelope, line, reserved.range());
         }
         coverage.saw(before == null ? Happening.REQUEST_DONE : Happening.REQUEST_REPEATED);
       }
@@ -83,17 +80,17 @@ final class DocumentLedger {
         }
         if (before == null) {
           LineKey line = new LineKey(envelope.tenant(), number, ref.label());
-          give(envelope, line, new IdRange(ref.value(), ref.value() + 1, 1));
+          assign(envelope, line, new IdRange(ref.value(), ref.value() + 1, 1));
         }
       }
       default -> {}
     }
   }
 
-  void decided(Envelope envelope, Reply reply, TransactionOutcome.TransactionStored stands) {
-    TransactionRecord now = stands.transaction();
-    Deal before = deals.get(now.id());
-    if (before != null && now.state() == TransactionState.OPEN && !stands.replayed()) {
+  void decided(Envelope envelope, Reply reply, TransactionOutcome.TransactionStored stored) {
+    TransactionRecord now = stored.transaction();
+    ObservedTransaction before = transactions.get(now.id());
+    if (before != null && now.state() == TransactionState.OPEN && !stored.replayed()) {
       if (reply.replicatedTimeMillis() < before.expiresMillis()) {
         throw new InvariantViolation(
             Invariant.TRANSACTION_EXPIRES_IN_TIME, "%s was reopened as %s".formatted(before, now));
@@ -107,23 +104,23 @@ final class DocumentLedger {
             : envelope.command() instanceof TransactionCommand.Reserve reserve
                 ? reply.replicatedTimeMillis() + reserve.ttlMillis()
                 : Long.MAX_VALUE;
-    if (before != null && !mayFollow(before.told(), now)) {
+    if (before != null && !mayFollow(before.record(), now)) {
       throw new InvariantViolation(
-          Invariant.TRANSACTION_ENDS_ONCE, "%s follows %s".formatted(now, before.told()));
+          Invariant.TRANSACTION_ENDS_ONCE, "%s follows %s".formatted(now, before.record()));
     }
     checkExpiry(now, expires, reply.replicatedTimeMillis());
-    List<TransactionItem> known = before == null ? List.of() : before.told().items();
+    List<TransactionItem> known = before == null ? List.of() : before.record().items();
     for (int i = 0; i < now.items().size(); i++) {
       TransactionItem item = now.items().get(i);
       LineKey line = new LineKey(envelope.tenant(), item.namespaceNumber(), item.label());
       if (item.isNumbered() && (known.isEmpty() || !known.get(i).isNumbered())) {
         lines.reserved(line, item.range(), envelope.incarnation());
       }
-      if (before == null || before.told().state() != now.state()) {
+      if (before == null || before.record().state() != now.state()) {
         write(line, item, now.state());
       }
     }
-    deals.put(now.id(), new Deal(now, expires));
+    transactions.put(now.id(), new ObservedTransaction(now, expires));
     coverage.saw(
         switch (now.state()) {
           case OPEN -> Happening.TRANSACTION_OPENED;
@@ -158,7 +155,7 @@ final class DocumentLedger {
   }
 
   private void write(LineKey line, TransactionItem item, TransactionState state) {
-    TreeSet<Long> values = given.computeIfAbsent(line, absent -> new TreeSet<>());
+    TreeSet<Long> values = assigned.computeIfAbsent(line, absent -> new TreeSet<>());
     for (long i = 0; item.isNumbered() && i < item.count(); i++) {
       if (state == TransactionState.COMMITTED) {
         values.add(item.range().valueAt(i));
@@ -168,30 +165,32 @@ final class DocumentLedger {
     }
   }
 
-  private void give(Envelope envelope, LineKey line, IdRange range) {
+  private void assign(Envelope envelope, LineKey line, IdRange range) {
     lines.reserved(line, range, envelope.incarnation());
-    TreeSet<Long> values = given.computeIfAbsent(line, absent -> new TreeSet<>());
+    TreeSet<Long> values = assigned.computeIfAbsent(line, absent -> new TreeSet<>());
     for (long i = 0; i < range.count(); i++) {
       values.add(range.valueAt(i));
     }
   }
 
   /**
-   * Checks that each value below the mark of the gapless line belongs to a document or to a recorded gap.
+   * Checks that each value below the mark of the gapless line belongs to a document or to a
+   * recorded gap.
    */
   void checkRows(SimulatedStore after, long timeMillis) {
     after
         .table(TransactionRecord.TABLE)
         .scanAll(
             (key, row) -> {
-              Deal deal = deals.get(row.id());
-              checkExpiry(row, deal == null ? Long.MAX_VALUE : deal.expiresMillis(), timeMillis);
+              ObservedTransaction observed = transactions.get(row.id());
+              checkExpiry(
+                  row, observed == null ? Long.MAX_VALUE : observed.expiresMillis(), timeMillis);
               return true;
             });
     NamespaceRecord receipts =
         after
             .table(NamespaceRecord.TABLE)
-            .get(new NamespaceKey(TenantId.DEFAULT, Paperwork.RECEIPTS));
+            .get(new NamespaceKey(TenantId.DEFAULT, DocumentWorkload.RECEIPTS));
     if (receipts == null) {
       return;
     }
@@ -200,7 +199,7 @@ final class DocumentLedger {
     if (stored == null) {
       return; // The line was never used, or a disk fault lost it.
     }
-    TreeSet<Long> values = given.getOrDefault(line, new TreeSet<>());
+    TreeSet<Long> values = assigned.getOrDefault(line, new TreeSet<>());
     long[] accounted = {values.size()};
     after
         .table(GapRecord.TABLE)

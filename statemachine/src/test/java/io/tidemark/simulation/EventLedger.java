@@ -15,9 +15,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Checks the events that the core emits for changes.
- */
+/** Checks the events that the core emits for changes. */
 final class EventLedger {
 
   private static final Pattern LINE =
@@ -26,12 +24,10 @@ final class EventLedger {
 
   private EventHead last = EventHead.NOTHING;
 
-  /**
-   * Checks that the events of an entry describe what its commands did, in order.
-   */
+  /** Checks that the events of an entry describe what its commands did, in order. */
   void checkChain(List<Reply> replies, SimulatedStore after) {
     EventHead head = EventHead.of(after);
-    List<String> told = new ArrayList<>();
+    List<String> reported = new ArrayList<>();
     String hash = last.hash();
     for (long number = last.next(); number < head.next(); number++) {
       EventRecord event = after.table(EventRecord.TABLE).get(number);
@@ -44,14 +40,15 @@ final class EventLedger {
             Invariant.EVERY_CHANGE_TOLD, "event %d is %s, after %s".formatted(number, event, hash));
       }
       hash = EventChain.hash(event.line());
-      told.add(line.group(3));
+      reported.add(line.group(3));
     }
     List<String> done =
         replies.stream().flatMap(reply -> action(reply.outcome()).stream()).toList();
-    told.removeIf(action -> !EXPECTED.matcher(action).matches());
-    if (!hash.equals(head.hash()) || (knowsEvents(after) && !told.equals(done))) {
+    reported.removeIf(action -> !EXPECTED.matcher(action).matches());
+    if (!hash.equals(head.hash()) || (knowsEvents(after) && !reported.equals(done))) {
       throw new InvariantViolation(
-          Invariant.EVERY_CHANGE_TOLD, "the changes were %s, but the events report %s".formatted(done, told));
+          Invariant.EVERY_CHANGE_TOLD,
+          "the changes were %s, but the events report %s".formatted(done, reported));
     }
     last = head;
   }
@@ -60,17 +57,15 @@ final class EventLedger {
     return after.cluster().featureLevel() >= EventRecord.TABLE.featureLevel();
   }
 
-  /**
-   * The actions that {@link #action} can return.
-   */
+  /** The actions that {@link #action} can return. */
   private static final Pattern EXPECTED =
       Pattern.compile("lease\\.acquired|transaction\\.(?!expired).*");
 
   private static Optional<String> action(Outcome outcome) {
     return switch (outcome) {
       case LeaseOutcome.Leased leased when !leased.renewed() -> Optional.of("lease.acquired");
-      case TransactionOutcome.TransactionStored stands when !stands.replayed() -> {
-        TransactionState state = stands.transaction().state();
+      case TransactionOutcome.TransactionStored stored when !stored.replayed() -> {
+        TransactionState state = stored.transaction().state();
         yield Optional.of(
             "transaction."
                 + (state == TransactionState.OPEN

@@ -4,9 +4,7 @@ import io.tidemark.core.line.LineKey;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Injects faults at random times until the cluster is healed.
- */
+/** Injects faults at random times until the cluster is healed. */
 final class Faults {
 
   private static final long HOUR_MILLIS = 3_600_000;
@@ -25,9 +23,7 @@ final class Faults {
         chance.between(200L, (long) world.scenario.faultGapMillisMax()), this::strike);
   }
 
-  /**
-   * Ends every fault: all nodes are up and connected, and their clocks are correct.
-   */
+  /** Ends every fault: all nodes are up and connected, and their clocks are correct. */
   void heal() {
     over = true;
     world.network.becomeReliable();
@@ -122,9 +118,7 @@ final class Faults {
     jump(member, -(chance.percent(60) ? chance.between(1L, 20_000L) : HOUR_MILLIS));
   }
 
-  /**
-   * A clock is wrong for some time, and is then synchronised again.
-   */
+  /** A clock is wrong for some time, and is then synchronised again. */
   private void jump(Member member, long millis) {
     world.trace.note("%s's clock jumps by %d ms", member.name(), millis);
     member.clock().jump(millis);
@@ -152,9 +146,7 @@ final class Faults {
     }
   }
 
-  /**
-   * Models hanging appends, or a large snapshot being loaded.
-   */
+  /** Models hanging appends, or a large snapshot being loaded. */
   private void hang(Member member) {
     world.coverage.saw(Happening.LOG_HUNG);
     world.trace.note("%s receives no log entries", member.name());

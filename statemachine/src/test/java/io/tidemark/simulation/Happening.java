@@ -1,8 +1,6 @@
 package io.tidemark.simulation;
 
-/**
- * Events that a batch of runs must cover at least once, to show that it exercised them.
- */
+/** Events that a batch of runs must cover at least once, to show that it exercised them. */
 enum Happening {
   CRASH,
   POWER_CUT,

@@ -4,55 +4,35 @@ package io.tidemark.simulation;
 enum Invariant {
   /** No two ranges of a line overlap. */
   RANGES_DISJOINT,
-  /**
-   * A high-water mark only increases, and an acknowledged raise has taken effect.
-   */
+  /** A high-water mark only increases, and an acknowledged raise has taken effect. */
   MARK_ONLY_RISES,
   /**
-   * A period's line accepts reservations from a minute before the period begins until it ends, by replicated time. Requests that name the period may be as much later as the rule allows. The bounds of a period never change.
+   * A period's line accepts reservations from a minute before the period begins until it ends, by
+   * replicated time. Requests that name the period may be as much later as the rule allows. The
+   * bounds of a period never change.
    */
   PERIOD_KEPT,
-  /**
-   * A sequence value lies in a range that the issuing incarnation reserved.
-   */
+  /** A sequence value lies in a range that the issuing incarnation reserved. */
   VALUE_INSIDE_OWN_RANGE,
-  /**
-   * A sequence value is issued at most once.
-   */
+  /** A sequence value is issued at most once. */
   VALUE_ISSUED_ONCE,
-  /**
-   * Nothing is issued from a range at or after the value at which its holder sealed it.
-   */
+  /** Nothing is issued from a range at or after the value at which its holder sealed it. */
   SEAL_TELLS_THE_TRUTH,
-  /**
-   * In monotonic mode, a value requested after another was received is larger.
-   */
+  /** In monotonic mode, a value requested after another was received is larger. */
   MONOTONIC_IN_ORDER,
-  /**
-   * An incarnation number is assigned to only one process.
-   */
+  /** An incarnation number is assigned to only one process. */
   INCARNATION_GIVEN_ONCE,
-  /**
-   * Nothing is granted to a node's superseded incarnations.
-   */
+  /** Nothing is granted to a node's superseded incarnations. */
   SUPERSEDED_GAINS_NOTHING,
   /** Windows of one time line do not overlap. */
   WINDOWS_DISJOINT,
-  /**
-   * A window ends no further ahead of replicated time than the bound allows.
-   */
+  /** A window ends no further ahead of replicated time than the bound allows. */
   WINDOW_WITHIN_BOUND,
-  /**
-   * A stamp or tick lies in a window that was granted to the issuing incarnation.
-   */
+  /** A stamp or tick lies in a window that was granted to the issuing incarnation. */
   STAMP_INSIDE_WINDOW,
-  /**
-   * An (incarnation, millisecond, counter) is issued at most once.
-   */
+  /** An (incarnation, millisecond, counter) is issued at most once. */
   STAMP_ISSUED_ONCE,
-  /**
-   * A (worker, tick, sequence) is issued at most once.
-   */
+  /** A (worker, tick, sequence) is issued at most once. */
   SNOWFLAKE_ISSUED_ONCE,
   /** Replicated time never goes back. */
   REPLICATED_TIME_RISES,
@@ -64,60 +44,43 @@ enum Invariant {
   REFUSAL_LEAVES_NOTHING,
   /** Replicas that applied the same entries have the same state and gave the same replies. */
   REPLICAS_AGREE,
-  /**
-   * The row counts in the cluster record match the tables.
-   */
+  /** The row counts in the cluster record match the tables. */
   ROWS_COUNTED,
-  /**
-   * A revoked or unknown key can't change access.
-   */
+  /** A revoked or unknown key can't change access. */
   ENDED_KEY_CHANGES_NOTHING,
-  /**
-   * The stored root keys and key counts match the key rows.
-   */
+  /** The stored root keys and key counts match the key rows. */
   KEYS_COUNTED,
-  /**
-   * A retried idempotent request gets its original result.
-   */
+  /** A retried idempotent request gets its original result. */
   REQUEST_ANSWERED_ALIKE,
-  /**
-   * A document keeps the first number assigned to it.
-   */
+  /** A document keeps the first number assigned to it. */
   DOCUMENT_HAS_ONE_NUMBER,
   /**
-   * A finished transaction keeps its state and its numbers, except that a committed one can be cancelled.
+   * A finished transaction keeps its state and its numbers, except that a committed one can be
+   * cancelled.
    */
   TRANSACTION_ENDS_ONCE,
-  /**
-   * A transaction doesn't expire before a majority of the clocks has reached its deadline.
-   */
+  /** A transaction doesn't expire before a majority of the clocks has reached its deadline. */
   TRANSACTION_EXPIRES_IN_TIME,
   /**
    * Each opening of a transaction has a new attempt, and a command for an earlier one is refused.
    */
   STALE_ATTEMPT_REFUSED,
-  /**
-   * Every value below the mark of a gapless line belongs to a document or to a recorded gap.
-   */
+  /** Every value below the mark of a gapless line belongs to a document or to a recorded gap. */
   EVERY_VALUE_ACCOUNTED_FOR,
-  /**
-   * A lease has one holder at a time, and its fencing tokens only increase.
-   */
+  /** A lease has one holder at a time, and its fencing tokens only increase. */
   LEASE_HELD_BY_ONE,
-  /**
-   * No two generators hold the same worker number of a pool for the same time.
-   */
+  /** No two generators hold the same worker number of a pool for the same time. */
   POOL_WINDOWS_DISJOINT,
-  /**
-   * Every change emits one event, and a missing event is detectable.
-   */
+  /** Every change emits one event, and a missing event is detectable. */
   EVERY_CHANGE_TOLD,
   /**
-   * Each compensation of a voided or expired transaction is stored until its receiver has responded or an operator has dismissed it. Exactly one step is always next.
+   * Each compensation of a voided or expired transaction is stored until its receiver has responded
+   * or an operator has dismissed it. Exactly one step is always next.
    */
   COMPENSATION_KEPT,
   /**
-   * A compensation is called only after those of later steps have finished and the last response has arrived or timed out. None is called for an open or committed transaction.
+   * A compensation is called only after those of later steps have finished and the last response
+   * has arrived or timed out. None is called for an open or committed transaction.
    */
   COMPENSATION_IN_TURN,
   /** Applying a well-formed entry to an undamaged state never throws. */
@@ -126,8 +89,6 @@ enum Invariant {
   HOLDING_EXPIRES,
   /** Nothing is issued by a rule that was replaced longer ago than the bound. */
   RULE_ENDS,
-  /**
-   * After all faults have healed, every node issues IDs again.
-   */
+  /** After all faults have healed, every node issues IDs again. */
   SERVES_AFTER_HEALING
 }

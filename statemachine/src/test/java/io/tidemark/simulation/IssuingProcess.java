@@ -20,7 +20,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A model of how one node process issues IDs. It follows the same rules as the real node. <ol> <li>It holds nothing before it is registered or after it has halted. <li>It publishes a holding only after the committed reply has arrived. <li>While paused it does nothing, and it catches up when it resumes. </ol>
+ * A model of how one node process issues IDs. It follows the same rules as the real node.
+ *
+ * <ol>
+ *   <li>It holds nothing before it is registered or after it has halted.
+ *   <li>It publishes a holding only after the committed reply has arrived.
+ *   <li>While paused it does nothing, and it catches up when it resumes.
+ * </ol>
  */
 final class IssuingProcess {
 
@@ -38,7 +44,7 @@ final class IssuingProcess {
   private final Map<WorkerClass, SnowflakeIssuer> snowflakes = new TreeMap<>();
   private IncarnationNumber incarnation = IncarnationNumber.NONE;
   private @Nullable StampIssuer stamps;
-  private long heardMillis;
+  private long knownReplicatedMillis;
   private @Nullable HeldSince confirmed;
   private boolean confirming;
   private boolean alive = true;
@@ -70,13 +76,11 @@ final class IssuingProcess {
     return proposer;
   }
 
-  /**
-   * Registers the process, and then starts serving.
-   */
+  /** Registers the process, and then starts serving. */
   void begin(List<RangeIssuer.Holding> kept) {
     proposer.propose(
         new IncarnationCommand.RegisterIncarnation(processNonce),
-        Answer.of(outcome -> registered(outcome, kept), () -> begin(kept)));
+        OutcomeCallback.of(outcome -> registered(outcome, kept), () -> begin(kept)));
   }
 
   private void registered(Outcome outcome, List<RangeIssuer.Holding> kept) {
@@ -90,9 +94,7 @@ final class IssuingProcess {
     }
   }
 
-  /**
-   * Whether it accepts requests for IDs.
-   */
+  /** Whether it accepts requests for IDs. */
   boolean serves() {
     return alive && !paused && !draining && stamps != null;
   }
@@ -106,7 +108,7 @@ final class IssuingProcess {
   }
 
   void issueInOrder(NamespaceName namespace) {
-    monotonic.ask(namespace);
+    monotonic.submit(namespace);
   }
 
   void issueStamp() {
@@ -128,12 +130,10 @@ final class IssuingProcess {
   }
 
   void reportClock() {
-    proposer.propose(new IncarnationCommand.ReportClock(), Answer.IGNORED);
+    proposer.propose(new IncarnationCommand.ReportClock(), OutcomeCallback.IGNORED);
   }
 
-  /**
-   * Stops serving, releases what can be released, and exits.
-   */
+  /** Stops serving, releases what can be released, and exits. */
   void drain() {
     draining = true;
     ranges.sealAll();
@@ -150,9 +150,7 @@ final class IssuingProcess {
     return ranges.held();
   }
 
-  /**
-   * Returns the namespace from the process's own replica, or null if it isn't there.
-   */
+  /** Returns the namespace from the process's own replica, or null if it isn't there. */
   @Nullable NamespaceRecord namespace(NamespaceName name) {
     Replica replica = member.replica();
     NamespaceRecord stored =
@@ -165,19 +163,22 @@ final class IssuingProcess {
     return stored == null || stored.deleted() ? null : stored;
   }
 
-  void heardTime(long replicatedTimeMillis) {
-    heardMillis = Math.max(heardMillis, replicatedTimeMillis);
+  void updateReplicatedTime(long replicatedTimeMillis) {
+    knownReplicatedMillis = Math.max(knownReplicatedMillis, replicatedTimeMillis);
   }
 
   /**
-   * Returns the window end to request. It is some time after the earliest start, which is in the future if the time line was used up early. It is capped at the bound after the last known replicated time. If the clock is beyond that bound, the request will be rejected.
+   * Returns the window end to request. It is some time after the earliest start, which is in the
+   * future if the time line was used up early. It is capped at the bound after the last known
+   * replicated time. If the clock is beyond that bound, the request will be rejected.
+   *
    * @param startMillis the earliest start of the window, as far as the process knows
    */
   long windowEndWanted(long startMillis) {
     long clockMillis = member.clock().wallMillis();
-    long from = Math.max(startMillis, Math.max(clockMillis, heardMillis));
+    long from = Math.max(startMillis, Math.max(clockMillis, knownReplicatedMillis));
     long wanted = from + world.scenario.windowMillis();
-    long latest = heardMillis + WindowCommand.WINDOW_AHEAD_MILLIS_MAX;
+    long latest = knownReplicatedMillis + WindowCommand.WINDOW_AHEAD_MILLIS_MAX;
     return clockMillis < latest ? Math.min(wanted, latest) : wanted;
   }
 
@@ -198,7 +199,8 @@ final class IssuingProcess {
   }
 
   /**
-   * Whether the rules in the process's replica are known to be current, because the replica has caught up with a recent linearizable read. Also starts the next read in time.
+   * Whether the rules in the process's replica are known to be current, because the replica has
+   * caught up with a recent linearizable read. Also starts the next read in time.
    */
   boolean isConfirmed() {
     HeldSince last = confirmed;
@@ -214,24 +216,24 @@ final class IssuingProcess {
       return;
     }
     confirming = true;
-    HeldSince asked = holdingFromNow();
-    world.raft.readIndex(this, index -> reach(index, asked));
+    HeldSince requestedAt = holdingFromNow();
+    world.raft.readIndex(this, index -> reach(index, requestedAt));
     later(READ_MILLIS_MAX, () -> confirming = false); // The request or its response may be lost.
   }
 
-  private void reach(long index, HeldSince asked) {
+  private void reach(long index, HeldSince requestedAt) {
     Replica replica = member.replica();
     boolean applied = replica != null && replica.applied() >= index;
     if (applied || world.scenario.mutant() == Mutant.CONFIRMED_BEFORE_APPLIED) {
       HeldSince last = confirmed;
-      confirmed = last != null && last.trueMillis() > asked.trueMillis() ? last : asked;
-    } else if (!hasExpired(asked)) {
-      later(READ_LOOK_MILLIS, () -> reach(index, asked));
+      confirmed = last != null && last.trueMillis() > requestedAt.trueMillis() ? last : requestedAt;
+    } else if (!hasExpired(requestedAt)) {
+      later(READ_LOOK_MILLIS, () -> reach(index, requestedAt));
     }
   }
 
-  void answered(Logged.ClientCall call, List<Reply> replies) {
-    proposer.answered(call, replies);
+  void onReplies(Logged.ClientCall call, List<Reply> replies) {
+    proposer.onReplies(call, replies);
   }
 
   void superseded() {
@@ -246,24 +248,18 @@ final class IssuingProcess {
     member.halted(this);
   }
 
-  /**
-   * Handles an impossible or unrecoverable condition.
-   */
+  /** Handles an impossible or unrecoverable condition. */
   void fault(String detail) {
     world.trace.note("%s halts: %s", this, detail);
     member.halted(this);
   }
 
-  /**
-   * Runs a task after a delay, unless the process has exited by then.
-   */
+  /** Runs a task after a delay, unless the process has exited by then. */
   void later(long delayMillis, Runnable action) {
     world.scheduler.after(delayMillis, () -> wake(action));
   }
 
-  /**
-   * Runs a task now, or when the process resumes.
-   */
+  /** Runs a task now, or when the process resumes. */
   void wake(Runnable action) {
     if (alive && paused) {
       deferred.add(action);

@@ -10,9 +10,7 @@ import io.tidemark.core.value.TimeWindow;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Checks leases, and the worker numbers of generators outside the cluster.
- */
+/** Checks leases, and the worker numbers of generators outside the cluster. */
 final class LeaseLedger {
 
   private record WorkerNumber(NamespaceName pool, int number) {}

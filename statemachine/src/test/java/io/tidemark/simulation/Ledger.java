@@ -1,7 +1,7 @@
 package io.tidemark.simulation;
 
-import io.tidemark.core.ComposedCommands;
-import io.tidemark.core.Timeless;
+import io.tidemark.core.CompositeCommands;
+import io.tidemark.core.StableClusterFields;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
@@ -37,7 +37,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checker. It observes every applied entry and every issued ID, and fails the run at the first violated {@link Invariant}. It tracks its own state and never relies on the core for a verdict.
+ * The checker. It observes every applied entry and every issued ID, and fails the run at the first
+ * violated {@link Invariant}. It tracks its own state and never relies on the core for a verdict.
  */
 final class Ledger {
 
@@ -59,18 +60,14 @@ final class Ledger {
   private final Map<Long, NamespaceKey> namespaces = new HashMap<>();
   private final Map<Rule, Long> rulesReplaced = new HashMap<>();
 
-  /**
-   * The state after the latest entry.
-   */
+  /** The state after the latest entry. */
   private long lastRowsDigest;
 
   private @Nullable ClusterRecord lastCluster;
 
   private record Rule(long namespace, long generation) {}
 
-  /**
-   * How long the rules keep past periods open, by namespace number.
-   */
+  /** How long the rules keep past periods open, by namespace number. */
   private final Map<Long, Long> lateMillis = new HashMap<>();
 
   Ledger(Scenario scenario, Coverage coverage, Scheduler scheduler) {
@@ -85,7 +82,8 @@ final class Ledger {
   }
 
   /**
-   * Records that a replica applied an entry. The first replica to do so is the reference for the others.
+   * Records that a replica applied an entry. The first replica to do so is the reference for the
+   * others.
    */
   void applied(NodeName replica, Logged logged, List<Reply> replies, SimulatedStore after) {
     int index = (int) logged.position().index();
@@ -107,7 +105,7 @@ final class Ledger {
       case Logged.Commands commands -> {
         List<Envelope> envelopes = commands.entry().envelopes();
         for (int i = 0; i < envelopes.size(); i++) {
-          judge(envelopes.get(i), replies.get(i), after);
+          checkReply(envelopes.get(i), replies.get(i), after);
         }
         if (replies.stream().anyMatch(reply -> reply.outcome() instanceof AccessOutcome)) {
           access.checkRows(after);
@@ -128,7 +126,7 @@ final class Ledger {
         && before != null
         && scenario.mutant().leavesTablesToTheCore()
         && (after.rowsDigest() != lastRowsDigest
-            || !Timeless.of(after.cluster()).equals(Timeless.of(before)))) {
+            || !StableClusterFields.of(after.cluster()).equals(StableClusterFields.of(before)))) {
       throw new InvariantViolation(
           Invariant.REFUSAL_LEAVES_NOTHING,
           "%s was refused, %s, and changed the state".formatted(logged, replies));
@@ -137,16 +135,14 @@ final class Ledger {
     lastCluster = after.cluster();
   }
 
-  /**
-   * Returns the largest value that any client has received from a monotonic line.
-   */
-  long askedAfter(LineKey line) {
+  /** Returns the largest value that any client has received from a monotonic line. */
+  long largestReceived(LineKey line) {
     return lines.receivedMax(line);
   }
 
-  void issuedInOrder(IncarnationNumber by, LineKey line, long value, long askedAfter) {
+  void issuedInOrder(IncarnationNumber by, LineKey line, long value, long largestReceived) {
     lines.issued(by, line, value);
-    lines.received(line, value, askedAfter);
+    lines.received(line, value, largestReceived);
     served(by, Service.MONOTONIC);
   }
 
@@ -214,17 +210,15 @@ final class Ledger {
     }
   }
 
-  /**
-   * All earlier generations have been replaced by now.
-   */
+  /** All earlier generations have been replaced by now. */
   private void ruleIs(NamespaceRecord namespace) {
     rulesReplaced.putIfAbsent(
         new Rule(namespace.number(), namespace.generation() - 1), scheduler.nowMillis());
   }
 
-  private void judge(Envelope envelope, Reply reply, SimulatedStore after) {
+  private void checkReply(Envelope envelope, Reply reply, SimulatedStore after) {
     times.passed(envelope, reply);
-    if (ComposedCommands.isComposed(envelope)) {
+    if (CompositeCommands.isComposed(envelope)) {
       coverage.saw(
           reply.outcome() instanceof Outcome.Rejected
               ? Happening.TWO_REFUSED_AT_ONCE
@@ -236,16 +230,16 @@ final class Ledger {
       case IncarnationOutcome.ClockReported ignored -> {}
       case EventOutcome.Recorded ignored -> {}
       case AccessOutcome changed -> access.decided(envelope, reply, changed);
-      case IdempotentOutcome once -> documents.decided(envelope, once);
+      case IdempotentOutcome idempotent -> documents.decided(envelope, idempotent);
       case LeaseOutcome lease -> leases.decided(envelope, reply, lease);
-      case TransactionOutcome.TransactionStored stands -> {
-        attempts.decided(envelope.command(), stands);
-        documents.decided(envelope, reply, stands);
-        compensations.decided(envelope, stands);
+      case TransactionOutcome.TransactionStored stored -> {
+        attempts.decided(envelope.command(), stored);
+        documents.decided(envelope, reply, stored);
+        compensations.decided(envelope, stored);
       }
-      case CompensationOutcome.CompensationStored stands -> {
-        attempts.decided(envelope.command(), stands);
-        compensations.decided(envelope, reply, stands, after);
+      case CompensationOutcome.CompensationStored stored -> {
+        attempts.decided(envelope.command(), stored);
+        compensations.decided(envelope, reply, stored, after);
       }
       case CompensationOutcome ignored -> {}
       case LineOutcome.RangeReserved reserved -> {
@@ -322,7 +316,8 @@ final class Ledger {
       long timeMillis,
       SimulatedStore after) {
     LineKey line = lineOf(envelope, reserved);
-    boolean late = envelope.command() instanceof LineCommand.ReserveRange asked && asked.late();
+    boolean late =
+        envelope.command() instanceof LineCommand.ReserveRange requested && requested.late();
     long lateMillisMax = late ? lateMillis.getOrDefault(reserved.namespaceNumber(), 0L) : 0;
     lines.periodIs(line, reserved.period(), timeMillis, lateMillisMax);
     if (reserved.period().endMillis() <= timeMillis) {
@@ -344,7 +339,8 @@ final class Ledger {
     if (key != null && !key.equals(namespace.key())) {
       throw new InvariantViolation(
           Invariant.NAMESPACE_NUMBER_GIVEN_ONCE,
-          "number %d belongs to both %s and %s".formatted(namespace.number(), key, namespace.key()));
+          "number %d belongs to both %s and %s"
+              .formatted(namespace.number(), key, namespace.key()));
     }
   }
 }

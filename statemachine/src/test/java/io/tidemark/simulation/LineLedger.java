@@ -14,9 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Checks number lines: what was reserved, sealed, raised, issued and received.
- */
+/** Checks number lines: what was reserved, sealed, raised, issued and received. */
 final class LineLedger {
 
   private static final class Reserved {
@@ -46,8 +44,7 @@ final class LineLedger {
     if (before != null && before.getValue().range.end() > range.first()) {
       throw new InvariantViolation(
           Invariant.RANGES_DISJOINT,
-          "%s was reserved on %s, overlapping %s"
-              .formatted(range, key, before.getValue().range));
+          "%s was reserved on %s, overlapping %s".formatted(range, key, before.getValue().range));
     }
     rise(key, line, range.first());
     rise(key, line, range.end());
@@ -56,6 +53,7 @@ final class LineLedger {
 
   /**
    * Records the period bounds that a reservation was granted with.
+   *
    * @param lateMillis how long after the period's end this reservation is allowed
    */
   void periodIs(LineKey key, TimeWindow period, long replicatedTimeMillis, long lateMillis) {
@@ -74,9 +72,7 @@ final class LineLedger {
     }
   }
 
-  /**
-   * Records an acknowledged raise. Nothing below its target may be reserved afterwards.
-   */
+  /** Records an acknowledged raise. Nothing below its target may be reserved afterwards. */
   void raised(TenantId tenant, LineCommand.RaiseHighWaterMark command, SimulatedStore after) {
     NamespaceRecord namespace =
         after.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, command.namespace()));
@@ -87,8 +83,7 @@ final class LineLedger {
     LineRecord stored = after.table(LineRecord.TABLE).get(key);
     if (stored == null || stored.highWaterMark() < command.to()) {
       throw new InvariantViolation(
-          Invariant.MARK_ONLY_RISES,
-          "%s succeeded, but the line is %s".formatted(command, stored));
+          Invariant.MARK_ONLY_RISES, "%s succeeded, but the line is %s".formatted(command, stored));
     }
     Line line = line(key);
     line.mark = Math.max(line.mark, command.to());
@@ -132,11 +127,12 @@ final class LineLedger {
     return line(key).receivedMax;
   }
 
-  void received(LineKey key, long value, long askedAfter) {
-    if (value <= askedAfter) {
+  void received(LineKey key, long value, long largestReceived) {
+    if (value <= largestReceived) {
       throw new InvariantViolation(
           Invariant.MONOTONIC_IN_ORDER,
-          "%d of %s was requested after %d had been received".formatted(value, key, askedAfter));
+          "%d of %s was requested after %d had been received"
+              .formatted(value, key, largestReceived));
     }
     Line line = line(key);
     line.receivedMax = Math.max(line.receivedMax, value);

@@ -13,17 +13,13 @@ sealed interface Logged {
   /** A batch of commands. */
   record Commands(LogPosition position, ClientCall call, Entry entry) implements Logged {}
 
-  /**
-   * The voters and listeners, as a new leader appends them.
-   */
+  /** The voters and listeners, as a new leader appends them. */
   record Voters(LogPosition position, Set<NodeName> names, Set<NodeName> listeners)
       implements Logged {}
 
   /** A new leader's empty entry. */
   record Nothing(LogPosition position) implements Logged {}
 
-  /**
-   * The key of a server's retry cache.
-   */
+  /** The key of a server's retry cache. */
   record ClientCall(long client, long call) {}
 }

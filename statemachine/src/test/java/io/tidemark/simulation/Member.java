@@ -6,7 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine with a disk, a clock and a node process. Sometimes a second process is started on the same directory.
+ * A machine with a disk, a clock and a node process. Sometimes a second process is started on the
+ * same directory.
  */
 final class Member {
 
@@ -59,9 +60,7 @@ final class Member {
     slow = slower;
   }
 
-  /**
-   * Whether it receives no log entries, although it can reach the leader.
-   */
+  /** Whether it receives no log entries, although it can reach the leader. */
   boolean hangs() {
     return hangs;
   }
@@ -70,9 +69,7 @@ final class Member {
     hangs = hanging;
   }
 
-  /**
-   * The processes that accept requests for IDs.
-   */
+  /** The processes that accept requests for IDs. */
   List<IssuingProcess> processes() {
     List<IssuingProcess> all = new ArrayList<>(2);
     if (process != null) {
@@ -84,9 +81,7 @@ final class Member {
     return all;
   }
 
-  /**
-   * Starts the node from its disk, with empty memory.
-   */
+  /** Starts the node from its disk, with empty memory. */
   void start() {
     if (process != null) {
       return;
@@ -109,9 +104,7 @@ final class Member {
     world.raft.wake(this);
   }
 
-  /**
-   * Loses everything that was in memory.
-   */
+  /** Loses everything that was in memory. */
   void crash() {
     IssuingProcess crashed = process;
     if (crashed == null) {
@@ -162,9 +155,7 @@ final class Member {
     second.begin(List.of());
   }
 
-  /**
-   * Pauses the machine's processes for a while, without their noticing.
-   */
+  /** Pauses the machine's processes for a while, without their noticing. */
   void pause(long millis) {
     IssuingProcess pausing = process;
     if (pausing == null || paused) {
@@ -176,9 +167,7 @@ final class Member {
     world.scheduler.after(millis, () -> resume(pausing));
   }
 
-  /**
-   * Like {@link #pause}, but the monotonic clock stops too.
-   */
+  /** Like {@link #pause}, but the monotonic clock stops too. */
   void sleep(long millis) {
     if (process != null && !paused) {
       clock.slept(millis);
@@ -186,9 +175,7 @@ final class Member {
     }
   }
 
-  /**
-   * Starts, resumes or rebuilds the member as needed.
-   */
+  /** Starts, resumes or rebuilds the member as needed. */
   void heal() {
     if (replica != null && replica.isDamaged()) {
       crash();

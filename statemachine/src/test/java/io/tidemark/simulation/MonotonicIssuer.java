@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Issues sequence values in mode {@code monotonic}. It reserves exactly enough values for the waiting requests in one batch, and assigns them in order of arrival.
+ * Issues sequence values in mode {@code monotonic}. It reserves exactly enough values for the
+ * waiting requests in one batch, and assigns them in order of arrival.
  */
 final class MonotonicIssuer {
 
@@ -22,11 +23,12 @@ final class MonotonicIssuer {
 
   /**
    * A request.
+   *
    * @param largestReceived the largest value that any client had received when it was made
    */
-  private record Request(LineKey line, long askedAfter) {}
+  private record Request(LineKey line, long largestReceived) {}
 
-  private static final class Desk {
+  private static final class RequestQueue {
     private final List<Request> waiting = new ArrayList<>();
     private boolean reserving;
   }
@@ -34,7 +36,7 @@ final class MonotonicIssuer {
   private final World world;
   private final IssuingProcess process;
   private final RangeIssuer ranges;
-  private final Map<NamespaceName, Desk> desks = new TreeMap<>();
+  private final Map<NamespaceName, RequestQueue> queues = new TreeMap<>();
 
   MonotonicIssuer(World world, IssuingProcess process, RangeIssuer ranges) {
     this.world = world;
@@ -42,34 +44,34 @@ final class MonotonicIssuer {
     this.ranges = ranges;
   }
 
-  void ask(NamespaceName name) {
+  void submit(NamespaceName name) {
     NamespaceRecord namespace = process.namespace(name);
     if (namespace == null) {
       return;
     }
     LineKey line = Workload.line(namespace.number());
-    Request request = new Request(line, world.ledger.askedAfter(line));
+    Request request = new Request(line, world.ledger.largestReceived(line));
     if (world.scenario.mutant() == Mutant.MONOTONIC_PREFETCHED) {
       Long value = ranges.takeOrNull(name);
       if (value != null) {
-        deal(request, value);
+        deliver(request, value);
       }
       return;
     }
-    Desk desk = desks.computeIfAbsent(name, ignored -> new Desk());
-    if (desk.waiting.size() < REQUESTS_WAITING_MAX) {
-      desk.waiting.add(request);
+    RequestQueue queue = queues.computeIfAbsent(name, ignored -> new RequestQueue());
+    if (queue.waiting.size() < REQUESTS_WAITING_MAX) {
+      queue.waiting.add(request);
     }
-    reserve(name, namespace, desk);
+    reserve(name, namespace, queue);
   }
 
-  private void reserve(NamespaceName name, NamespaceRecord namespace, Desk desk) {
-    if (desk.reserving || desk.waiting.isEmpty()) {
+  private void reserve(NamespaceName name, NamespaceRecord namespace, RequestQueue queue) {
+    if (queue.reserving || queue.waiting.isEmpty()) {
       return;
     }
-    desk.reserving = true;
+    queue.reserving = true;
     List<Request> arrived =
-        desk.waiting.subList(0, Math.min(REQUESTS_TOGETHER_MAX, desk.waiting.size()));
+        queue.waiting.subList(0, Math.min(REQUESTS_TOGETHER_MAX, queue.waiting.size()));
     List<Request> together = List.copyOf(arrived);
     arrived.clear();
     int count = together.size();
@@ -78,24 +80,27 @@ final class MonotonicIssuer {
         .propose(
             new LineCommand.ReserveRange(
                 name, namespace.generation(), PeriodLabel.NONE, count, count),
-            Answer.of(
-                outcome -> reserved(name, desk, together, outcome), () -> desk.reserving = false));
+            OutcomeCallback.of(
+                outcome -> reserved(name, queue, together, outcome),
+                () -> queue.reserving = false));
   }
 
-  private void reserved(NamespaceName name, Desk desk, List<Request> together, Outcome outcome) {
-    desk.reserving = false;
+  private void reserved(
+      NamespaceName name, RequestQueue queue, List<Request> together, Outcome outcome) {
+    queue.reserving = false;
     if (outcome instanceof LineOutcome.RangeReserved reserved) {
       for (int i = 0; i < together.size(); i++) {
-        deal(together.get(i), reserved.range().valueAt(i));
+        deliver(together.get(i), reserved.range().valueAt(i));
       }
     }
     NamespaceRecord namespace = process.namespace(name);
     if (namespace != null) {
-      reserve(name, namespace, desk);
+      reserve(name, namespace, queue);
     }
   }
 
-  private void deal(Request request, long value) {
-    world.ledger.issuedInOrder(process.incarnation(), request.line(), value, request.askedAfter());
+  private void deliver(Request request, long value) {
+    world.ledger.issuedInOrder(
+        process.incarnation(), request.line(), value, request.largestReceived());
   }
 }

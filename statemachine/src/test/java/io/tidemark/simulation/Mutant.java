@@ -5,31 +5,30 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A deliberately broken variant, with the invariant that must detect it. It also lists the other invariants that may detect it first in some runs.
+ * A deliberately broken variant, with the invariant that must detect it. It also lists the other
+ * invariants that may detect it first in some runs.
  */
 // Deciders are stateless, but Error Prone can't be made to see that.
 @SuppressWarnings("ImmutableEnumChecker")
 enum Mutant {
   /** Nothing is broken. */
   NONE,
-  /**
-   * Values are issued from a range when it is proposed, before the reply arrives.
-   */
+  /** Values are issued from a range when it is proposed, before the reply arrives. */
   PUBLISHED_BEFORE_COMMIT(Invariant.VALUE_INSIDE_OWN_RANGE),
-  /**
-   * Two proposals share a call id, and the echo in the reply isn't checked.
-   */
+  /** Two proposals share a call id, and the echo in the reply isn't checked. */
   CALL_ID_USED_TWICE(
       Invariant.VALUE_ISSUED_ONCE,
       Invariant.VALUE_INSIDE_OWN_RANGE,
       Invariant.STAMP_INSIDE_WINDOW,
       Invariant.SEAL_TELLS_THE_TRUTH),
   /**
-   * Like {@link #CALL_ID_USED_TWICE}, but the process checks the echo and halts. Availability suffers, but no ID repeats.
+   * Like {@link #CALL_ID_USED_TWICE}, but the process checks the echo and halts. Availability
+   * suffers, but no ID repeats.
    */
   CALL_ID_USED_TWICE_AND_ECHO_CHECKED,
   /**
-   * See {@link BrokenCore#COMPARES_NO_WINDOW_END}. It also grants extensions that predate the current claim, so the holder stamps outside its window.
+   * See {@link BrokenCore#COMPARES_NO_WINDOW_END}. It also grants extensions that predate the
+   * current claim, so the holder stamps outside its window.
    */
   WINDOW_END_NOT_COMPARED(
       BrokenCore.COMPARES_NO_WINDOW_END, Invariant.WINDOWS_DISJOINT, Invariant.STAMP_INSIDE_WINDOW),
@@ -42,89 +41,81 @@ enum Mutant {
   /** See {@link BrokenCore#SERVES_THE_SUPERSEDED}. */
   SUPERSEDED_NOT_FENCED(BrokenCore.SERVES_THE_SUPERSEDED, Invariant.SUPERSEDED_GAINS_NOTHING),
   /**
-   * See {@link BrokenCore#SERVES_THE_SUPERSEDED}, but without the check for superseded incarnations. What they are granted is still exclusively theirs, so no ID is issued twice.
+   * See {@link BrokenCore#SERVES_THE_SUPERSEDED}, but without the check for superseded
+   * incarnations. What they are granted is still exclusively theirs, so no ID is issued twice.
    */
   SUPERSEDED_NOT_FENCED_NOR_WATCHED(BrokenCore.SERVES_THE_SUPERSEDED),
-  /** See {@link BrokenCore#BELIEVES_ONE_CLOCK}. */
-  ONE_CLOCK_BELIEVED(BrokenCore.BELIEVES_ONE_CLOCK, Invariant.REPLICATED_TIME_FOLLOWS_MAJORITY),
-  /** See {@link BrokenCore#BELIEVES_PROPOSED_PERIODS}. */
-  PROPOSED_PERIOD_BELIEVED(BrokenCore.BELIEVES_PROPOSED_PERIODS, Invariant.PERIOD_KEPT),
+  /** See {@link BrokenCore#TRUSTS_ONE_CLOCK}. */
+  ONE_CLOCK_BELIEVED(BrokenCore.TRUSTS_ONE_CLOCK, Invariant.REPLICATED_TIME_FOLLOWS_MAJORITY),
+  /** See {@link BrokenCore#ACCEPTS_PROPOSED_PERIODS}. */
+  PROPOSED_PERIOD_BELIEVED(BrokenCore.ACCEPTS_PROPOSED_PERIODS, Invariant.PERIOD_KEPT),
   /** See {@link BrokenCore#KEEPS_PERIODS_OPEN}. */
   PERIOD_KEPT_OPEN(BrokenCore.KEEPS_PERIODS_OPEN, Invariant.PERIOD_KEPT),
-  /** See {@link BrokenCore#TAKES_ANYONE_FOR_LATE}. */
-  ANYONE_TAKEN_FOR_LATE(BrokenCore.TAKES_ANYONE_FOR_LATE, Invariant.PERIOD_KEPT),
-  /** See {@link BrokenCore#FORGETS_CLOSED_LINES}. */
+  /** See {@link BrokenCore#TREATS_ALL_REQUESTS_AS_LATE}. */
+  ANYONE_TAKEN_FOR_LATE(BrokenCore.TREATS_ALL_REQUESTS_AS_LATE, Invariant.PERIOD_KEPT),
+  /** See {@link BrokenCore#DELETES_CLOSED_LINES}. */
   CLOSED_LINE_FORGOTTEN(
-      BrokenCore.FORGETS_CLOSED_LINES,
+      BrokenCore.DELETES_CLOSED_LINES,
       Invariant.RANGES_DISJOINT,
       Invariant.PERIOD_KEPT,
       Invariant.MARK_ONLY_RISES,
       Invariant.ROWS_COUNTED),
   /** See {@link BrokenCore#TRUSTS_THE_NODE}. */
   ENDED_KEY_TRUSTED(BrokenCore.TRUSTS_THE_NODE, Invariant.ENDED_KEY_CHANGES_NOTHING),
-  /** See {@link BrokenCore#FORGETS_THE_UNDO}. */
-  UNDO_FORGOTTEN(BrokenCore.FORGETS_THE_UNDO, Invariant.REFUSAL_LEAVES_NOTHING),
-  /** See {@link BrokenCore#FORGETS_ANSWERS_EARLY}. */
-  ANSWER_FORGOTTEN_EARLY(BrokenCore.FORGETS_ANSWERS_EARLY, Invariant.REQUEST_ANSWERED_ALIKE),
+  /** See {@link BrokenCore#SKIPS_ROLLBACK}. */
+  UNDO_FORGOTTEN(BrokenCore.SKIPS_ROLLBACK, Invariant.REFUSAL_LEAVES_NOTHING),
+  /** See {@link BrokenCore#DELETES_IDEMPOTENCY_RECORDS_EARLY}. */
+  ANSWER_FORGOTTEN_EARLY(
+      BrokenCore.DELETES_IDEMPOTENCY_RECORDS_EARLY, Invariant.REQUEST_ANSWERED_ALIKE),
   /** See {@link BrokenCore#EXPIRES_BY_ONE_CLOCK}. */
   EXPIRED_BY_ONE_CLOCK(BrokenCore.EXPIRES_BY_ONE_CLOCK, Invariant.TRANSACTION_EXPIRES_IN_TIME),
   /** See {@link BrokenAttempts#ACCEPTS_ANY_ATTEMPT}. */
   STALE_ATTEMPT_ACCEPTED(BrokenAttempts.ACCEPTS_ANY_ATTEMPT, Invariant.STALE_ATTEMPT_REFUSED),
-  /** See {@link BrokenCore#EXPLAINS_NO_GAP}. */
-  GAP_NOT_EXPLAINED(BrokenCore.EXPLAINS_NO_GAP, Invariant.EVERY_VALUE_ACCOUNTED_FOR),
+  /** See {@link BrokenCore#RECORDS_NO_GAP}. */
+  GAP_NOT_EXPLAINED(BrokenCore.RECORDS_NO_GAP, Invariant.EVERY_VALUE_ACCOUNTED_FOR),
   /** See {@link BrokenCore#ENDS_LEASES_EARLY}. */
   LEASE_ENDED_EARLY(BrokenCore.ENDS_LEASES_EARLY, Invariant.LEASE_HELD_BY_ONE),
   /** See {@link BrokenCore#REUSES_POOL_NUMBERS}. */
   POOL_NUMBER_REUSED(BrokenCore.REUSES_POOL_NUMBERS, Invariant.POOL_WINDOWS_DISJOINT),
-  /** See {@link BrokenCore#TELLS_NOT_ALL}. */
-  CHANGE_NOT_TOLD(BrokenCore.TELLS_NOT_ALL, Invariant.EVERY_CHANGE_TOLD),
-  /** See {@link BrokenUndoing#CALLS_AT_MOST_ONCE}. */
-  COMPENSATION_CALLED_AT_MOST_ONCE(BrokenUndoing.CALLS_AT_MOST_ONCE, Invariant.COMPENSATION_KEPT),
-  /** See {@link BrokenUndoing#AWAITS_NO_ANSWER}. */
-  COMPENSATION_NOT_AWAITED(BrokenUndoing.AWAITS_NO_ANSWER, Invariant.COMPENSATION_IN_TURN),
-  /** See {@link BrokenUndoing#UNDOES_EVERYTHING}. */
-  COMMITTED_UNDONE(BrokenUndoing.UNDOES_EVERYTHING, Invariant.COMPENSATION_IN_TURN),
-  /**
-   * Monotonic values come from a range that was reserved before the request arrived.
-   */
+  /** See {@link BrokenCore#DROPS_EVENTS}. */
+  CHANGE_NOT_TOLD(BrokenCore.DROPS_EVENTS, Invariant.EVERY_CHANGE_TOLD),
+  /** See {@link BrokenCompensations#CALLS_AT_MOST_ONCE}. */
+  COMPENSATION_CALLED_AT_MOST_ONCE(
+      BrokenCompensations.CALLS_AT_MOST_ONCE, Invariant.COMPENSATION_KEPT),
+  /** See {@link BrokenCompensations#AWAITS_NO_RESPONSE}. */
+  COMPENSATION_NOT_AWAITED(BrokenCompensations.AWAITS_NO_RESPONSE, Invariant.COMPENSATION_IN_TURN),
+  /** See {@link BrokenCompensations#COMPENSATES_COMMITTED}. */
+  COMMITTED_UNDONE(BrokenCompensations.COMPENSATES_COMMITTED, Invariant.COMPENSATION_IN_TURN),
+  /** Monotonic values come from a range that was reserved before the request arrived. */
   MONOTONIC_PREFETCHED(Invariant.MONOTONIC_IN_ORDER),
-  /**
-   * A restarted process keeps using the ranges of its predecessor.
-   */
+  /** A restarted process keeps using the ranges of its predecessor. */
   BUFFER_KEPT_OVER_RESTART(Invariant.VALUE_INSIDE_OWN_RANGE),
-  /**
-   * The exclusive end of a range is treated as its last value.
-   */
+  /** The exclusive end of a range is treated as its last value. */
   RANGE_END_ISSUED(
       Invariant.VALUE_INSIDE_OWN_RANGE,
       Invariant.VALUE_ISSUED_ONCE,
       Invariant.SEAL_TELLS_THE_TRUTH),
   /** A range is sealed first and dropped when the reply arrives. */
   SEALED_BEFORE_DROPPED(Invariant.SEAL_TELLS_THE_TRUTH),
-  /**
-   * Stamps go back when the clock does.
-   */
+  /** Stamps go back when the clock does. */
   STAMP_FOLLOWS_CLOCK_BACK(Invariant.STAMP_ISSUED_ONCE, Invariant.SNOWFLAKE_ISSUED_ONCE),
-  /**
-   * Stamps continue past the end of the window.
-   */
+  /** Stamps continue past the end of the window. */
   WINDOW_END_IGNORED(Invariant.STAMP_INSIDE_WINDOW),
   /** The first tick of a window is the one that it starts in. */
   TICK_BEFORE_WINDOW(Invariant.STAMP_INSIDE_WINDOW),
-  /** See {@link BrokenCore#BELIEVES_LATE_RELEASES}. */
+  /** See {@link BrokenCore#ACCEPTS_LATE_RELEASES}. */
   LATE_RELEASE_BELIEVED(
-      BrokenCore.BELIEVES_LATE_RELEASES,
+      BrokenCore.ACCEPTS_LATE_RELEASES,
       Invariant.STAMP_INSIDE_WINDOW,
       Invariant.WINDOWS_DISJOINT,
       Invariant.SNOWFLAKE_ISSUED_ONCE),
 
-  /**
-   * The age of a holding is measured by a clock that stops while the machine sleeps.
-   */
+  /** The age of a holding is measured by a clock that stops while the machine sleeps. */
   SLEEP_UNNOTICED(Invariant.HOLDING_EXPIRES, Invariant.RULE_ENDS),
 
   /**
-   * A node treats its rules as confirmed by the leader's read index before it has applied the log up to that index.
+   * A node treats its rules as confirmed by the leader's read index before it has applied the log
+   * up to that index.
    */
   CONFIRMED_BEFORE_APPLIED(Invariant.RULE_ENDS);
 
@@ -158,22 +149,19 @@ enum Mutant {
   }
 
   /**
-   * Whether only the core writes to the tables. Most broken cores edit rows themselves, even for rejected commands.
+   * Whether only the core writes to the tables. Most broken cores edit rows themselves, even for
+   * rejected commands.
    */
   boolean leavesTablesToTheCore() {
-    return Set.of(Decider.REAL, BrokenCore.FORGETS_THE_UNDO).contains(decider);
+    return Set.of(Decider.REAL, BrokenCore.SKIPS_ROLLBACK).contains(decider);
   }
 
-  /**
-   * The invariant that at least one run must violate, or empty if the variant is harmless.
-   */
+  /** The invariant that at least one run must violate, or empty if the variant is harmless. */
   Optional<Invariant> noticedBy() {
     return noticedBy;
   }
 
-  /**
-   * The invariants that a run may violate.
-   */
+  /** The invariants that a run may violate. */
   Set<Invariant> allowed() {
     return allowed;
   }

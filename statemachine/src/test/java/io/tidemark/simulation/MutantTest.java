@@ -12,9 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tests the checker itself: the expected invariant must detect every broken variant.
- */
+/** Tests the checker itself: the expected invariant must detect every broken variant. */
 @Tag("slow")
 class MutantTest {
 

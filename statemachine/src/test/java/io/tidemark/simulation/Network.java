@@ -3,9 +3,7 @@ package io.tidemark.simulation;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Delays, drops, reorders and duplicates messages between members, and creates partitions.
- */
+/** Delays, drops, reorders and duplicates messages between members, and creates partitions. */
 final class Network {
 
   private static final long DUPLICATE_DELAY_MILLIS_MAX = 20_000;
@@ -22,9 +20,7 @@ final class Network {
     return a == b || sides.isEmpty() || sideOf(a) == sideOf(b);
   }
 
-  /**
-   * A duplicate that is still in flight when the network heals is dropped.
-   */
+  /** A duplicate that is still in flight when the network heals is dropped. */
   private void unlessReliable(Runnable arrival) {
     if (!reliable) {
       arrival.run();
@@ -48,9 +44,7 @@ final class Network {
     return reliable;
   }
 
-  /**
-   * Stops dropping and duplicating messages.
-   */
+  /** Stops dropping and duplicating messages. */
   void becomeReliable() {
     join();
     reliable = true;
@@ -58,6 +52,7 @@ final class Network {
 
   /**
    * Delivers a message zero or more times.
+   *
    * @return whether the first copy is in flight
    */
   boolean send(Member from, Member to, Runnable arrival) {

@@ -1,7 +1,7 @@
 package io.tidemark.simulation;
 
 import io.tidemark.access.Principal;
-import io.tidemark.core.ComposedCommands;
+import io.tidemark.core.CompositeCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -19,14 +19,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gets a process's commands into the log. It batches them into entries and gives each entry a call id. It retries under that id until it gets a reply or gives up, and checks the echo in the reply.
+ * Gets a process's commands into the log. It batches them into entries and gives each entry a call
+ * id. It retries under that id until it gets a reply or gives up, and checks the echo in the reply.
  */
 final class Proposer {
 
   private static final int IN_FLIGHT_MAX = 3;
   private static final int BATCH_COMMANDS_MAX = 6;
 
-  private record Proposed(Envelope envelope, Answer answer) {}
+  private record Proposed(Envelope envelope, OutcomeCallback callback) {}
 
   private record Batch(Logged.ClientCall call, Entry entry, List<Proposed> commands) {}
 
@@ -45,43 +46,46 @@ final class Proposer {
     this.client = world.chance.anyLong();
   }
 
-  /**
-   * Returns a nonce larger than all previous ones.
-   */
+  /** Returns a nonce larger than all previous ones. */
   long nextNonce() {
     return ++lastNonce;
   }
 
-  void propose(Command command, Answer answer) {
-    propose(command, nextNonce(), answer);
+  void propose(Command command, OutcomeCallback callback) {
+    propose(command, nextNonce(), callback);
   }
 
   /**
-   * Proposes a command with the given nonce. A retry reuses the nonce, because the command may have been applied.
+   * Proposes a command with the given nonce. A retry reuses the nonce, because the command may have
+   * been applied.
    */
-  void propose(Command command, long nonce, Answer answer) {
-    enqueue(command, nonce, command.featureLevel(), TenantId.DEFAULT, "", "", answer);
+  void propose(Command command, long nonce, OutcomeCallback callback) {
+    enqueue(command, nonce, command.featureLevel(), TenantId.DEFAULT, "", "", callback);
   }
 
-  /**
-   * Proposes a command that may need a higher feature level.
-   */
-  void proposeAtLevel(Command command, int featureLevel, Answer answer) {
-    enqueue(command, nextNonce(), featureLevel, TenantId.DEFAULT, "", "", answer);
+  /** Proposes a command that may need a higher feature level. */
+  void proposeAtLevel(Command command, int featureLevel, OutcomeCallback callback) {
+    enqueue(command, nextNonce(), featureLevel, TenantId.DEFAULT, "", "", callback);
   }
 
   /** Proposes a reservation that is granted only together with one from a second namespace. */
-  void proposeBoth(LineCommand.ReserveRange command, NamespaceName second, Answer answer) {
-    String requestId = ComposedCommands.and(second);
-    enqueue(command, nextNonce(), command.featureLevel(), TenantId.DEFAULT, "", requestId, answer);
+  void proposeBoth(
+      LineCommand.ReserveRange command, NamespaceName second, OutcomeCallback callback) {
+    String requestId = CompositeCommands.and(second);
+    enqueue(
+        command, nextNonce(), command.featureLevel(), TenantId.DEFAULT, "", requestId, callback);
   }
 
-  /**
-   * Proposes a command on behalf of a caller in a tenant, without waiting for the outcome.
-   */
+  /** Proposes a command on behalf of a caller in a tenant, without waiting for the outcome. */
   void proposeAs(Principal principal, TenantId tenant, Command command) {
     enqueue(
-        command, nextNonce(), command.featureLevel(), tenant, principal.text(), "", Answer.IGNORED);
+        command,
+        nextNonce(),
+        command.featureLevel(),
+        tenant,
+        principal.text(),
+        "",
+        OutcomeCallback.IGNORED);
   }
 
   private void enqueue(
@@ -91,7 +95,7 @@ final class Proposer {
       TenantId tenant,
       String principal,
       String requestId,
-      Answer answer) {
+      OutcomeCallback callback) {
     Envelope envelope =
         new Envelope(
             process.member().name(),
@@ -103,7 +107,7 @@ final class Proposer {
             requestId,
             featureLevel,
             command);
-    queue.add(new Proposed(envelope, answer));
+    queue.add(new Proposed(envelope, callback));
     if (!flushing) {
       flushing = true;
       process.later(1, this::flush);
@@ -149,12 +153,12 @@ final class Proposer {
     if (inFlight.remove(batch.call(), batch)) {
       world.trace.note("%s gives up on %s", process, batch.call());
       world.raft.gaveUp(batch.call());
-      batch.commands().forEach(proposed -> proposed.answer().unknown());
+      batch.commands().forEach(proposed -> proposed.callback().unknown());
       flush();
     }
   }
 
-  void answered(Logged.ClientCall call, List<Reply> replies) {
+  void onReplies(Logged.ClientCall call, List<Reply> replies) {
     Batch batch = inFlight.remove(call);
     if (batch == null) {
       world.coverage.saw(Happening.LATE_REPLY_IGNORED);
@@ -166,15 +170,15 @@ final class Proposer {
       process.fault("the reply to " + call + " belongs to another call");
       return;
     }
-    int answers = Math.min(replies.size(), batch.commands().size());
-    for (int i = 0; i < answers && process.isAlive(); i++) {
+    int callbacks = Math.min(replies.size(), batch.commands().size());
+    for (int i = 0; i < callbacks && process.isAlive(); i++) {
       decide(batch.commands().get(i), replies.get(i));
     }
     flush();
   }
 
   private void decide(Proposed proposed, Reply reply) {
-    process.heardTime(reply.replicatedTimeMillis());
+    process.updateReplicatedTime(reply.replicatedTimeMillis());
     if (reply.outcome() instanceof Outcome.Rejected rejected
         && rejected.reason() == RejectionReason.SUPERSEDED_INCARNATION) {
       process.superseded();
@@ -182,7 +186,7 @@ final class Proposer {
         && rejected.reason() == RejectionReason.NOT_A_MEMBER) {
       process.removed();
     } else {
-      proposed.answer().decided(reply.outcome());
+      proposed.callback().decided(reply.outcome());
     }
   }
 

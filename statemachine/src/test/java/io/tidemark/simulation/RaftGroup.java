@@ -16,7 +16,9 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Models the Raft log as its users see it. Entries have one total order and commit while there is a quorum. The leader appends, replies and keeps a retry cache. A leader change may keep or lose the uncommitted tail. Elections and replication are Ratis's job and are not modelled.
+ * Models the Raft log as its users see it. Entries have one total order and commit while there is a
+ * quorum. The leader appends, replies and keeps a retry cache. A leader change may keep or lose the
+ * uncommitted tail. Elections and replication are Ratis's job and are not modelled.
  */
 final class RaftGroup {
 
@@ -37,7 +39,7 @@ final class RaftGroup {
   private long term;
   private long readyAtIndex;
   private long leaderlessSinceMillis;
-  private boolean tellsNext;
+  private boolean appendsVotersNext;
   private long electionMillis;
 
   RaftGroup(World world) {
@@ -63,9 +65,7 @@ final class RaftGroup {
     return from == null || from == to || !world.network.connected(from, to) ? null : from.disk();
   }
 
-  /**
-   * Sends a batch to the member that the process believes is the leader.
-   */
+  /** Sends a batch to the member that the process believes is the leader. */
   void submit(IssuingProcess from, Logged.ClientCall call, Entry entry) {
     Member target = leaderSeenBy(from.member());
     if (target != null) {
@@ -74,30 +74,26 @@ final class RaftGroup {
     }
   }
 
-  /**
-   * Requests the commit index from the leader, which replies only if it still has a quorum.
-   */
-  void readIndex(IssuingProcess from, LongConsumer told) {
+  /** Requests the commit index from the leader, which replies only if it still has a quorum. */
+  void readIndex(IssuingProcess from, LongConsumer onReadIndex) {
     Member target = leaderSeenBy(from.member());
     if (target != null) {
-      world.network.send(from.member(), target, () -> confirmRead(from, target, told));
+      world.network.send(from.member(), target, () -> confirmRead(from, target, onReadIndex));
     }
   }
 
-  private void confirmRead(IssuingProcess from, Member target, LongConsumer told) {
+  private void confirmRead(IssuingProcess from, Member target, LongConsumer onReadIndex) {
     Replica replica = target.replica();
     if (target == leader
         && hasQuorum(target)
         && replica != null
         && replica.applied() >= readyAtIndex) {
       long index = lastIndex();
-      world.network.send(target, from.member(), () -> from.wake(() -> told.accept(index)));
+      world.network.send(target, from.member(), () -> from.wake(() -> onReadIndex.accept(index)));
     }
   }
 
-  /**
-   * The proposer has stopped waiting, but the call may still be committed.
-   */
+  /** The proposer has stopped waiting, but the call may still be committed. */
   void gaveUp(Logged.ClientCall call) {
     world.coverage.saw(Happening.PROPOSAL_GIVEN_UP);
     givenUp.add(call);
@@ -112,9 +108,7 @@ final class RaftGroup {
     }
   }
 
-  /**
-   * Moves the leadership to another member without warning.
-   */
+  /** Moves the leadership to another member without warning. */
   void changeLeader() {
     List<Member> others =
         world.running().stream().filter(member -> member != leader && hasQuorum(member)).toList();
@@ -125,21 +119,17 @@ final class RaftGroup {
     }
   }
 
-  /**
-   * Makes all members voters again. The current or next leader appends the configuration.
-   */
+  /** Makes all members voters again. The current or next leader appends the configuration. */
   void restoreMembers() {
     if (leader == null) {
-      tellsNext = true;
+      appendsVotersNext = true;
     } else {
       log.add(votersNow(nextPosition()));
       wakeAllThatLag();
     }
   }
 
-  /**
-   * Lets the member apply its pending entries after a delay.
-   */
+  /** Lets the member apply its pending entries after a delay. */
   void wake(Member member) {
     long delay =
         member == leader
@@ -201,16 +191,17 @@ final class RaftGroup {
     deposed = deposed == elected ? null : deposed;
     term++;
     LogPosition position = nextPosition();
-    boolean tellsVoters = term == 1 || tellsNext || world.chance.percent(50);
-    tellsNext = false;
-    log.add(tellsVoters ? votersNow(position) : new Logged.Nothing(position));
+    boolean appendsVoters = term == 1 || appendsVotersNext || world.chance.percent(50);
+    appendsVotersNext = false;
+    log.add(appendsVoters ? votersNow(position) : new Logged.Nothing(position));
     readyAtIndex = position.index();
     world.trace.note("%s leads in term %d from %d on", elected.name(), term, readyAtIndex);
     wake(elected);
   }
 
   /**
-   * Sometimes a member is a listener for a while, and its clock is ignored. Sometimes one is removed and rejoins later, and its former processes are then fenced.
+   * Sometimes a member is a listener for a while, and its clock is ignored. Sometimes one is
+   * removed and rejoins later, and its former processes are then fenced.
    */
   private Logged.Voters votersNow(LogPosition position) {
     Set<NodeName> voters = world.voters();
@@ -264,11 +255,11 @@ final class RaftGroup {
     if (target != leader || replica.applied() < readyAtIndex) {
       return;
     }
-    List<Reply> cached = replica.answered(call);
+    List<Reply> cached = replica.cachedReplies(call);
     if (cached != null) {
       world.coverage.saw(Happening.ANSWERED_FROM_RETRY_CACHE);
       world.trace.note("%s replies to %s from its retry cache", target.name(), call);
-      answer(target, from, call, cached);
+      sendReply(target, from, call, cached);
       return;
     }
     waiting.computeIfAbsent(call, ignored -> new LinkedHashSet<>()).add(from);
@@ -280,9 +271,7 @@ final class RaftGroup {
     }
   }
 
-  /**
-   * Committed, but not yet applied by the leader.
-   */
+  /** Committed, but not yet applied by the leader. */
   private boolean isUnapplied(Replica replica, Logged.ClientCall call) {
     return log.subList((int) replica.applied() + 1, log.size()).stream()
         .anyMatch(
@@ -342,21 +331,22 @@ final class RaftGroup {
         member.snapshot();
       }
       if (member == leader && logged instanceof Logged.Commands commands) {
-        answerWaiting(member, replica, commands.call());
+        replyToWaiting(member, replica, commands.call());
       }
     }
   }
 
-  private void answerWaiting(Member from, Replica replica, Logged.ClientCall call) {
+  private void replyToWaiting(Member from, Replica replica, Logged.ClientCall call) {
     Set<IssuingProcess> processes = waiting.remove(call);
-    List<Reply> replies = replica.answered(call);
+    List<Reply> replies = replica.cachedReplies(call);
     if (processes != null && replies != null) {
-      processes.forEach(process -> answer(from, process, call, replies));
+      processes.forEach(process -> sendReply(from, process, call, replies));
     }
   }
 
-  private void answer(Member from, IssuingProcess to, Logged.ClientCall call, List<Reply> replies) {
-    if (!world.network.send(from, to.member(), () -> to.wake(() -> to.answered(call, replies)))) {
+  private void sendReply(
+      Member from, IssuingProcess to, Logged.ClientCall call, List<Reply> replies) {
+    if (!world.network.send(from, to.member(), () -> to.wake(() -> to.onReplies(call, replies)))) {
       world.coverage.saw(Happening.REPLY_LOST_AFTER_COMMIT);
     }
   }

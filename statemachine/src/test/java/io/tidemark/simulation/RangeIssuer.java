@@ -26,9 +26,7 @@ final class RangeIssuer {
   private static final int RANGES_HELD_MAX = 2;
   private static final int RANGE_VALUES_MAX = 40;
 
-  /**
-   * A range in memory, and how much of it has been issued.
-   */
+  /** A range in memory, and how much of it has been issued. */
   static final class Holding {
     private final LineKey line;
     private final IdRange range;
@@ -87,9 +85,7 @@ final class RangeIssuer {
     world.ledger.issued(process.incarnation(), holding.line, value, holding.generation);
   }
 
-  /**
-   * Requests a value of a past hour. It is reserved for this request only.
-   */
+  /** Requests a value of a past hour. It is reserved for this request only. */
   void issueLate(NamespaceName name, int hoursBack) {
     NamespaceRecord namespace = process.namespace(name);
     if (namespace == null) {
@@ -104,7 +100,7 @@ final class RangeIssuer {
         .propose(
             new LineCommand.ReserveRange(
                 name, namespace.generation(), span.label(), 1, 1, span.window(), true),
-            Answer.of(outcome -> issuedLate(outcome, since), () -> {}));
+            OutcomeCallback.of(outcome -> issuedLate(outcome, since), () -> {}));
   }
 
   private void issuedLate(Outcome outcome, HeldSince since) {
@@ -115,9 +111,7 @@ final class RangeIssuer {
     }
   }
 
-  /**
-   * Returns a value from memory, for callers that don't need ordering.
-   */
+  /** Returns a value from memory, for callers that don't need ordering. */
   @Nullable Long takeOrNull(NamespaceName name) {
     Buffer buffer = buffer(name);
     Holding holding = usable(name, buffer);
@@ -139,9 +133,7 @@ final class RangeIssuer {
     return all;
   }
 
-  /**
-   * Takes over the ranges of the previous process. Only a mutant does this.
-   */
+  /** Takes over the ranges of the previous process. Only a mutant does this. */
   void keep(List<Holding> kept) {
     for (Holding holding : kept) {
       for (NamespaceName name : Workload.SEQUENCES) {
@@ -175,18 +167,16 @@ final class RangeIssuer {
     return null;
   }
 
-  /**
-   * Drops the range before proposing the seal.
-   */
+  /** Drops the range before proposing the seal. */
   private void seal(Buffer buffer, Holding holding) {
     if (world.scenario.mutant() == Mutant.SEALED_BEFORE_DROPPED) {
-      process.proposer().propose(holding.sealing(), Answer.IGNORED);
+      process.proposer().propose(holding.sealing(), OutcomeCallback.IGNORED);
       buffer.held.remove(holding);
       process.later(world.chance.between(1, 50), () -> issueFromSealed(holding));
       return;
     }
     buffer.held.remove(holding);
-    process.proposer().propose(holding.sealing(), Answer.IGNORED);
+    process.proposer().propose(holding.sealing(), OutcomeCallback.IGNORED);
   }
 
   private void issueFromSealed(Holding holding) {
@@ -210,7 +200,8 @@ final class RangeIssuer {
         .proposer()
         .propose(
             reservation(namespace, wanted),
-            Answer.of(outcome -> reserved(buffer, outcome, since), () -> buffer.refilling = false));
+            OutcomeCallback.of(
+                outcome -> reserved(buffer, outcome, since), () -> buffer.refilling = false));
   }
 
   private void reserved(Buffer buffer, Outcome outcome, HeldSince since) {

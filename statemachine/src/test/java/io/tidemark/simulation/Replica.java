@@ -12,16 +12,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's copy of the replicated state, built from a snapshot and the log, plus the server's retry cache. It lives in memory, so a restart creates a new one.
+ * A member's copy of the replicated state, built from a snapshot and the log, plus the server's
+ * retry cache. It lives in memory, so a restart creates a new one.
  */
 final class Replica {
 
-  private record Answered(List<Reply> replies, long atMillis) {}
+  private record CachedReplies(List<Reply> replies, long atMillis) {}
 
   private final World world;
   private final Member member;
   private final SimulatedStore store;
-  private final Map<Logged.ClientCall, Answered> retryCache = new HashMap<>();
+  private final Map<Logged.ClientCall, CachedReplies> retryCache = new HashMap<>();
   private long applied;
   private boolean damaged;
 
@@ -75,21 +76,20 @@ final class Replica {
     }
     applied = logged.position().index();
     if (logged instanceof Logged.Commands commands) {
-      retryCache.put(commands.call(), new Answered(replies, world.scheduler.nowMillis()));
+      retryCache.put(commands.call(), new CachedReplies(replies, world.scheduler.nowMillis()));
     }
     world.ledger.applied(member.name(), logged, replies, store);
     return true;
   }
 
-  /**
-   * Returns the cached reply to the call, unless it has expired.
-   */
-  @Nullable List<Reply> answered(Logged.ClientCall call) {
-    Answered answered = retryCache.get(call);
-    return answered == null
-            || world.scheduler.nowMillis() - answered.atMillis() > world.scenario.retryCacheMillis()
+  /** Returns the cached reply to the call, unless it has expired. */
+  @Nullable List<Reply> cachedReplies(Logged.ClientCall call) {
+    CachedReplies cachedReplies = retryCache.get(call);
+    return cachedReplies == null
+            || world.scheduler.nowMillis() - cachedReplies.atMillis()
+                > world.scenario.retryCacheMillis()
         ? null
-        : answered.replies();
+        : cachedReplies.replies();
   }
 
   private List<Reply> decide(Tables tables, Logged logged) {

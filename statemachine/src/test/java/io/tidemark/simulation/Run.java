@@ -22,9 +22,7 @@ record Run(long seed, Mutant mutant, Coverage coverage, @Nullable RuntimeExcepti
         : Optional.empty();
   }
 
-  /**
-   * Describes the failure, with the command that replays it.
-   */
+  /** Describes the failure, with the command that replays it. */
   Optional<String> failure() {
     return thrown == null
         ? Optional.empty()

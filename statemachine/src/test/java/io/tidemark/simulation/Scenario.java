@@ -6,6 +6,7 @@ import java.util.List;
 
 /**
  * The parameters of a run, apart from its seed.
+ *
  * @param members 3 or 5
  * @param durationMillis how long faults are injected; time to heal follows
  * @param faultGapMillisMax longest time between two faults
@@ -32,10 +33,8 @@ record Scenario(
     long rowsMax,
     long firstIncarnation) {
 
-  /**
-   * Generates a random scenario. Most are far from any limit, but a few start close to one.
-   */
-  static Scenario drawn(Chance chance, Mutant mutant) {
+  /** Generates a random scenario. Most are far from any limit, but a few start close to one. */
+  static Scenario random(Chance chance, Mutant mutant) {
     boolean crowded = chance.percent(6);
     boolean oldCluster = chance.percent(4);
     return new Scenario(

@@ -22,9 +22,7 @@ final class Scheduler {
     this.nowMillis = startMillis;
   }
 
-  /**
-   * The true Unix time, which no simulated machine knows exactly.
-   */
+  /** The true Unix time, which no simulated machine knows exactly. */
   long nowMillis() {
     return nowMillis;
   }

@@ -7,7 +7,9 @@ import io.tidemark.period.Reset;
 import java.time.LocalDate;
 
 /**
- * A member's time zone data. Simulated hours last {@link #HOUR_MILLIS}, so that a run covers several. The labels are those of real hours, which works because the replicated state accepts any bounds that some time zone could have. The members' data differs slightly.
+ * A member's time zone data. Simulated hours last {@link #HOUR_MILLIS}, so that a run covers
+ * several. The labels are those of real hours, which works because the replicated state accepts any
+ * bounds that some time zone could have. The members' data differs slightly.
  */
 record SimulatedCalendar(long lateMillis) {
 
@@ -19,9 +21,7 @@ record SimulatedCalendar(long lateMillis) {
 
   record Span(PeriodLabel label, TimeWindow window) {}
 
-  /**
-   * Returns a member's calendar. One member in three has outdated data.
-   */
+  /** Returns a member's calendar. One member in three has outdated data. */
   static SimulatedCalendar of(NodeName member) {
     return new SimulatedCalendar(member.value().endsWith("2") ? 1_500 : 0);
   }
@@ -44,9 +44,7 @@ record SimulatedCalendar(long lateMillis) {
     return at(millis - hoursBack * HOUR_MILLIS);
   }
 
-  /**
-   * An earlier hour, with its end moved past the present.
-   */
+  /** An earlier hour, with its end moved past the present. */
   Span stretched(long millis, int hoursBack) {
     long hour = Math.floorDiv(millis - lateMillis - World.START_MILLIS, HOUR_MILLIS) + FIRST_HOUR;
     Span before = hour(Math.clamp(hour - hoursBack, 0, HOURS - 1));

@@ -1,7 +1,8 @@
 package io.tidemark.simulation;
 
 /**
- * A machine's clocks. Wall time jumps, drifts and steps back. Monotonic time stops while the machine sleeps. Boot time includes the sleep.
+ * A machine's clocks. Wall time jumps, drifts and steps back. Monotonic time stops while the
+ * machine sleeps. Boot time includes the sleep.
  */
 final class SimulatedClock {
 
@@ -42,9 +43,7 @@ final class SimulatedClock {
     sleptMillis += millis;
   }
 
-  /**
-   * Restores time synchronisation.
-   */
+  /** Restores time synchronisation. */
   void synchronise() {
     drift(0);
     offsetMillis = 0;

@@ -26,13 +26,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's rows, with a digest that is cheap to compare after every entry. Used by the single thread of a run. A write that throws is rolled back.
+ * A replica's rows, with a digest that is cheap to compare after every entry. Used by the single
+ * thread of a run. A write that throws is rolled back.
  */
 final class SimulatedStore implements Store, Tables {
 
-  /**
-   * Sorts before every worker number.
-   */
+  /** Sorts before every worker number. */
   static final WorkerKey FIRST_WORKER = new WorkerKey(new WorkerClass(1, 1), 0);
 
   private final Deque<Runnable> undo = new ArrayDeque<>();
@@ -57,15 +56,14 @@ final class SimulatedStore implements Store, Tables {
     return new SimulatedStore(this);
   }
 
-  /**
-   * Equal for stores with the same rows, regardless of the order of the writes.
-   */
+  /** Equal for stores with the same rows, regardless of the order of the writes. */
   long digest() {
     return cluster.hashCode() + rowsDigest();
   }
 
   /**
-   * Like {@link #digest}, but without the rows that depend on clocks: the cluster record and the age record.
+   * Like {@link #digest}, but without the rows that depend on clocks: the cluster record and the
+   * age record.
    */
   long rowsDigest() {
     long digest = 0;
@@ -93,15 +91,14 @@ final class SimulatedStore implements Store, Tables {
             .equals(other.tables.stream().map(table -> table.rows).toList());
   }
 
-  /**
-   * Silently deletes a row, as a failing disk might.
-   */
+  /** Silently deletes a row, as a failing disk might. */
   void lose(LineKey line) {
     rowsOf(LineRecord.TABLE).rows.remove(line);
   }
 
   /**
-   * Returns the lines for which a lost mark is detectable: those that never reset, and those with stored ranges. A closed period has nothing but its mark.
+   * Returns the lines for which a lost mark is detectable: those that never reset, and those with
+   * stored ranges. A closed period has nothing but its mark.
    */
   List<LineKey> linesThatShowALoss() {
     return rowsOf(LineRecord.TABLE).rows.entrySet().stream()

@@ -6,9 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One run: injects faults, heals them, and then checks that every node serves again.
- */
+/** One run: injects faults, heals them, and then checks that every node serves again. */
 final class Simulation {
 
   private static final long HEALING_MILLIS = 9_000;
@@ -28,13 +26,14 @@ final class Simulation {
 
   /**
    * Runs a seed to its end.
+   *
    * @param out where to write the trace, or null
    * @return the coverage of the run
    * @throws InvariantViolation at the first violated invariant
    */
   static Coverage run(long seed, Mutant mutant, @Nullable PrintStream out) {
     Chance chance = new Chance(seed);
-    Scenario scenario = Scenario.drawn(chance, mutant);
+    Scenario scenario = Scenario.random(chance, mutant);
     World world = new World(scenario, chance, out);
     world.trace.note("seed %d: %s", seed, scenario);
     new Simulation(world).run();

@@ -18,18 +18,14 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Simulates many clusters with faults. None may violate an {@link Invariant}.
- */
+/** Simulates many clusters with faults. None may violate an {@link Invariant}. */
 @Tag("slow")
 class SimulationTest {
 
   private static final String SEED = "simulation.seed";
   private static final int SEEDS_DEFAULT = 2_000;
 
-  /**
-   * A batch of at least this many runs must cover every event.
-   */
+  /** A batch of at least this many runs must cover every event. */
   private static final int SEEDS_FOR_COVERAGE_MIN = 1_000;
 
   private static final int FAILURES_SHOWN_MAX = 5;
@@ -51,7 +47,10 @@ class SimulationTest {
     Coverage coverage = new Coverage();
     runs.forEach(run -> coverage.add(run.coverage()));
     if (seeds >= SEEDS_FOR_COVERAGE_MIN) {
-      assertEquals(new TreeSet<>(), coverage.missing(), () -> "events that never happened; the coverage was:" + coverage);
+      assertEquals(
+          new TreeSet<>(),
+          coverage.missing(),
+          () -> "events that never happened; the coverage was:" + coverage);
     }
   }
 
@@ -64,7 +63,9 @@ class SimulationTest {
   }
 
   /**
-   * Regression seeds. They cover releases and extensions that arrived after a later claim, raises that were mistaken for a retry of another node's raise, and a line whose first range made the state nearly full.
+   * Regression seeds. They cover releases and extensions that arrived after a later claim, raises
+   * that were mistaken for a retry of another node's raise, and a line whose first range made the
+   * state nearly full.
    */
   @ParameterizedTest
   @ValueSource(
@@ -84,9 +85,9 @@ class SimulationTest {
 
   @Test
   void theSameSeedProducesTheSameRun() {
-    String once = trace(42);
-    assertTrue(once.lines().count() > 100, once);
-    assertEquals(once, trace(42));
+    String firstTrace = trace(42);
+    assertTrue(firstTrace.lines().count() > 100, firstTrace);
+    assertEquals(firstTrace, trace(42));
   }
 
   private static String trace(long seed) {

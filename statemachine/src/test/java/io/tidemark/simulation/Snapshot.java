@@ -5,6 +5,7 @@ import io.tidemark.core.state.ClusterRecord;
 
 /**
  * A copy of a replica's rows on its disk.
+ *
  * @param index the last log index that it includes
  */
 record Snapshot(long index, SimulatedStore rows) {

@@ -11,7 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues the parts of a snowflake: (tick, worker, sequence). It claims a worker number on demand and releases it on request. A claim may return a number that it held before, even with the same window, so the ticks of a number never go back across claims.
+ * Issues the parts of a snowflake: (tick, worker, sequence). It claims a worker number on demand
+ * and releases it on request. A claim may return a number that it held before, even with the same
+ * window, so the ticks of a number never go back across claims.
  */
 final class SnowflakeIssuer {
 
@@ -58,7 +60,7 @@ final class SnowflakeIssuer {
         .proposer()
         .propose(
             new WindowCommand.ClaimWorker(workerClass, process.windowEndWanted(0)),
-            Answer.of(outcome -> claimed(outcome, since), () -> claiming = false));
+            OutcomeCallback.of(outcome -> claimed(outcome, since), () -> claiming = false));
   }
 
   private void claimed(Outcome outcome, HeldSince since) {
@@ -91,9 +93,7 @@ final class SnowflakeIssuer {
     }
   }
 
-  /**
-   * Stops stamping before proposing the release.
-   */
+  /** Stops stamping before proposing the release. */
   void release() {
     Worker released = worker;
     if (released != null) {
@@ -102,7 +102,7 @@ final class SnowflakeIssuer {
           .proposer()
           .propose(
               new WindowCommand.ReleaseWorker(released.key(), released.stamper().usedUntilMillis()),
-              Answer.IGNORED);
+              OutcomeCallback.IGNORED);
     }
   }
 }

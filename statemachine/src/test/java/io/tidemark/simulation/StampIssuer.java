@@ -2,9 +2,7 @@ package io.tidemark.simulation;
 
 import io.tidemark.core.window.WindowOwner;
 
-/**
- * Issues the parts of a UUIDv7 or ULID: (incarnation, millisecond, counter).
- */
+/** Issues the parts of a UUIDv7 or ULID: (incarnation, millisecond, counter). */
 final class StampIssuer {
 
   private static final int COUNTER_MAX = 3;

@@ -18,9 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * Checks incarnations, windows, stamps and replicated time.
- */
+/** Checks incarnations, windows, stamps and replicated time. */
 final class TimeLedger {
 
   private record Held(WindowOwner line, IncarnationNumber by) {}
@@ -61,14 +59,12 @@ final class TimeLedger {
     reports.keySet().retainAll(voters);
   }
 
-  /**
-   * Records the proposer's clock, and checks the resulting replicated time.
-   */
+  /** Records the proposer's clock, and checks the resulting replicated time. */
   void passed(Envelope envelope, Reply reply) {
-    boolean heard =
+    boolean accepted =
         !(reply.outcome() instanceof Outcome.Rejected rejected)
-            || isHeard(envelope.command(), rejected.reason());
-    if (heard && voters.contains(envelope.proposer())) {
+            || isClockAccepted(envelope.command(), rejected.reason());
+    if (accepted && voters.contains(envelope.proposer())) {
       reports.put(envelope.proposer(), envelope.clockMillis());
     }
     long now = reply.replicatedTimeMillis();
@@ -90,7 +86,7 @@ final class TimeLedger {
   }
 
   /** Whether the clock of a refused command counts. */
-  private static boolean isHeard(Command command, RejectionReason reason) {
+  private static boolean isClockAccepted(Command command, RejectionReason reason) {
     return switch (reason) {
       case UNKNOWN_FEATURE, NOT_A_MEMBER -> false;
       case SUPERSEDED_INCARNATION -> command instanceof IncarnationCommand.RegisterIncarnation;
@@ -153,9 +149,7 @@ final class TimeLedger {
         .put(window.startMillis(), window);
   }
 
-  /**
-   * The holder has released the number, so the rest of its windows has no owner.
-   */
+  /** The holder has released the number, so the rest of its windows has no owner. */
   void released(WorkerKey worker, IncarnationNumber by, long usedUntilMillis) {
     WindowOwner owner = new WindowOwner.Worker(worker);
     TimeLine line = timeLines.computeIfAbsent(owner, ignored -> new TimeLine());

@@ -3,9 +3,7 @@ package io.tidemark.simulation;
 import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A readable log with one line per event. It is printed only when a single seed is replayed.
- */
+/** A readable log with one line per event. It is printed only when a single seed is replayed. */
 final class Trace {
 
   private final @Nullable PrintStream out;
@@ -21,7 +19,8 @@ final class Trace {
   /**
    * Logs a line. The arguments are formatted with {@code String.formatted} only if it is printed.
    */
-  @SuppressWarnings("AnnotateFormatMethod") // The annotation that this check requires is not on the class path.
+  @SuppressWarnings(
+      "AnnotateFormatMethod") // The annotation that this check requires is not on the class path.
   void note(String pattern, Object... arguments) {
     if (out != null) {
       long sinceStart = scheduler.nowMillis() - startMillis;

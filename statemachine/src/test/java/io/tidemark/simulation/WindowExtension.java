@@ -9,7 +9,8 @@ import io.tidemark.core.window.WindowOwner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests consecutive windows on one time line by compare-and-set. A request with an unknown outcome is retried unchanged, with the same nonce, until it gets a reply.
+ * Requests consecutive windows on one time line by compare-and-set. A request with an unknown
+ * outcome is retried unchanged, with the same nonce, until it gets a reply.
  */
 final class WindowExtension {
 
@@ -65,18 +66,16 @@ final class WindowExtension {
 
   private void propose(Request request) {
     waiting = true;
-    process.proposer().propose(request.command(), request.nonce(), answer(request));
+    process.proposer().propose(request.command(), request.nonce(), callback(request));
   }
 
-  /**
-   * Stops accepting windows, including one that was already requested.
-   */
+  /** Stops accepting windows, including one that was already requested. */
   void end() {
     ended = true;
   }
 
-  private Answer answer(Request request) {
-    return Answer.of(outcome -> decided(request, outcome), () -> waiting = false);
+  private OutcomeCallback callback(Request request) {
+    return OutcomeCallback.of(outcome -> decided(request, outcome), () -> waiting = false);
   }
 
   private void decided(Request request, Outcome outcome) {

@@ -6,12 +6,19 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates stamps inside granted windows. A tick belongs to the window that contains its first millisecond, so disjoint windows share no tick, whatever the time unit. <ol> <li>(tick, counter) never goes back in one process. <li>If the clock steps back, stamps continue in logical time and don't repeat. </ol>
+ * Generates stamps inside granted windows. A tick belongs to the window that contains its first
+ * millisecond, so disjoint windows share no tick, whatever the time unit.
+ *
+ * <ol>
+ *   <li>(tick, counter) never goes back in one process.
+ *   <li>If the clock steps back, stamps continue in logical time and don't repeat.
+ * </ol>
  */
 final class WindowStamper {
 
   /**
    * A tick and a counter.
+   *
    * @param since when its window was proposed
    */
   record Stamp(long tick, int counter, HeldSince since) {}
@@ -53,9 +60,7 @@ final class WindowStamper {
     return lastTick < 0 ? 0 : lastTick * unitMillis + 1;
   }
 
-  /**
-   * Returns the next stamp, or null if no window has one left at or after the clock's time.
-   */
+  /** Returns the next stamp, or null if no window has one left at or after the clock's time. */
   @Nullable Stamp nextOrNull() {
     long clockMillis = process.member().clock().wallMillis();
     for (Held head = held.peek(); head != null; head = held.peek()) {

@@ -23,9 +23,7 @@ import io.tidemark.period.Reset;
 import java.util.List;
 import java.util.TreeMap;
 
-/**
- * Generates valid and invalid requests from clients and operators.
- */
+/** Generates valid and invalid requests from clients and operators. */
 final class Workload {
 
   private static final NamespaceName ORDERS = new NamespaceName("orders");
@@ -34,19 +32,13 @@ final class Workload {
   private static final NamespaceName TICKETS = new NamespaceName("tickets");
   private static final NamespaceName HOURS = new NamespaceName("hours");
 
-  /**
-   * All sequences that clients request values from.
-   */
+  /** All sequences that clients request values from. */
   static final List<NamespaceName> SEQUENCES = List.of(ORDERS, PARCELS, TICKETS, INVOICES, HOURS);
 
-  /**
-   * How long past hours may be kept open. A simulated hour lasts eight seconds.
-   */
+  /** How long past hours may be kept open. A simulated hour lasts eight seconds. */
   private static final List<Long> LATE_MILLIS = List.of(0L, 6_000L, 20_000L);
 
-  /**
-   * Includes a class whose ticks don't divide a second, and one with very few numbers.
-   */
+  /** Includes a class whose ticks don't divide a second, and one with very few numbers. */
   static final List<WorkerClass> WORKER_CLASSES =
       List.of(
           WorkerClass.DEFAULT,
@@ -57,17 +49,17 @@ final class Workload {
 
   private final World world;
   private final Chance chance;
-  private final Administration administration;
-  private final Paperwork paperwork;
-  private final Undoing undoing;
+  private final AccessWorkload accessWorkload;
+  private final DocumentWorkload documentWorkload;
+  private final CompensationWorkload compensationWorkload;
   private boolean quiet;
 
   Workload(World world) {
     this.world = world;
     this.chance = world.chance;
-    this.administration = new Administration(chance);
-    this.undoing = new Undoing(chance);
-    this.paperwork = new Paperwork(chance, undoing);
+    this.accessWorkload = new AccessWorkload(chance);
+    this.compensationWorkload = new CompensationWorkload(chance);
+    this.documentWorkload = new DocumentWorkload(chance, compensationWorkload);
   }
 
   /** The only line of a namespace without periods. */
@@ -80,9 +72,7 @@ final class Workload {
     operations();
   }
 
-  /**
-   * Generates only plain requests from now on.
-   */
+  /** Generates only plain requests from now on. */
   void becomeQuiet() {
     quiet = true;
   }
@@ -134,9 +124,7 @@ final class Workload {
     }
   }
 
-  /**
-   * Often picks the same class, so that a number is claimed again soon after its release.
-   */
+  /** Often picks the same class, so that a number is claimed again soon after its release. */
   private WorkerClass workerClass() {
     return chance.percent(60) ? WorkerClass.DEFAULT : chance.oneOf(WORKER_CLASSES);
   }
@@ -149,10 +137,10 @@ final class Workload {
       if (process.serves()) {
         operation(process);
         if (!quiet && chance.percent(25)) {
-          paperwork.operate(process);
+          documentWorkload.operate(process);
         }
         if (!quiet && chance.percent(40)) {
-          undoing.operate(process);
+          compensationWorkload.operate(process);
         }
       }
     }
@@ -170,7 +158,7 @@ final class Workload {
     }
     NamespaceName name = chance.oneOf(SEQUENCES);
     switch (chance.between(0, 17)) {
-      case 15, 16, 17 -> administration.operate(process);
+      case 15, 16, 17 -> accessWorkload.operate(process);
       case 0, 1, 2 -> propose(process, put(name, ruleOf(name), new Precondition.Absent()));
       case 3 -> propose(process, put(name, relabelled(name), precondition(process, name)));
       case 4 -> changeFrozen(process, name);
@@ -180,12 +168,13 @@ final class Workload {
       case 10 -> process.sealRanges();
       case 11 -> propose(process, put(passing(), ruleOf(ORDERS), Precondition.none()));
       case 12 -> reserveBoth(process, name, chance.oneOf(SEQUENCES));
-      default -> mischief(process, name);
+      default -> invalidCommand(process, name);
     }
   }
 
   /**
-   * The second namespace may not exist or may have no values for this period. The first reservation is then rolled back.
+   * The second namespace may not exist or may have no values for this period. The first reservation
+   * is then rolled back.
    */
   private void reserveBoth(IssuingProcess process, NamespaceName first, NamespaceName second) {
     NamespaceRecord namespace = process.namespace(first);
@@ -193,12 +182,12 @@ final class Workload {
       LineCommand.ReserveRange command =
           new LineCommand.ReserveRange(
               first, namespace.generation(), PeriodLabel.NONE, 1, chance.between(1, 6));
-      process.proposer().proposeBoth(command, second, Answer.IGNORED);
+      process.proposer().proposeBoth(command, second, OutcomeCallback.IGNORED);
     }
   }
 
   /** Well-formed commands that make no sense. Each must be refused, and none may throw. */
-  private void mischief(IssuingProcess process, NamespaceName name) {
+  private void invalidCommand(IssuingProcess process, NamespaceName name) {
     long any = chance.oneOf(List.of(Long.MIN_VALUE, -1L, 0L, 1L, Long.MAX_VALUE, chance.anyLong()));
     long generation = chance.between(0, 3);
     WorkerKey worker = new WorkerKey(chance.oneOf(WORKER_CLASSES), chance.between(0, 1));
@@ -221,13 +210,11 @@ final class Workload {
         };
     if (isHarmless(process, command)) {
       int level = chance.percent(10) ? FeatureLevel.LATEST + 1 : command.featureLevel();
-      process.proposer().proposeAtLevel(command, level, Answer.IGNORED);
+      process.proposer().proposeAtLevel(command, level, OutcomeCallback.IGNORED);
     }
   }
 
-  /**
-   * Whether the command targets something that the process doesn't own, or can't be granted by accident.
-   */
+  /** Excludes extensions of the process's own time line, which could be granted by accident. */
   private boolean isHarmless(IssuingProcess process, Command command) {
     return !(command
             instanceof WindowCommand.ExtendWindow(WindowOwner.TimeLine line, long a, long b)
@@ -242,9 +229,7 @@ final class Workload {
     return new NamespaceCommand.DeleteNamespace(name, precondition);
   }
 
-  /**
-   * A past period, with its end moved past the present.
-   */
+  /** A past period, with its end moved past the present. */
   private Command stretched(IssuingProcess process) {
     NamespaceRecord namespace = process.namespace(HOURS);
     SimulatedCalendar.Span span =
@@ -272,7 +257,7 @@ final class Workload {
   }
 
   private static void propose(IssuingProcess process, Command command) {
-    process.proposer().propose(command, Answer.IGNORED);
+    process.proposer().propose(command, OutcomeCallback.IGNORED);
   }
 
   private NamespaceName passing() {
@@ -320,9 +305,7 @@ final class Workload {
     propose(process, put(frozen ? name : passing(), otherwise(name), Precondition.none()));
   }
 
-  /**
-   * Returns a rule that prints different IDs, or an invalid one.
-   */
+  /** Returns a rule that prints different IDs, or an invalid one. */
   private NamespaceRule otherwise(NamespaceName name) {
     return switch (chance.between(0, 2)) {
       case 0 -> NamespaceRule.of(Kind.ULID);

@@ -8,14 +8,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * All components of a run. Used by one thread.
- */
+/** All components of a run. Used by one thread. */
 final class World {
 
-  /**
-   * The start time of every run.
-   */
+  /** The start time of every run. */
   static final long START_MILLIS = 1_800_000_000_000L;
 
   final Scenario scenario;
@@ -48,9 +44,7 @@ final class World {
     return names;
   }
 
-  /**
-   * The members that are running and not paused.
-   */
+  /** The members that are running and not paused. */
   List<Member> running() {
     List<Member> running = new ArrayList<>(members.size());
     for (Member member : members) {

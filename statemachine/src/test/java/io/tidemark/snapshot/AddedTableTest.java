@@ -24,9 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * What a later version must implement to add a table, and how older versions treat that table.
- */
+/** What a later version must implement to add a table, and how older versions treat that table. */
 final class AddedTableTest {
 
   private static final String CLUSTER_ID = "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab";

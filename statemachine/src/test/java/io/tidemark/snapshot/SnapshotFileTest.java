@@ -63,9 +63,7 @@ final class SnapshotFileTest {
     }
   }
 
-  /**
-   * Counts the rows of all tables, whichever budget they belong to.
-   */
+  /** Counts the rows of all tables, whichever budget they belong to. */
   private static long rows(Store store) {
     return store.read(
         view ->
@@ -274,9 +272,7 @@ final class SnapshotFileTest {
     return directory.resolve("snapshot");
   }
 
-  /**
-   * Returns the state after the given number of random entries.
-   */
+  /** Returns the state after the given number of random entries. */
   private static MemoryStore someState(int entries) {
     MemoryStore store = new MemoryStore();
     RandomTraffic traffic = new RandomTraffic(42);
@@ -313,9 +309,7 @@ final class SnapshotFileTest {
     assertThrows(BrokenSnapshotException.class, () -> SnapshotFile.verify(file()));
   }
 
-  /**
-   * Returns the bytes with a recomputed checksum.
-   */
+  /** Returns the bytes with a recomputed checksum. */
   private static byte[] resealed(byte[] bytes) {
     byte[] body = Arrays.copyOf(bytes, bytes.length - Sha256.BYTES);
     byte[] resealed = Arrays.copyOf(body, bytes.length);

@@ -58,9 +58,7 @@ final class LmdbStoreTest extends StoreConformance {
     }
   }
 
-  /**
-   * Every killed process would leave another copy there.
-   */
+  /** Every killed process would leave another copy there. */
   @Test
   @EnabledOnOs(OS.LINUX)
   void theNativeLibraryIsNotUnpackedInTheTempDirectory() throws IOException {

@@ -23,9 +23,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The row limit must be reached before the map is full.
- */
+/** The row limit must be reached before the map is full. */
 final class RowSizeTest {
 
   private static final int ROWS = 20_000;

@@ -44,9 +44,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * The contract that every implementation of {@link Store} must meet.
- */
+/** The contract that every implementation of {@link Store} must meet. */
 abstract class StoreConformance {
 
   private static final String CLUSTER_ID = "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab";
@@ -140,29 +138,30 @@ abstract class StoreConformance {
 
   @Test
   void theRequestIndexReflectsOnlyCommittedWrites() {
-    store.writeOnly(tables -> tables.table(IdempotencyBatch.TABLE).put(7L, answerTo("a")));
+    store.writeOnly(tables -> tables.table(IdempotencyBatch.TABLE).put(7L, recordFor("a")));
     assertThrows(
         IllegalStateException.class,
         () ->
             store.writeOnly(
                 tables -> {
-                  tables.table(IdempotencyBatch.TABLE).put(8L, answerTo("b"));
+                  tables.table(IdempotencyBatch.TABLE).put(8L, recordFor("b"));
                   tables.table(IdempotencyBatch.TABLE).delete(7L);
                   throw new IllegalStateException("on purpose");
                 }));
     assertEquals(List.of(7L), store.write(tables -> batchesOf(tables, "a")));
     assertEquals(List.of(), store.write(tables -> batchesOf(tables, "b")));
-    store.writeOnly(tables -> tables.table(IdempotencyBatch.TABLE).put(7L, answerTo("b")));
+    store.writeOnly(tables -> tables.table(IdempotencyBatch.TABLE).put(7L, recordFor("b")));
     assertEquals(List.of(), store.write(tables -> batchesOf(tables, "a")));
     assertEquals(List.of(7L), store.write(tables -> batchesOf(tables, "b")));
   }
 
   /**
-   * This happens when a snapshot is loaded. Counting them twice would exhaust a tenant's share sooner than on other nodes.
+   * This happens when a snapshot is loaded. Counting them twice would exhaust a tenant's share
+   * sooner than on other nodes.
    */
   @Test
   void requestsStoredBeforeTheFirstLookupAreCountedOnce() {
-    store.writeOnly(tables -> tables.table(IdempotencyBatch.TABLE).put(7L, answerTo("a")));
+    store.writeOnly(tables -> tables.table(IdempotencyBatch.TABLE).put(7L, recordFor("a")));
     assertEquals(List.of(7L), store.write(tables -> batchesOf(tables, "a")));
 
     store.writeOnly(tables -> tables.table(IdempotencyBatch.TABLE).delete(7L));
@@ -173,7 +172,7 @@ abstract class StoreConformance {
     return new IdempotencyRecordKey(TenantId.DEFAULT, RequestHash.of(List.of(name)));
   }
 
-  private static IdempotencyBatch answerTo(String name) {
+  private static IdempotencyBatch recordFor(String name) {
     return new IdempotencyBatch(
         1,
         List.of(

@@ -30,9 +30,7 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Both stores produce the same rows and replies from the same log.
- */
+/** Both stores produce the same rows and replies from the same log. */
 final class StoresAgreeTest {
 
   private static final long MAP_BYTES = 64 << 20;

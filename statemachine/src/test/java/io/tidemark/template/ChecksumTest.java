@@ -10,9 +10,7 @@ import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Checks published test vectors, and tries the errors that each checksum should detect.
- */
+/** Checks published test vectors, and tries the errors that each checksum should detect. */
 class ChecksumTest {
 
   @ParameterizedTest

@@ -20,9 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/**
- * Checks the tables in {@code docs/reference/templates.md} against the code.
- */
+/** Checks the tables in {@code docs/reference/templates.md} against the code. */
 class TemplateDocumentTest {
 
   private static final Path DOCUMENT = Path.of("..", "docs", "reference", "templates.md");
@@ -63,9 +61,9 @@ class TemplateDocumentTest {
         recurrence.reset() == Reset.NONE
             ? null
             : Period.parse(recurrence, row.get(2)).orElseThrow();
-    FakeSurroundings surroundings =
-        new FakeSurroundings("n1", 3, new SplittableRandom(5), template.valueMax());
-    String printed = template.print(period, VALUE, surroundings);
+    FakeTemplateContext context =
+        new FakeTemplateContext("n1", 3, new SplittableRandom(5), template.valueMax());
+    String printed = template.print(period, VALUE, context);
     String expected = row.get(3);
     StringBuilder masked = new StringBuilder(printed);
     for (int i = 0; i < Math.min(expected.length(), printed.length()); i++) {
@@ -76,9 +74,7 @@ class TemplateDocumentTest {
     assertEquals(expected, masked.toString());
   }
 
-  /**
-   * Parses a table cell such as {@code yearly} or {@code yearly from 04-01}.
-   */
+  /** Parses a table cell such as {@code yearly} or {@code yearly from 04-01}. */
   private static Recurrence recurrence(String cell) {
     String[] words = cell.split(" from ", -1);
     return new Recurrence(

@@ -18,9 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Typed input resolves to an ID only if exactly one ID matches it.
- */
+/** Typed input resolves to an ID only if exactly one ID matches it. */
 class TemplateSpellingTest {
 
   private static final String ORDER = "ORD-{date:yyyyMMdd}-{seq:8}-{check:luhn}";
@@ -101,9 +99,7 @@ class TemplateSpellingTest {
     assertEquals(Set.of(), template.spellings("ORD-20261122-43-6"));
   }
 
-  /**
-   * An ID typed in lower case, with O for 0 and l for 1, never resolves to only a different ID.
-   */
+  /** An ID typed in lower case, with O for 0 and l for 1, never resolves to only a different ID. */
   @Test
   void aMistypedIdResolvesToItselfOrIsAmbiguous() throws MalformedTemplateException {
     SplittableRandom random = new SplittableRandom(20_261_218);
@@ -133,7 +129,7 @@ class TemplateSpellingTest {
   private static String print(Template template, @Nullable Period period, SplittableRandom random) {
     long value = random.nextLong(Math.min(template.valueMax(), 1L << random.nextInt(1, 40)) + 1);
     return template.print(
-        period, value, new FakeSurroundings("n1", 3, random, template.valueMax()));
+        period, value, new FakeTemplateContext("n1", 3, random, template.valueMax()));
   }
 
   private static String mistyped(String id, SplittableRandom random) {
@@ -170,6 +166,6 @@ class TemplateSpellingTest {
 
   private static String print42(Template template, Period period) {
     return template.print(
-        period, 42, new FakeSurroundings("n1", 3, new SplittableRandom(1), template.valueMax()));
+        period, 42, new FakeTemplateContext("n1", 3, new SplittableRandom(1), template.valueMax()));
   }
 }

@@ -69,8 +69,8 @@ class TemplateTest {
     "{date:YYww}-{seq}, WEEKLY, 01-01, 2647-7",
     "{date:FFMMddHH}-{seq}, HOURLY, 04-06, 26112215-7"
   })
-  void fiscalAndCalendarYearsArePrintedAndParsed(String text, Reset reset, String yearStarts, String id)
-      throws MalformedTemplateException {
+  void fiscalAndCalendarYearsArePrintedAndParsed(
+      String text, Reset reset, String yearStarts, String id) throws MalformedTemplateException {
     Recurrence recurrence = new Recurrence(reset, YearStart.parse(yearStarts).orElseThrow());
     Template template = Template.compile(text, recurrence);
     Period period = recurrence.periodOf(DAY, 15);
@@ -191,12 +191,11 @@ class TemplateTest {
         "{node}{seq}                   | NONE   | vary in width",
         "{seq}7{epoch}                 | NONE   | vary in width",
         "{seq}{check:luhn}{rand:3}     | NONE   | move the check to the end",
-        "{seq:base36}{check:luhn}      | NONE   | reads digits alone",
+        "{seq:base36}{check:luhn}      | NONE   | reads only digits",
         "{seq:base62}{check:mod97}     | NONE   | upper and lower case for the same",
         "{seq}{check:luhn}{check:damm} | NONE   | two checks"
       })
-  void anInvalidOrAmbiguousTemplateIsRefusedWithTheReason(
-      String text, Reset reset, String reason) {
+  void anInvalidOrAmbiguousTemplateIsRefusedWithTheReason(String text, Reset reset, String reason) {
     MalformedTemplateException refused =
         assertThrows(MalformedTemplateException.class, () -> Template.compile(text, reset));
     assertTrue(String.valueOf(refused.getMessage()).contains(reason), refused::getMessage);
@@ -243,6 +242,8 @@ class TemplateTest {
 
   private static String print(Template template, @Nullable Period period, long value) {
     return template.print(
-        period, value, new FakeSurroundings("n1", 3, new SplittableRandom(1), template.valueMax()));
+        period,
+        value,
+        new FakeTemplateContext("n1", 3, new SplittableRandom(1), template.valueMax()));
   }
 }

@@ -23,7 +23,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Generates random templates, and searches the accepted ones for two (period, value) pairs that print the same string. Running the search on rejected templates shows that it can find collisions.
+ * Generates random templates, and searches the accepted ones for two (period, value) pairs that
+ * print the same string. Running the search on rejected templates shows that it can find
+ * collisions.
  */
 @Tag("slow")
 class TemplateUniquenessTest {
@@ -31,9 +33,7 @@ class TemplateUniquenessTest {
   private static final int TEMPLATES = 20_000;
   private static final int IDS_PER_TEMPLATE = 200;
 
-  /**
-   * Node names that resemble other tokens as closely as possible.
-   */
+  /** Node names that resemble other tokens as closely as possible. */
   private static final List<String> NODES = List.of("1", "11", "1-1", "n", "n-1", "0", "2026");
 
   private static final List<String> PARTS =
@@ -88,13 +88,15 @@ class TemplateUniquenessTest {
     RandomGenerator random = new SplittableRandom(20_261_122);
     int accepted = 0;
     while (accepted < TEMPLATES) {
-      String text = drawn(random);
-      Recurrence recurrence = drawnRecurrence(random);
+      String text = randomTemplate(random);
+      Recurrence recurrence = randomRecurrence(random);
       try {
         Template template = Template.compile(text, recurrence);
         accepted++;
         assertEquals(
-            Optional.empty(), clash(template, recurrence, random), () -> text + " " + recurrence);
+            Optional.empty(),
+            collision(template, recurrence, random),
+            () -> text + " " + recurrence);
         assertReadBack(template, recurrence, random);
       } catch (MalformedTemplateException e) {
         assertFalse(String.valueOf(e.getMessage()).isBlank());
@@ -107,10 +109,10 @@ class TemplateUniquenessTest {
     RandomGenerator random = new SplittableRandom(20_261_123);
     int found = 0;
     for (int i = 0; i < TEMPLATES; i++) {
-      String text = drawn(random);
-      Recurrence recurrence = drawnRecurrence(random);
-      if (isRefusedForClashes(text, recurrence)) {
-        found += clash(unproven(text, recurrence), recurrence, random).isPresent() ? 1 : 0;
+      String text = randomTemplate(random);
+      Recurrence recurrence = randomRecurrence(random);
+      if (isRefusedForCollisions(text, recurrence)) {
+        found += collision(unproven(text, recurrence), recurrence, random).isPresent() ? 1 : 0;
       }
     }
     assertTrue(found > 1_000, "found only " + found);
@@ -133,7 +135,7 @@ class TemplateUniquenessTest {
     Template template = unproven(text, recurrence);
     boolean found = false;
     for (long seed = 0; seed < 500 && !found; seed++) {
-      found = clash(template, recurrence, new SplittableRandom(seed)).isPresent();
+      found = collision(template, recurrence, new SplittableRandom(seed)).isPresent();
     }
     assertTrue(isRefused(text, recurrence), "accepted " + text);
     assertTrue(found, "no collision found in " + text);
@@ -153,16 +155,14 @@ class TemplateUniquenessTest {
     }
   }
 
-  /**
-   * The uniqueness check rejects the template, but it can be printed: all its date fields fit the recurrence.
-   */
-  private static boolean isRefusedForClashes(String text, Recurrence recurrence) {
+  /** Whether the template is rejected although it can be printed under the recurrence. */
+  private static boolean isRefusedForCollisions(String text, Recurrence recurrence) {
     return isRefused(text, recurrence)
         && (text.contains("{seq") || text.contains("{opaque"))
         && (recurrence.reset() != Reset.NONE || !text.contains("{date"));
   }
 
-  private static String drawn(RandomGenerator random) {
+  private static String randomTemplate(RandomGenerator random) {
     StringBuilder text = new StringBuilder();
     int parts = random.nextInt(1, 7);
     for (int i = 0; i < parts; i++) {
@@ -171,22 +171,20 @@ class TemplateUniquenessTest {
     return text.toString();
   }
 
-  private static Recurrence drawnRecurrence(RandomGenerator random) {
+  private static Recurrence randomRecurrence(RandomGenerator random) {
     return new Recurrence(
         List.of(Reset.values()).get(random.nextInt(Reset.values().length)),
         YEAR_STARTS.get(random.nextInt(YEAR_STARTS.size())));
   }
 
-  /**
-   * Returns two pairs that print the same string, if the search finds any.
-   */
-  private static Optional<String> clash(
+  /** Returns two pairs that print the same string, if the search finds any. */
+  private static Optional<String> collision(
       Template template, Recurrence recurrence, RandomGenerator random) {
     Map<String, Pair> printed = new HashMap<>();
     List<@Nullable Period> periods = periods(template, recurrence, random);
     for (int i = 0; i < IDS_PER_TEMPLATE; i++) {
       Pair pair = pair(template, periods, random);
-      String id = template.print(pair.period(), pair.value(), surroundings(template, random));
+      String id = template.print(pair.period(), pair.value(), context(template, random));
       Pair other = printed.putIfAbsent(id, pair);
       if (other != null && !other.equals(pair)) {
         return Optional.of("%s: %s and %s".formatted(id, other, pair));
@@ -199,14 +197,14 @@ class TemplateUniquenessTest {
       Template template, Recurrence recurrence, RandomGenerator random) {
     for (int i = 0; i < 5; i++) {
       Pair pair = pair(template, periods(template, recurrence, random), random);
-      FakeSurroundings surroundings = surroundings(template, random);
-      String id = template.print(pair.period(), pair.value(), surroundings);
+      FakeTemplateContext context = context(template, random);
+      String id = template.print(pair.period(), pair.value(), context);
       PrintedId read = template.read(id).orElseThrow(() -> new AssertionError(template + " " + id));
       assertEquals(Optional.ofNullable(pair.period()), read.period());
-      long number = template.isOpaque() ? surroundings.permuted(pair.value()) : pair.value();
+      long number = template.isOpaque() ? context.permuted(pair.value()) : pair.value();
       assertEquals(number, read.number());
       assertTrue(read.check() != PrintedId.Check.INVALID);
-      read.node().ifPresent(node -> assertEquals(surroundings.node(), node));
+      read.node().ifPresent(node -> assertEquals(context.node(), node));
     }
   }
 
@@ -236,8 +234,8 @@ class TemplateUniquenessTest {
     return periods;
   }
 
-  private static FakeSurroundings surroundings(Template template, RandomGenerator random) {
-    return new FakeSurroundings(
+  private static FakeTemplateContext context(Template template, RandomGenerator random) {
+    return new FakeTemplateContext(
         NODES.get(random.nextInt(NODES.size())),
         random.nextInt(1, 25),
         random,

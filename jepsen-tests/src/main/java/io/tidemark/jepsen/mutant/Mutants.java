@@ -75,7 +75,7 @@ final class Mutants {
             List.of(
                 new Edit(
                     CORE + "state/EntryIdempotencyRecords.java",
-                    "return added.put(key, answer);",
+                    "return added.put(key, record);",
                     "return added.get(key);"))),
         new Mutant(
             "attempt-ignored",

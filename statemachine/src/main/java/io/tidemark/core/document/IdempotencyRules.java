@@ -55,19 +55,19 @@ public final class IdempotencyRules {
   public static Outcome decide(
       Transition transition, Envelope envelope, IdempotentCommand command) {
     return switch (command) {
-      case IdempotentCommand.Execute c -> once(transition, envelope, c);
+      case IdempotentCommand.Execute c -> execute(transition, envelope, c);
       case IdempotentCommand.KeepIds c -> keep(transition, envelope, c);
       case IdempotentCommand.BindRef c -> bind(transition, envelope, c);
       case IdempotentCommand.EraseRef c -> erase(transition, envelope, c);
     };
   }
 
-  private static Outcome once(
+  private static Outcome execute(
       Transition transition, Envelope envelope, IdempotentCommand.Execute command) {
     long now = transition.servedMillis();
     IdempotencyRecordKey key = new IdempotencyRecordKey(envelope.tenant(), command.request());
-    EntryIdempotencyRecords answers = transition.idempotencyRecords();
-    IdempotencyRecord known = answers.get(key);
+    EntryIdempotencyRecords records = transition.idempotencyRecords();
+    IdempotencyRecord known = records.get(key);
     if (known != null && known.endMillis() > now) {
       return known.fingerprint().equals(command.fingerprint())
           ? new IdempotentOutcome.Executed(known, true, known.endMillis() - now)
@@ -75,13 +75,13 @@ public final class IdempotencyRules {
               RejectionReason.KEY_REUSED,
               "this Idempotency-Key was used for another request; give each request its own");
     }
-    answers.scheduleExpiry(DELETED_MIN);
+    records.scheduleExpiry(DELETED_MIN);
     Rejected full =
         refusal(
             transition.view(),
             envelope.tenant(),
-            answers.size(),
-            answers.sizeOf(envelope.tenant()));
+            records.size(),
+            records.sizeOf(envelope.tenant()));
     if (full != null) {
       return full;
     }
@@ -89,8 +89,8 @@ public final class IdempotencyRules {
     if (outcome instanceof Rejected) {
       return outcome;
     }
-    IdempotencyRecord answer = transition.putIdempotencyRecord(key, command.fingerprint(), outcome);
-    return new IdempotentOutcome.Executed(answer, false, answer.endMillis() - now);
+    IdempotencyRecord record = transition.putIdempotencyRecord(key, command.fingerprint(), outcome);
+    return new IdempotentOutcome.Executed(record, false, record.endMillis() - now);
   }
 
   /**

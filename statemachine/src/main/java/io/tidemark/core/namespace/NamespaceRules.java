@@ -108,12 +108,12 @@ public final class NamespaceRules {
           List.of(new FieldFault("max", detail)));
     }
     boolean known = stored != null && stored.neverIssued();
-    boolean vouched =
+    boolean declaredNeverIssued =
         command.neverIssued() && sequence != null && transition.cluster().floor().exact();
-    if (vouched && !known && stored != null && stored.reserved()) {
+    if (declaredNeverIssued && !known && stored != null && stored.reserved()) {
       return used(command.namespace());
     }
-    if (live != null && live.rule().equals(command.rule()) && (known || !vouched)) {
+    if (live != null && live.rule().equals(command.rule()) && (known || !declaredNeverIssued)) {
       return new NamespaceOutcome.NamespacePut(live, false);
     }
     if (stored == null && transition.isNearlyFull()) {
@@ -148,7 +148,7 @@ public final class NamespaceRules {
             stored == null
                 ? 0
                 : closedMillis(stored, command.rule(), transition.replicatedTimeMillis()),
-            known || vouched);
+            known || declaredNeverIssued);
     transition.put(NamespaceRecord.TABLE, changed.key(), changed);
     return new NamespaceOutcome.NamespacePut(changed, live == null);
   }

@@ -66,9 +66,9 @@ public final class EntryIdempotencyRecords {
         key,
         end -> {
           IdempotencyBatch batch = stored.get(end);
-          IdempotencyRecord answer = batch == null ? null : batch.find(key, end);
-          if (answer != null && (found.isEmpty() || found.getFirst().endMillis() < end)) {
-            found.addFirst(answer);
+          IdempotencyRecord record = batch == null ? null : batch.find(key, end);
+          if (record != null && (found.isEmpty() || found.getFirst().endMillis() < end)) {
+            found.addFirst(record);
           }
         });
     return found.isEmpty() ? null : found.getFirst();
@@ -84,8 +84,8 @@ public final class EntryIdempotencyRecords {
   }
 
   /** Adds a record. Returns the one that this entry added earlier for the same key, or null. */
-  @Nullable IdempotencyRecord put(IdempotencyRecordKey key, IdempotencyRecord answer) {
-    return added.put(key, answer);
+  @Nullable IdempotencyRecord put(IdempotencyRecordKey key, IdempotencyRecord record) {
+    return added.put(key, record);
   }
 
   /** Undoes {@link #put}. */
@@ -101,10 +101,10 @@ public final class EntryIdempotencyRecords {
   void store(long epoch, long nowMillis) {
     Map<Long, List<IdempotencyBatch.Item>> batches = new TreeMap<>();
     added.forEach(
-        (key, answer) ->
+        (key, record) ->
             batches
-                .computeIfAbsent(answer.endMillis(), end -> new ArrayList<>())
-                .add(new IdempotencyBatch.Item(key, answer.fingerprint(), answer.outcome())));
+                .computeIfAbsent(record.endMillis(), end -> new ArrayList<>())
+                .add(new IdempotencyBatch.Item(key, record.fingerprint(), record.outcome())));
     batches.forEach((end, items) -> stored.put(end, new IdempotencyBatch(epoch, items)));
     long size = size() - deleteExpired(nowMillis);
     if (size != sizeBefore) {

@@ -39,8 +39,8 @@ public final class RequestIndex {
     RequestIndex index = new RequestIndex();
     view.table(IdempotencyBatch.TABLE)
         .scanAll(
-            (batch, answers) -> {
-              index.changed(batch, null, answers);
+            (batch, records) -> {
+              index.changed(batch, null, records);
               return true;
             });
     return index;

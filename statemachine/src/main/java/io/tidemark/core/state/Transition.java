@@ -349,13 +349,14 @@ public final class Transition {
 
   /** Stores the idempotency record of a request that was just executed. */
   public IdempotencyRecord putIdempotencyRecord(
-      IdempotencyRecordKey request, RequestHash asked, Outcome outcome) {
-    EntryIdempotencyRecords answers = tables.idempotencyRecords();
-    IdempotencyRecord answer =
-        new IdempotencyRecord(asked, answers.endMillis(servedMillis()), before.epoch(), outcome);
-    IdempotencyRecord last = answers.put(request, answer);
-    undo.push(() -> answers.restore(request, last));
-    return answer;
+      IdempotencyRecordKey request, RequestHash fingerprint, Outcome outcome) {
+    EntryIdempotencyRecords records = tables.idempotencyRecords();
+    IdempotencyRecord record =
+        new IdempotencyRecord(
+            fingerprint, records.endMillis(servedMillis()), before.epoch(), outcome);
+    IdempotencyRecord last = records.put(request, record);
+    undo.push(() -> records.restore(request, last));
+    return record;
   }
 
   private void count(TableId<?, ?> id, int added) {

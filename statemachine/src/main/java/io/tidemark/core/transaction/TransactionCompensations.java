@@ -43,8 +43,8 @@ public final class TransactionCompensations {
     List<Compensation> before =
         CompensationRules.callsOf(transition.view(), key.tenant(), known.saga());
     int step = before.indexOf(command.call()) + 1;
-    boolean again = step > 0;
-    if (!again) {
+    boolean replayed = step > 0;
+    if (!replayed) {
       Rejected refusal =
           CompensationRules.refusal(
               transition, key.tenant(), List.of(command.call()), before.size());
@@ -57,7 +57,7 @@ public final class TransactionCompensations {
     }
     CompensationKey added = new CompensationKey(key.tenant(), known.saga(), step);
     return new CompensationOutcome.CompensationStored(
-        added, CompensationRules.stored(transition, added), again);
+        added, CompensationRules.stored(transition, added), replayed);
   }
 
   /** Adds a validated call. The caller must store the returned transaction. */

@@ -84,7 +84,7 @@ public record DurabilityMarker(
     String text = new String(bytes, StandardCharsets.US_ASCII);
     Matcher sealed = SEALED.matcher(text);
     if (!sealed.matches() || !checksum(sealed.group(1)).equals(sealed.group(3))) {
-      throw new IllegalArgumentException("not a witness, or its checksum does not match");
+      throw new IllegalArgumentException("not a durability marker, or its checksum does not match");
     }
     if (Integer.parseInt(sealed.group(2)) > VERSION) {
       throw new IllegalArgumentException(
@@ -93,7 +93,7 @@ public record DurabilityMarker(
     }
     Matcher matcher = TEXT.matcher(sealed.group(1));
     if (!matcher.matches()) {
-      throw new IllegalArgumentException("not a witness: it says something else");
+      throw new IllegalArgumentException("not a durability marker: unexpected content");
     }
     String checksum = matcher.group(7) == null ? "" : matcher.group(7);
     return new DurabilityMarker(

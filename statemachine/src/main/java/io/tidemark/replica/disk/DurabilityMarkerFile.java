@@ -50,7 +50,7 @@ public final class DurabilityMarkerFile {
   public synchronized void update(UnaryOperator<DurabilityMarker> change) throws IOException {
     DurabilityMarker before = current;
     if (before == null) {
-      throw new IllegalStateException("no witness in " + file);
+      throw new IllegalStateException("no durability marker in " + file);
     }
     DurabilityMarker after = change.apply(before);
     if (!after.equals(before)) {

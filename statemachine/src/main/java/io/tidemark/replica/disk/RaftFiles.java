@@ -36,18 +36,18 @@ public final class RaftFiles {
 
   private final RaftStorage storage;
   private final Path current;
-  private final DurableFiles.Fsync force;
+  private final DurableFiles.Fsync fsync;
 
   /** The open segment at the time of the last directory fsync. */
-  private @Nullable Path forcedSegment;
+  private @Nullable Path syncedSegment;
 
   /** The index from which entries were last replaced by another leader's. */
   private long replacedFrom = RaftLog.INVALID_LOG_INDEX;
 
-  public RaftFiles(RaftStorage storage, DurableFiles.Fsync force) {
+  public RaftFiles(RaftStorage storage, DurableFiles.Fsync fsync) {
     this.storage = storage;
     this.current = storage.getStorageDir().getCurrentDir().toPath();
-    this.force = force;
+    this.fsync = fsync;
   }
 
   /** Returns the term that this server last voted in or followed. */
@@ -101,7 +101,7 @@ public final class RaftFiles {
    * raft-meta.conf} durable. Ratis fsyncs the files, but not the directory.
    */
   public void fsyncDirectory() throws IOException {
-    force.fsync(current);
+    fsync.fsync(current);
   }
 
   /**
@@ -111,10 +111,10 @@ public final class RaftFiles {
    * truncation point, which may be a new file with the same name.
    */
   public synchronized void fsyncNewSegments() throws IOException {
-    Path segment = forcedSegment;
+    Path segment = syncedSegment;
     if (segment == null || startOf(segment) == replacedFrom || !Files.exists(segment)) {
       fsyncDirectory();
-      forcedSegment = openSegment();
+      syncedSegment = openSegment();
     }
   }
 

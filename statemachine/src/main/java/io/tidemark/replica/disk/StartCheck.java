@@ -61,7 +61,8 @@ public final class StartCheck {
 
   private void requireNothingOnDisk() throws IOException {
     if (raft.firstIndex().isPresent() || snapshot.index() >= 0) {
-      throw lost("there is a log or a snapshot, but the witness file is gone");
+      throw lost(
+          "there is a log or a snapshot, but the durability marker (witness file) is missing");
     }
   }
 

@@ -162,24 +162,24 @@ public final class StoredLog {
 
   private LogPosition read(Segment segment, LogPosition before) throws IOException {
     LogSegmentFile file = LogSegmentFile.read(segment.file(), segment.start(), before.term());
-    String trouble = file.damage();
+    String damage = file.damage();
     if (!segment.isOpen()) {
-      if (trouble != null || file.nextIndex() != segment.end() + 1) {
+      if (damage != null || file.nextIndex() != segment.end() + 1) {
         throw new DamagedLogException(
             segment.file(),
             "is damaged at byte %d: %s"
                 .formatted(
-                    file.endBytes(), trouble == null ? "entries are missing at its end" : trouble));
+                    file.endBytes(), damage == null ? "entries are missing at its end" : damage));
       }
       finished.add(segment.file());
     } else {
-      if (trouble != null && file.hasEntryAfterDamage()) {
+      if (damage != null && file.hasEntryAfterDamage()) {
         throw new DamagedLogException(
-            segment.file(), "is damaged at byte %d: %s".formatted(file.endBytes(), trouble));
+            segment.file(), "is damaged at byte %d: %s".formatted(file.endBytes(), damage));
       }
       boolean empty = file.nextIndex() == segment.start();
       open = new Open(segment.file(), file, empty);
-      torn = trouble != null || empty;
+      torn = damage != null || empty;
     }
     return file.nextIndex() == segment.start()
         ? before

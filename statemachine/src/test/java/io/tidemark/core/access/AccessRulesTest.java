@@ -95,14 +95,14 @@ final class AccessRulesTest {
 
   @Test
   void anonymousCallersCannotCreateKeysWhileAccessIsOpen() {
-    for (Principal somebody :
+    for (Principal caller :
         List.of(Principal.ANONYMOUS, Principal.of(id("nobody")), Principal.ofDisk("n1"))) {
       assertRejected(
           RejectionReason.NOT_ALLOWED,
-          propose(somebody, TenantId.DEFAULT, create("mine", Grants.ROOT)));
+          propose(caller, TenantId.DEFAULT, create("mine", Grants.ROOT)));
       assertRejected(
           RejectionReason.NOT_ALLOWED,
-          propose(somebody, TenantId.DEFAULT, new AccessCommand.SetAccessMode(AccessMode.ENFORCE)));
+          propose(caller, TenantId.DEFAULT, new AccessCommand.SetAccessMode(AccessMode.ENFORCE)));
     }
     assertRejected(
         RejectionReason.NOT_ALLOWED,
@@ -114,7 +114,7 @@ final class AccessRulesTest {
   }
 
   @Test
-  void anOperatorWithDiskAccessGetsTheSingleRootKey() {
+  void aRootKeyResetFromDiskReplacesAllRootKeys() {
     makeRoot();
     byRoot(create("other", Grants.ROOT));
     assertEquals(List.of(root, id("other")), access().roots());
@@ -148,9 +148,7 @@ final class AccessRulesTest {
         RejectionReason.KEY_NOT_FOUND, propose(admin, ACME, new AccessCommand.RevokeKey(root)));
   }
 
-  /**
-   * A command may be in flight when its key is revoked.
-   */
+  /** A command may be in flight when its key is revoked. */
   @Test
   void commandsFromARevokedKeyAreRejected() {
     makeRoot();
@@ -192,7 +190,7 @@ final class AccessRulesTest {
   }
 
   @Test
-  void enforcingAccessRequiresANonExpiringRootKey() {
+  void theLastNonExpiringRootKeyCannotBeRevokedWhileAccessIsEnforced() {
     makeRoot();
     long generation = access().generation();
     byRoot(new AccessCommand.SetAccessMode(AccessMode.ENFORCE));
@@ -221,9 +219,7 @@ final class AccessRulesTest {
     assertEquals(2, cluster.find(view -> TenantRecord.of(view, TenantId.DEFAULT)).get().keys());
   }
 
-  /**
-   * Replicated time may be behind the clock of the node that received the request.
-   */
+  /** Replicated time may be behind the clock of the node that received the request. */
   @Test
   void aSecretRotatedWithoutAnOverlapExpiresImmediately() {
     makeRoot();

@@ -27,8 +27,8 @@ import io.tidemark.core.compensation.CompensationCommand.Register;
 import io.tidemark.core.compensation.CompensationCommand.Retry;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.restore.RepeatedRestoreTest;
 import io.tidemark.core.restore.Restoration;
-import io.tidemark.core.restore.RestoredLivesTest;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.transaction.TransactionCommand;
@@ -116,9 +116,7 @@ final class CompensationRulesTest {
         List.of(calls));
   }
 
-  /**
-   * Opens a transaction with the given call settings for its compensations.
-   */
+  /** Opens a transaction with the given call settings for its compensations. */
   private String open(String id, Compensation... calls) {
     return n1.granted(TransactionOutcome.TransactionStored.class, reserve(id, calls))
         .transaction()
@@ -129,13 +127,11 @@ final class CompensationRulesTest {
     n1.granted(TransactionOutcome.TransactionStored.class, new TransactionCommand.Annul(id, "no"));
   }
 
-  private CompensationRecord stands(TestProcess node, Command command) {
+  private CompensationRecord storedAfter(TestProcess node, Command command) {
     return node.granted(CompensationOutcome.CompensationStored.class, command).compensation();
   }
 
-  /**
-   * The steps that are next to be called.
-   */
+  /** The steps that are next to be called. */
   private List<Integer> due() {
     return cluster.store.read(
         view -> {
@@ -167,13 +163,13 @@ final class CompensationRulesTest {
     annul("a");
     assertEquals(List.of(2), due());
     assertRejected(RejectionReason.STALE_GENERATION, n1.propose(new BeginCall(saga, 1, 1)));
-    assertEquals(RESTOCK, stands(n1, new BeginCall(saga, 2, 1)).call());
+    assertEquals(RESTOCK, storedAfter(n1, new BeginCall(saga, 2, 1)).call());
     assertRejected(RejectionReason.STALE_GENERATION, n2.propose(new BeginCall(saga, 2, 1)));
     assertEquals(List.of(), due(), "no other call starts before the response");
-    assertEquals(CompensationState.DONE, stands(n1, new EndCall(saga, 2, 1, 204, "")).state());
+    assertEquals(CompensationState.DONE, storedAfter(n1, new EndCall(saga, 2, 1, 204, "")).state());
     assertEquals(List.of(1), due());
-    stands(n1, new BeginCall(saga, 1, 1));
-    stands(n1, new EndCall(saga, 1, 1, 200, ""));
+    storedAfter(n1, new BeginCall(saga, 1, 1));
+    storedAfter(n1, new EndCall(saga, 1, 1, 200, ""));
     assertEquals(List.of(), due());
   }
 
@@ -203,21 +199,24 @@ final class CompensationRulesTest {
     }
     assertEquals(List.of(1), due());
     assertRejected(RejectionReason.TRANSACTION_ENDED, n1.propose(reserve("a", REFUND)));
-    stands(n1, new BeginCall(saga, 1, 1));
-    stands(n1, new EndCall(saga, 1, 1, 200, ""));
-    assertNotEquals(saga, open("a", REFUND), "receivers must be able to distinguish it from the previous attempt");
+    storedAfter(n1, new BeginCall(saga, 1, 1));
+    storedAfter(n1, new EndCall(saga, 1, 1, 200, ""));
+    assertNotEquals(
+        saga,
+        open("a", REFUND),
+        "receivers must be able to distinguish it from the previous attempt");
   }
 
   @Test
   void aCallWithALostResponseIsRetriedAndALateResponseIsAccepted() {
     String saga = open("a", REFUND, RESTOCK);
     annul("a");
-    stands(n1, new BeginCall(saga, 2, 1));
+    storedAfter(n1, new BeginCall(saga, 2, 1));
     cluster.passMillis(CompensationRecord.RESPONSE_MILLIS_MAX);
-    stands(n2, new BeginCall(saga, 2, 2));
+    storedAfter(n2, new BeginCall(saga, 2, 2));
     assertEquals(
-        CompensationState.PENDING, stands(n1, new EndCall(saga, 2, 1, 500, "late")).state());
-    assertEquals(CompensationState.DONE, stands(n1, new EndCall(saga, 2, 1, 200, "")).state());
+        CompensationState.PENDING, storedAfter(n1, new EndCall(saga, 2, 1, 500, "late")).state());
+    assertEquals(CompensationState.DONE, storedAfter(n1, new EndCall(saga, 2, 1, 200, "")).state());
     assertEquals(List.of(), due(), "the second call may still be in flight");
     cluster.passMillis(CompensationRecord.RESPONSE_MILLIS_MAX);
     assertEquals(List.of(1), due());
@@ -227,7 +226,7 @@ final class CompensationRulesTest {
   void aNewLeaderWithAFastClockWaitsForThePreviousLeadersCallToTimeOut() {
     String saga = open("a", REFUND);
     annul("a");
-    stands(n1, new BeginCall(saga, 1, 1));
+    storedAfter(n1, new BeginCall(saga, 1, 1));
     assertRejected(RejectionReason.STALE_GENERATION, beginAhead(saga));
     cluster.passMillis(MINUTE - 1);
     assertRejected(RejectionReason.STALE_GENERATION, beginAhead(saga));
@@ -235,9 +234,7 @@ final class CompensationRulesTest {
     assertInstanceOf(CompensationOutcome.CompensationStored.class, beginAhead(saga));
   }
 
-  /**
-   * The clock is ahead by the largest amount that is accepted.
-   */
+  /** The clock is ahead by the largest amount that is accepted. */
   private Outcome beginAhead(String saga) {
     Envelope own = n2.envelope(cluster.nextNonce(), new BeginCall(saga, 1, 2));
     return cluster
@@ -261,8 +258,8 @@ final class CompensationRulesTest {
     annul("a");
     long lastPause = 0;
     for (int attempt = 1; attempt <= CompensationRecord.ATTEMPTS_MAX; attempt++) {
-      stands(n1, new BeginCall(saga, 2, attempt));
-      CompensationRecord failed = stands(n1, new EndCall(saga, 2, attempt, 503, ""));
+      storedAfter(n1, new BeginCall(saga, 2, attempt));
+      CompensationRecord failed = storedAfter(n1, new EndCall(saga, 2, attempt, 503, ""));
       if (failed.state() == CompensationState.PENDING) {
         long pause = failed.dueMillis() - cluster.nowMillis();
         assertTrue(attempt > 12 || pause > lastPause, "pauses grow");
@@ -272,15 +269,16 @@ final class CompensationRulesTest {
     }
     assertEquals(1, dead());
     assertEquals(List.of(), due());
-    assertEquals(CompensationState.PENDING, stands(n1, new Retry(saga, 2)).state());
+    assertEquals(CompensationState.PENDING, storedAfter(n1, new Retry(saga, 2)).state());
     assertEquals(0, dead());
     assertEquals(List.of(2), due());
-    stands(n1, new BeginCall(saga, 2, CompensationRecord.ATTEMPTS_MAX + 1));
+    storedAfter(n1, new BeginCall(saga, 2, CompensationRecord.ATTEMPTS_MAX + 1));
     assertEquals(
         CompensationState.PENDING,
-        stands(n1, new EndCall(saga, 2, CompensationRecord.ATTEMPTS_MAX + 1, 302, "")).state());
+        storedAfter(n1, new EndCall(saga, 2, CompensationRecord.ATTEMPTS_MAX + 1, 302, ""))
+            .state());
     assertEquals(
-        CompensationState.DISMISSED, stands(n1, new Dismiss(saga, 2, "done by hand")).state());
+        CompensationState.DISMISSED, storedAfter(n1, new Dismiss(saga, 2, "done by hand")).state());
     assertEquals(List.of(1), due());
     assertRejected(RejectionReason.COMPENSATION_CONFLICT, n1.propose(new Retry(saga, 2)));
   }
@@ -290,9 +288,9 @@ final class CompensationRulesTest {
     String saga = open("a", REFUND, RESTOCK);
     assertRejected(RejectionReason.COMPENSATION_CONFLICT, n1.propose(new Dismiss(saga, 1, "")));
     annul("a");
-    stands(n1, new Dismiss(saga, 1, ""));
-    stands(n1, new BeginCall(saga, 2, 1));
-    stands(n1, new EndCall(saga, 2, 1, 200, ""));
+    storedAfter(n1, new Dismiss(saga, 1, ""));
+    storedAfter(n1, new BeginCall(saga, 2, 1));
+    storedAfter(n1, new EndCall(saga, 2, 1, 200, ""));
     assertEquals(List.of(), due());
   }
 
@@ -311,8 +309,8 @@ final class CompensationRulesTest {
     String saga = open("a", REFUND);
     annul("a");
     by(Principal.of(ROOT), new DeleteDestination(SHOP));
-    stands(n1, new BeginCall(saga, 1, 1));
-    CompensationRecord failed = stands(n1, new EndCall(saga, 1, 1, 0, "no destination"));
+    storedAfter(n1, new BeginCall(saga, 1, 1));
+    CompensationRecord failed = storedAfter(n1, new EndCall(saga, 1, 1, 0, "no destination"));
     assertEquals(CompensationState.PENDING, failed.state());
     assertTrue(failed.dueMillis() > cluster.nowMillis());
   }
@@ -372,7 +370,7 @@ final class CompensationRulesTest {
       cluster.passMillis(MINUTE);
     }
     assertEquals(List.of(1), due());
-    stands(n1, new Dismiss(saga, 1, "the transaction has been deleted"));
+    storedAfter(n1, new Dismiss(saga, 1, "the transaction has been deleted"));
     for (long minute = 0; minute <= 2 * minutes; minute++) {
       cluster.passMillis(MINUTE);
     }
@@ -399,7 +397,7 @@ final class CompensationRulesTest {
     String saga = open("open", REFUND);
     String undone = open("undone", REFUND, RESTOCK);
     annul("undone");
-    stands(n1, new BeginCall(undone, 2, 1));
+    storedAfter(n1, new BeginCall(undone, 2, 1));
     // Its deadline has passed, but no command has expired it yet.
     cluster.corrupt(
         tables -> {
@@ -422,7 +420,7 @@ final class CompensationRulesTest {
                   now.lineage(),
                   now.floor()));
           new Restoration(
-                  RestoredLivesTest.NEW,
+                  RepeatedRestoreTest.NEW,
                   100,
                   10,
                   cluster.nowMillis() + MINUTE,
@@ -437,11 +435,11 @@ final class CompensationRulesTest {
     cluster.passMillis(CompensationRecord.RESPONSE_MILLIS_MAX);
     assertEquals(List.of(), due());
     assertEquals(2, dead());
-    stands(after, new Dismiss(undone, 2, "was dismissed after the backup"));
-    assertEquals(REFUND, stands(after, new BeginCall(undone, 1, 1)).call());
+    storedAfter(after, new Dismiss(undone, 2, "was dismissed after the backup"));
+    assertEquals(REFUND, storedAfter(after, new BeginCall(undone, 1, 1)).call());
     after.granted(
         TransactionOutcome.TransactionStored.class, new TransactionCommand.Annul("open", ""));
-    assertEquals(REFUND, stands(after, new BeginCall(saga, 1, 1)).call());
+    assertEquals(REFUND, storedAfter(after, new BeginCall(saga, 1, 1)).call());
   }
 
   @Test
@@ -471,14 +469,12 @@ final class CompensationRulesTest {
     }
   }
 
-  /**
-   * Returns the backoff after the first failure of a new compensation.
-   */
+  /** Returns the backoff after the first failure of a new compensation. */
   private long firstPause(String id, long retryAfterMillis) {
     String saga = open(id, REFUND);
     annul(id);
-    stands(n1, new BeginCall(saga, 1, 1));
-    CompensationRecord failed = stands(n1, new EndCall(saga, 1, 1, 429, "", retryAfterMillis));
+    storedAfter(n1, new BeginCall(saga, 1, 1));
+    CompensationRecord failed = storedAfter(n1, new EndCall(saga, 1, 1, 429, "", retryAfterMillis));
     return failed.dueMillis() - failed.changedMillis();
   }
 
@@ -504,9 +500,9 @@ final class CompensationRulesTest {
     cluster.changeFeatureLevel(FeatureLevel.ACCESS);
     String saga = open("a", REFUND);
     annul("a");
-    stands(n1, new BeginCall(saga, 1, 1));
+    storedAfter(n1, new BeginCall(saga, 1, 1));
     assertInstanceOf(Outcome.Rejected.class, n1.propose(new EndCall(saga, 1, 1, 429, "", MINUTE)));
-    CompensationRecord failed = stands(n1, new EndCall(saga, 1, 1, 429, ""));
+    CompensationRecord failed = storedAfter(n1, new EndCall(saga, 1, 1, 429, ""));
     assertEquals(
         1_000 + Math.floorMod(("cp_" + saga + "_11").hashCode(), 250),
         failed.dueMillis() - failed.changedMillis());

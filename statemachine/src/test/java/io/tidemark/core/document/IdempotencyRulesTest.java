@@ -49,16 +49,16 @@ final class IdempotencyRulesTest {
     return RequestHash.of(List.of(text));
   }
 
-  private static IdempotentCommand once(String key, String asked, Command command) {
-    return new IdempotentCommand.Execute(hash(key), hash(asked), command);
+  private static IdempotentCommand idempotent(String key, String fingerprint, Command command) {
+    return new IdempotentCommand.Execute(hash(key), hash(fingerprint), command);
   }
 
   private IdempotentCommand numbers(String key, int count) {
-    return once(key, "" + count, TestProcess.reserveCommand(invoices, count, count));
+    return idempotent(key, "" + count, TestProcess.reserveCommand(invoices, count, count));
   }
 
-  private static IdRange range(IdempotentOutcome.Executed answered) {
-    return assertInstanceOf(LineOutcome.RangeReserved.class, answered.stored().outcome()).range();
+  private static IdRange range(IdempotentOutcome.Executed executed) {
+    return assertInstanceOf(LineOutcome.RangeReserved.class, executed.stored().outcome()).range();
   }
 
   private IdempotentOutcome.RefBound bind(TestProcess node, String ref) {
@@ -87,18 +87,19 @@ final class IdempotencyRulesTest {
   @Test
   void aRejectedRequestLeavesNoIdempotencyRecord() {
     NamespaceRecord small = n1.put("small", new SequenceRule(SequenceMode.RANGE, 1, 1, 2, 1, 10));
-    Command three = once("k", "3", TestProcess.reserveCommand(small, 3, 3));
+    Command three = idempotent("k", "3", TestProcess.reserveCommand(small, 3, 3));
     cluster.assertRejectedWithoutTrace(RejectionReason.SEQUENCE_EXHAUSTED, () -> n1.propose(three));
     n1.put("small", new SequenceRule(SequenceMode.RANGE, 1, 1, 5, 1, 10));
     Command later =
-        once("k", "3", new LineCommand.ReserveRange(small.name(), 2, PeriodLabel.NONE, 3, 3));
+        idempotent("k", "3", new LineCommand.ReserveRange(small.name(), 2, PeriodLabel.NONE, 3, 3));
     assertEquals(new IdRange(1, 4, 1), range(n1.granted(IdempotentOutcome.Executed.class, later)));
   }
 
   @Test
   void idempotencyRecordsExpireAfterADayOfClusterAvailability() {
     n1.propose(numbers("old", 1));
-    cluster.passMillis(3 * DAY); // Clients couldn't retry during this time, because there was no quorum.
+    cluster.passMillis(
+        3 * DAY); // Clients couldn't retry during this time, because there was no quorum.
     assertTrue(n1.granted(IdempotentOutcome.Executed.class, numbers("old", 1)).replayed());
     for (int hour = 0; hour < 24 * 60; hour++) {
       cluster.passMillis(60_000);
@@ -145,16 +146,16 @@ final class IdempotencyRulesTest {
   @Test
   void nodeGeneratedIdsAreReturnedOnlyIfTheyWereStoredFirst() {
     IdempotentCommand mine =
-        once("k", "2", new IdempotentCommand.KeepIds(null, 0, List.of("a", "b")));
+        idempotent("k", "2", new IdempotentCommand.KeepIds(null, 0, List.of("a", "b")));
     IdempotentCommand theirs =
-        once("k", "2", new IdempotentCommand.KeepIds(null, 0, List.of("c", "d")));
+        idempotent("k", "2", new IdempotentCommand.KeepIds(null, 0, List.of("c", "d")));
     n1.propose(mine);
-    IdempotentOutcome.Executed told = n2.granted(IdempotentOutcome.Executed.class, theirs);
-    assertEquals(new IdempotentOutcome.IdsKept(List.of("a", "b")), told.stored().outcome());
+    IdempotentOutcome.Executed returned = n2.granted(IdempotentOutcome.Executed.class, theirs);
+    assertEquals(new IdempotentOutcome.IdsKept(List.of("a", "b")), returned.stored().outcome());
     assertRejected(
         RejectionReason.STALE_GENERATION,
         n1.propose(
-            once("x", "1", new IdempotentCommand.KeepIds(invoices.name(), 7, List.of("a")))));
+            idempotent("x", "1", new IdempotentCommand.KeepIds(invoices.name(), 7, List.of("a")))));
   }
 
   @Test
@@ -186,7 +187,7 @@ final class IdempotencyRulesTest {
     assertEquals(bound.ref().withoutName(), again.ref());
     assertEquals(2, bind(n1, "bob@example.com").ref().value());
     EventHead events = cluster.find(EventHead::of).orElseThrow();
-    List<String> told =
+    List<String> returned =
         cluster
             .find(
                 view ->
@@ -195,8 +196,8 @@ final class IdempotencyRulesTest {
                         .filter(line -> line.contains("ref.erased"))
                         .toList())
             .orElseThrow();
-    assertEquals(1, told.size(), told::toString);
-    assertTrue(told.getFirst().contains("\"number\":\"1\""), told::toString);
+    assertEquals(1, returned.size(), returned::toString);
+    assertTrue(returned.getFirst().contains("\"number\":\"1\""), returned::toString);
     assertRejected(
         RejectionReason.BAD_COMMAND,
         n1.propose(new IdempotentCommand.EraseRef(invoices.name(), hash("nobody"))));
@@ -222,14 +223,15 @@ final class IdempotencyRulesTest {
               SequenceRule.DEFAULT.withTemplate(template, Reset.NONE, "UTC"));
       assertRejected(
           RejectionReason.NOT_REPEATABLE,
-          n1.propose(once("k", "1", TestProcess.reserveCommand(random, 1, 1))));
+          n1.propose(idempotent("k", "1", TestProcess.reserveCommand(random, 1, 1))));
     }
   }
 
   @Test
   void raisingAMarkWithAnIdempotencyKeyIsIdempotent() {
     IdempotentCommand raise =
-        once("k", "50", new LineCommand.RaiseHighWaterMark(invoices.name(), PeriodLabel.NONE, 50));
+        idempotent(
+            "k", "50", new LineCommand.RaiseHighWaterMark(invoices.name(), PeriodLabel.NONE, 50));
     IdempotentOutcome.Executed first = n1.granted(IdempotentOutcome.Executed.class, raise);
     assertEquals(new LineOutcome.HighWaterMarkRaised(1, 50), first.stored().outcome());
     assertEquals(first.stored(), n2.granted(IdempotentOutcome.Executed.class, raise).stored());

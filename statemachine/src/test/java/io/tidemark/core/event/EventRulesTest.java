@@ -50,17 +50,15 @@ final class EventRulesTest {
     return events().getLast();
   }
 
-  /**
-   * Returns one field of an event.
-   */
-  private static String said(EventRecord event, String name) {
-    Matcher said = Pattern.compile("\"%s\":\"([^\"]*)\"".formatted(name)).matcher(event.line());
-    assertTrue(said.find(), event::line);
-    return said.group(1);
+  /** Returns one field of an event. */
+  private static String field(EventRecord event, String name) {
+    Matcher field = Pattern.compile("\"%s\":\"([^\"]*)\"".formatted(name)).matcher(event.line());
+    assertTrue(field.find(), event::line);
+    return field.group(1);
   }
 
   private static String actionAndObject(EventRecord event) {
-    return said(event, "action") + " " + said(event, "object");
+    return field(event, "action") + " " + field(event, "object");
   }
 
   @Test
@@ -95,8 +93,8 @@ final class EventRulesTest {
     String hash = EventHead.NOTHING.hash();
     long number = 1;
     for (EventRecord event : events()) {
-      assertEquals(hash, said(event, "prev"));
-      assertEquals(EventChain.id(TestCluster.ID, number++), said(event, "id"));
+      assertEquals(hash, field(event, "prev"));
+      assertEquals(EventChain.id(TestCluster.ID, number++), field(event, "id"));
       hash = EventChain.hash(event.line());
     }
     assertEquals(hash, cluster.store.read(EventHead::of).hash());
@@ -132,9 +130,9 @@ final class EventRulesTest {
     assertEquals("namespace.created orders", actionAndObject(last()));
     cluster.passMillis(60_000);
     assertEquals("ids.reserved orders", actionAndObject(last()));
-    assertEquals(Long.toString(first.first()), said(last(), "first"));
-    assertEquals(Long.toString(second.end() - 1), said(last(), "last"));
-    assertEquals("150", said(last(), "count"));
+    assertEquals(Long.toString(first.first()), field(last(), "first"));
+    assertEquals(Long.toString(second.end() - 1), field(last(), "last"));
+    assertEquals("150", field(last(), "count"));
   }
 
   @Test
@@ -158,7 +156,7 @@ final class EventRulesTest {
             "r1",
             put.featureLevel(),
             put.command()));
-    String name = said(last(), "principal");
+    String name = field(last(), "principal");
     assertEquals(PersonRecord.nameOf(cluster.cluster(), principal), name);
     assertEquals(
         principal,
@@ -206,7 +204,7 @@ final class EventRulesTest {
     cluster.store.writeOnly(
         tables -> new Restoration(id, 0, 0, cluster.nowMillis(), 0).applyTo(tables));
     assertEquals("cluster.restored " + id, actionAndObject(last()));
-    assertEquals(EventChain.hash(last.line()), said(last(), "prev"));
-    assertEquals(TestCluster.ID, said(last(), "from"));
+    assertEquals(EventChain.hash(last.line()), field(last(), "prev"));
+    assertEquals(TestCluster.ID, field(last(), "from"));
   }
 }

@@ -13,9 +13,7 @@ import io.tidemark.core.value.TimeWindow;
 import io.tidemark.period.Reset;
 import java.time.LocalDate;
 
-/**
- * Three voters, and a sequence that resets every day in Berlin time.
- */
+/** Three voters, and a sequence that resets every day in Berlin time. */
 abstract class DailyOrders {
 
   static final long HOUR = 3_600_000;
@@ -36,9 +34,7 @@ abstract class DailyOrders {
     return Reset.DAILY.periodOf(TODAY.plusDays(after), 0).label();
   }
 
-  /**
-   * Returns the day's period in Berlin winter time.
-   */
+  /** Returns the day's period in Berlin winter time. */
   static TimeWindow berlin(int after) {
     long begin = TODAY.plusDays(after).toEpochDay() * DAY - HOUR;
     return new TimeWindow(begin, begin + DAY);

@@ -103,7 +103,7 @@ final class LatePeriodTest extends DailyOrders {
     int today = (int) ((cluster.nowMillis() - berlin(0).startMillis()) / DAY);
     reserved(today, 1);
     assertTrue(
-        cluster.find(view -> view.table(LineRecord.TABLE).get(keyOf(0))).isEmpty(), "forgotten");
+        cluster.find(view -> view.table(LineRecord.TABLE).get(keyOf(0))).isEmpty(), "deleted");
     cluster.makeRoom();
     NamespaceRecord open = putLate("orders", 30 * DAY);
     refused(RejectionReason.CLOCK_OUT_OF_BOUNDS, late(open, 0));

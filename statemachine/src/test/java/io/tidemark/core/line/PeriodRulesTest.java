@@ -182,9 +182,9 @@ class PeriodRulesTest extends DailyOrders {
     cluster.passMillis(1);
     assertEquals(new IdRange(1, 11, 1), reserved(2, 10).range());
     assertTrue(
-        cluster.find(view -> view.table(LineRecord.TABLE).get(keyOf(0))).isEmpty(), "forgotten");
+        cluster.find(view -> view.table(LineRecord.TABLE).get(keyOf(0))).isEmpty(), "deleted");
     assertTrue(
-        cluster.find(view -> view.table(LineRecord.TABLE).get(keyOf(1))).isPresent(), "too young");
+        cluster.find(view -> view.table(LineRecord.TABLE).get(keyOf(1))).isPresent(), "too recent");
     assertTrue(cluster.cluster().rows() <= rows, "the row count does not grow");
   }
 
@@ -196,7 +196,7 @@ class PeriodRulesTest extends DailyOrders {
     int after = (int) ((cluster.nowMillis() - berlin(0).startMillis()) / DAY);
     reserved(after, 1);
     assertTrue(
-        cluster.find(view -> view.table(LineRecord.TABLE).get(keyOf(0))).isEmpty(), "forgotten");
+        cluster.find(view -> view.table(LineRecord.TABLE).get(keyOf(0))).isEmpty(), "deleted");
     long latestEnd = TODAY.plusDays(1).toEpochDay() * DAY + Period.OFFSET_MILLIS_MAX;
     TimeWindow latest = new TimeWindow(latestEnd - DAY, latestEnd);
     refused(RejectionReason.CLOCK_OUT_OF_BOUNDS, reserve(day(0), latest, 1));

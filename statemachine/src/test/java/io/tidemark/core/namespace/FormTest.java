@@ -150,7 +150,7 @@ final class FormTest {
   }
 
   @Property(tries = 2_000)
-  void aRuleIsValidExactlyIfItsLayoutCanBeBuilt(
+  void aRuleIsValidExactlyIfItsLayoutIsWithinBounds(
       @ForAll @LongRange(min = -2, max = 3_000) long epoch,
       @ForAll @IntRange(max = 1_001) int unit,
       @ForAll @IntRange(min = 26, max = 50) int timeBits,

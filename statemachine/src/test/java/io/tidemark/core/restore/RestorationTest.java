@@ -1,8 +1,8 @@
 package io.tidemark.core.restore;
 
 import static io.tidemark.core.TestCluster.BEGIN_MILLIS;
-import static io.tidemark.core.restore.RestoredLivesTest.NEW;
-import static io.tidemark.core.restore.RestoredLivesTest.lines;
+import static io.tidemark.core.restore.RepeatedRestoreTest.NEW;
+import static io.tidemark.core.restore.RepeatedRestoreTest.lines;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -39,9 +39,7 @@ import io.tidemark.period.Reset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * The individual effects of a restore.
- */
+/** The individual effects of a restore. */
 class RestorationTest {
 
   private final TestCluster cluster = TestCluster.withTime();
@@ -112,9 +110,7 @@ class RestorationTest {
 
   private static final long DAY_MILLIS = 86_400_000;
 
-  /**
-   * Returns the first value of a day's line when the floor is 100 values.
-   */
+  /** Returns the first value of a day's line when the floor is 100 values. */
   private static long firstOf(
       String day, String zone, long startMillis, long floorMillis, boolean exact) {
     SequenceRule daily =
@@ -152,9 +148,7 @@ class RestorationTest {
     assertEquals(101, firstOf("2027-01-16", "Europe/Berlin", midnight, sure, true));
   }
 
-  /**
-   * Its replicas must keep making the same decisions, whichever version they run.
-   */
+  /** Its replicas must keep making the same decisions, whichever version they run. */
   @Test
   void aClusterRestoredByAnEarlierVersionChecksPeriodsAgainstEveryZone() {
     long midnight = BEGIN_MILLIS + 16 * 3_600_000;
@@ -166,7 +160,7 @@ class RestorationTest {
   private static final NamespaceRule VOUCHERS =
       NamespaceRule.of(SequenceRule.DEFAULT.withTemplate("V{seq:4}", Reset.NONE, "UTC"));
 
-  private static Outcome vouch(TestProcess process, String name, NamespaceRule rule) {
+  private static Outcome declareNeverIssued(TestProcess process, String name, NamespaceRule rule) {
     return process.propose(
         new NamespaceCommand.PutNamespace(
             new NamespaceName(name), rule, Precondition.none(), true));
@@ -187,12 +181,13 @@ class RestorationTest {
         RejectionReason.SEQUENCE_EXHAUSTED,
         next.propose(
             new LineCommand.ReserveRange(late.name(), late.generation(), PeriodLabel.NONE, 1, 10)));
-    NamespaceRecord vouched = put(vouch(next, "vouchers", VOUCHERS));
-    assertEquals(late.generation() + 1, vouched.generation());
-    assertEquals(new IdRange(1, 11, 1), next.reserve(vouched, 10));
+    NamespaceRecord declared = put(declareNeverIssued(next, "vouchers", VOUCHERS));
+    assertEquals(late.generation() + 1, declared.generation());
+    assertEquals(new IdRange(1, 11, 1), next.reserve(declared, 10));
 
-    NamespaceRecord again = put(vouch(next, "vouchers", VOUCHERS));
-    assertEquals(vouched.generation(), again.generation(), "repeating the declaration changes nothing");
+    NamespaceRecord again = put(declareNeverIssued(next, "vouchers", VOUCHERS));
+    assertEquals(
+        declared.generation(), again.generation(), "repeating the declaration changes nothing");
     assertEquals(new IdRange(11, 21, 1), next.reserve(again, 10));
   }
 
@@ -205,7 +200,7 @@ class RestorationTest {
     NamespaceRecord used = next.put("used", VOUCHERS.sequence());
     assertEquals(101, next.reserve(used, 5).first());
     for (String name : List.of("unused", "used")) {
-      Outcome refused = vouch(next, name, VOUCHERS);
+      Outcome refused = declareNeverIssued(next, name, VOUCHERS);
       TestCluster.assertRejected(RejectionReason.RULE_FROZEN, refused);
       assertEquals(
           "never_issued",
@@ -217,7 +212,7 @@ class RestorationTest {
   void aNeverIssuedDeclarationDoesNotSurviveAnotherRestore() {
     restored(100);
     cluster.changeVoters("n1", "n2", "n3");
-    put(vouch(cluster.start("n1"), "vouchers", VOUCHERS));
+    put(declareNeverIssued(cluster.start("n1"), "vouchers", VOUCHERS));
     restored(100);
     cluster.changeVoters("n1", "n2", "n3");
     TestProcess third = cluster.start("n1");
@@ -233,11 +228,11 @@ class RestorationTest {
   @Test
   void aClusterRestoredByAnEarlierVersionIgnoresANeverIssuedDeclaration() {
     ClusterRecord record = restored(100);
-    RestoredLivesTest.put(
+    RepeatedRestoreTest.put(
         cluster.store, record, new EpochFloor(100, record.floor().timeMillis(), false));
     cluster.changeVoters("n1", "n2", "n3");
     TestProcess next = cluster.start("n1");
-    NamespaceRecord late = put(vouch(next, "vouchers", VOUCHERS));
+    NamespaceRecord late = put(declareNeverIssued(next, "vouchers", VOUCHERS));
     assertEquals(101, next.reserve(late, 1).first());
   }
 

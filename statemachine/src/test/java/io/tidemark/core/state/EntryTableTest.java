@@ -27,9 +27,7 @@ final class EntryTableTest {
     return "k" + (char) ('A' + random.nextInt(KEYS));
   }
 
-  /**
-   * Reads a few rows, starting at the key, or at the first row if there is no key.
-   */
+  /** Reads a few rows, starting at the key, or at the first row if there is no key. */
   private static List<String> rows(
       ReadableTable<String, PersonRecord> table, String from, int countMax) {
     List<String> found = new ArrayList<>();

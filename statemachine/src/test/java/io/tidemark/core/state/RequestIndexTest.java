@@ -24,9 +24,7 @@ final class RequestIndexTest {
   private final RequestIndex index = new RequestIndex();
   private final Map<Long, IdempotencyBatch> batches = new TreeMap<>();
 
-  /**
-   * Picks from a small set, so that many keys share a slot and some share a hash.
-   */
+  /** Picks from a small set, so that many keys share a slot and some share a hash. */
   private IdempotencyRecordKey request() {
     String hash = "abc%05x%07x0".formatted(random.nextInt(4), random.nextInt(300));
     return new IdempotencyRecordKey(
@@ -80,7 +78,7 @@ final class RequestIndexTest {
   }
 
   @Test
-  void falsePositivesAreRare() {
+  void aRequestThatWasNeverAddedIsNotFound() {
     IdempotencyBatch.Item item =
         new IdempotencyBatch.Item(
             request(), RequestHash.LOWEST, new IncarnationOutcome.ClockReported());

@@ -25,8 +25,8 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.restore.RepeatedRestoreTest;
 import io.tidemark.core.restore.Restoration;
-import io.tidemark.core.restore.RestoredLivesTest;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.transaction.TransactionCommand.Place;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
@@ -71,13 +71,11 @@ final class TransactionRulesTest {
     return new TransactionCommand.Commit(id, List.of(PLACE, PLACE).subList(0, items));
   }
 
-  private TransactionRecord stands(TestProcess node, Command command) {
+  private TransactionRecord storedAfter(TestProcess node, Command command) {
     return node.granted(TransactionOutcome.TransactionStored.class, command).transaction();
   }
 
-  /**
-   * Returns the gaps of the invoice sequence, ordered by first value.
-   */
+  /** Returns the gaps of the invoice sequence, ordered by first value. */
   private Map<Long, GapRecord.Cause> gaps() {
     Map<Long, GapRecord.Cause> gaps = new TreeMap<>();
     cluster.store.read(
@@ -95,17 +93,18 @@ final class TransactionRulesTest {
   @Test
   void aCommitReturnsTheNumbersOfAllNamespacesAtomicallyAndIsIdempotent() {
     TransactionRecord opened =
-        stands(n1, reserve("a", wanted(invoices, 1, false), wanted(parcels, 3, false)));
+        storedAfter(n1, reserve("a", wanted(invoices, 1, false), wanted(parcels, 3, false)));
     assertFalse(opened.items().getFirst().isNumbered());
-    stands(n1, reserve("b", wanted(invoices, 1, false)));
-    assertEquals(1, stands(n2, commit("b", 1)).items().getFirst().range().first());
+    storedAfter(n1, reserve("b", wanted(invoices, 1, false)));
+    assertEquals(1, storedAfter(n2, commit("b", 1)).items().getFirst().range().first());
 
-    TransactionRecord committed = stands(n1, commit("a", 2));
+    TransactionRecord committed = storedAfter(n1, commit("a", 2));
     assertEquals(new IdRange(2, 3, 1), committed.items().get(0).range());
     assertEquals(new IdRange(1, 4, 1), committed.items().get(1).range());
-    assertEquals(committed, stands(n2, commit("a", 2)));
+    assertEquals(committed, storedAfter(n2, commit("a", 2)));
     assertEquals(
-        committed, stands(n2, reserve("a", wanted(invoices, 1, false), wanted(parcels, 3, false))));
+        committed,
+        storedAfter(n2, reserve("a", wanted(invoices, 1, false), wanted(parcels, 3, false))));
     assertEquals(Map.of(), gaps());
     assertRejected(
         RejectionReason.TRANSACTION_ENDED, n1.propose(new TransactionCommand.Annul("a", "")));
@@ -115,13 +114,13 @@ final class TransactionRulesTest {
 
   @Test
   void anUnusedEarlyReservationLeavesAGapWithAReason() {
-    stands(n1, reserve("a", wanted(invoices, 2, true)));
-    stands(n1, reserve("b", wanted(invoices, 1, true)));
+    storedAfter(n1, reserve("a", wanted(invoices, 2, true)));
+    storedAfter(n1, reserve("b", wanted(invoices, 1, true)));
     assertEquals(Map.of(1L, GapRecord.Cause.OPEN, 3L, GapRecord.Cause.OPEN), gaps());
-    stands(n1, new TransactionCommand.Annul("a", "typed twice"));
-    stands(n1, commit("b", 1));
+    storedAfter(n1, new TransactionCommand.Annul("a", "typed twice"));
+    storedAfter(n1, commit("b", 1));
     assertEquals(Map.of(1L, GapRecord.Cause.VOIDED), gaps());
-    stands(n1, new TransactionCommand.Cancel("b", "sent back"));
+    storedAfter(n1, new TransactionCommand.Cancel("b", "sent back"));
     assertEquals(Map.of(1L, GapRecord.Cause.VOIDED, 3L, GapRecord.Cause.CANCELLED), gaps());
     assertRejected(RejectionReason.TRANSACTION_ENDED, n1.propose(commit("a", 1)));
     assertRejected(RejectionReason.TRANSACTION_ENDED, n1.propose(commit("b", 1)));
@@ -129,12 +128,12 @@ final class TransactionRulesTest {
 
   @Test
   void aTransactionExpiresAtItsDeadlineRegardlessOfTheCaller() {
-    stands(n1, reserve("a", wanted(invoices, 1, true)));
-    stands(n1, reserve("b", wanted(invoices, 1, false)));
+    storedAfter(n1, reserve("a", wanted(invoices, 1, true)));
+    storedAfter(n1, reserve("b", wanted(invoices, 1, false)));
     for (int minute = 0; minute < 14; minute++) {
       cluster.passMillis(MINUTE);
     }
-    assertEquals(TransactionState.COMMITTED, stands(n1, commit("b", 1)).state());
+    assertEquals(TransactionState.COMMITTED, storedAfter(n1, commit("b", 1)).state());
     assertRejected(
         RejectionReason.TRANSACTION_ENDED,
         n1.propose(new TransactionCommand.Cancel("a", "not committed")));
@@ -144,7 +143,7 @@ final class TransactionRulesTest {
   }
 
   private void expire(String id) {
-    stands(n1, reserve(id, wanted(invoices, 1, true)));
+    storedAfter(n1, reserve(id, wanted(invoices, 1, true)));
     for (int minute = 0; minute < 15; minute++) {
       cluster.passMillis(MINUTE);
     }
@@ -163,7 +162,7 @@ final class TransactionRulesTest {
   void anExpiredTransactionCanBeReopened() {
     expire("a");
     assertEquals(new IdRange(2, 3, 1), first(n2, "a"));
-    assertEquals(TransactionState.COMMITTED, stands(n1, commit("a", 1)).state());
+    assertEquals(TransactionState.COMMITTED, storedAfter(n1, commit("a", 1)).state());
     assertEquals(Map.of(1L, GapRecord.Cause.EXPIRED), gaps());
   }
 
@@ -171,28 +170,29 @@ final class TransactionRulesTest {
   void anExpiredTransactionCannotBeReopenedAfterAVoid() {
     expire("a");
     assertEquals(
-        TransactionState.VOIDED, stands(n1, new TransactionCommand.Annul("a", "late")).state());
+        TransactionState.VOIDED,
+        storedAfter(n1, new TransactionCommand.Annul("a", "late")).state());
     assertEquals(
-        TransactionState.VOIDED, stands(n2, reserve("a", wanted(invoices, 1, true))).state());
+        TransactionState.VOIDED, storedAfter(n2, reserve("a", wanted(invoices, 1, true))).state());
     assertEquals(Map.of(1L, GapRecord.Cause.VOIDED), gaps());
   }
 
   @Test
   void aDayWithoutAQuorumExpiresNoTransaction() {
-    stands(n1, reserve("a", wanted(invoices, 1, false)));
+    storedAfter(n1, reserve("a", wanted(invoices, 1, false)));
     cluster.passMillis(24 * 60 * MINUTE);
-    assertEquals(TransactionState.COMMITTED, stands(n1, commit("a", 1)).state());
+    assertEquals(TransactionState.COMMITTED, storedAfter(n1, commit("a", 1)).state());
   }
 
   @Test
   void reservedCapacityIsAvailableAtCommit() {
     NamespaceRecord few = n1.put("few", rule(5));
-    stands(n1, reserve("a", wanted(few, 3, false)));
+    storedAfter(n1, reserve("a", wanted(few, 3, false)));
     assertRejected(
         RejectionReason.SEQUENCE_EXHAUSTED, n1.propose(reserve("b", wanted(few, 3, true))));
     assertRejected(
         RejectionReason.SEQUENCE_EXHAUSTED, n1.propose(reserve("b", wanted(few, 3, false))));
-    stands(n1, reserve("b", wanted(few, 2, true)));
+    storedAfter(n1, reserve("b", wanted(few, 2, true)));
     for (Command breaking :
         List.of(
             new NamespaceCommand.DeleteNamespace(few.name(), Precondition.none()),
@@ -203,7 +203,7 @@ final class TransactionRulesTest {
           RejectionReason.NUMBERS_PROMISED, () -> n1.propose(breaking));
     }
     cluster.fillUp();
-    assertEquals(new IdRange(3, 6, 1), stands(n1, commit("a", 1)).items().getFirst().range());
+    assertEquals(new IdRange(3, 6, 1), storedAfter(n1, commit("a", 1)).items().getFirst().range());
     n1.granted(
         NamespaceOutcome.NamespaceDeleted.class,
         new NamespaceCommand.DeleteNamespace(few.name(), Precondition.none()));
@@ -211,7 +211,7 @@ final class TransactionRulesTest {
 
   @Test
   void aTransactionVoidedBeforeItWasOpenedCannotBeOpened() {
-    TransactionRecord barred = stands(n1, new TransactionCommand.Annul("late", "timed out"));
+    TransactionRecord barred = storedAfter(n1, new TransactionCommand.Annul("late", "timed out"));
     assertEquals(List.of(), barred.items());
     assertRejected(
         RejectionReason.TRANSACTION_ENDED, n2.propose(reserve("late", wanted(invoices, 1, true))));
@@ -220,7 +220,7 @@ final class TransactionRulesTest {
 
   @Test
   void voidingAnUnopenedTransactionDoesNotBlockOtherCallers() {
-    stands(n1, new TransactionCommand.Annul("a", "not mine"));
+    storedAfter(n1, new TransactionCommand.Annul("a", "not mine"));
     Envelope byAnother =
         new Envelope(
             n1.node(),
@@ -232,10 +232,10 @@ final class TransactionRulesTest {
             "r-1",
             FeatureLevel.ACCESS,
             reserve("a", wanted(invoices, 1, false)));
-    TransactionOutcome.TransactionStored stands =
+    TransactionOutcome.TransactionStored storedAfter =
         assertInstanceOf(
             TransactionOutcome.TransactionStored.class, cluster.apply(byAnother).outcome());
-    assertEquals(TransactionState.OPEN, stands.transaction().state());
+    assertEquals(TransactionState.OPEN, storedAfter.transaction().state());
   }
 
   @Test
@@ -248,7 +248,7 @@ final class TransactionRulesTest {
   }
 
   private IdRange first(TestProcess node, String id) {
-    return stands(node, reserve(id, wanted(invoices, 1, true))).items().getFirst().range();
+    return storedAfter(node, reserve(id, wanted(invoices, 1, true))).items().getFirst().range();
   }
 
   @Test
@@ -267,18 +267,18 @@ final class TransactionRulesTest {
   @Test
   @Tag("slow")
   void aValueResolvesToItsTransactionUntilTheTransactionIsDeleted() {
-    stands(n1, reserve("a", wanted(invoices, 3, true)));
+    storedAfter(n1, reserve("a", wanted(invoices, 3, true)));
     LineKey line = new LineKey(invoices.tenant(), invoices.number(), PeriodLabel.NONE);
     for (long value = 1; value <= 4; value++) {
-      long asked = value;
+      long request = value;
       String found =
           cluster
-              .find(view -> TransactionOfValues.of(view, line, asked))
+              .find(view -> TransactionOfValues.of(view, line, request))
               .map(TransactionRecord::id)
               .orElse("");
       assertEquals(value <= 3 ? "a" : "", found);
     }
-    stands(n1, new TransactionCommand.Annul("a", ""));
+    storedAfter(n1, new TransactionCommand.Annul("a", ""));
     long days = (TransactionRecord.KEPT_MILLIS_MAX + TransactionRecord.KEPT_MILLIS) / MINUTE;
     for (long minute = 0; minute <= days; minute++) {
       cluster.passMillis(MINUTE);
@@ -300,13 +300,13 @@ final class TransactionRulesTest {
             cluster.nextNonce(),
             new IncarnationCommand.RegisterIncarnation(
                 "with-a-secret", ClusterSecret.of(new byte[ClusterSecret.BYTES]))));
-    stands(n1, reserve("early", wanted(invoices, 2, true)));
-    stands(n1, reserve("late", wanted(invoices, 1, false)));
-    stands(
+    storedAfter(n1, reserve("early", wanted(invoices, 2, true)));
+    storedAfter(n1, reserve("late", wanted(invoices, 1, false)));
+    storedAfter(
         n1, new TransactionCommand.Reserve("over", List.of(wanted(invoices, 1, true)), "", MINUTE));
     cluster.passMillis(MINUTE);
     cluster.corrupt(
-        new Restoration(RestoredLivesTest.NEW, 100, 10, cluster.nowMillis(), 1_000)::applyTo);
+        new Restoration(RepeatedRestoreTest.NEW, 100, 10, cluster.nowMillis(), 1_000)::applyTo);
     cluster.changeVoters("n1", "n2", "n3");
     TestProcess after = cluster.start("n1");
     cluster.start("n2");
@@ -322,8 +322,8 @@ final class TransactionRulesTest {
             .orElseThrow()
             .state());
     assertEquals(
-        new IdRange(104, 105, 1), stands(after, commit("late", 1)).items().getFirst().range());
-    stands(after, new TransactionCommand.Annul("early", "printed by nobody"));
+        new IdRange(104, 105, 1), storedAfter(after, commit("late", 1)).items().getFirst().range());
+    storedAfter(after, new TransactionCommand.Annul("early", "printed by nobody"));
     assertTrue(gaps().containsValue(GapRecord.Cause.VOIDED));
   }
 

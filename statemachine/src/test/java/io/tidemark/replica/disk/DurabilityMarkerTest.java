@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DurabilityMarkerTest {
 
-  private static final DurabilityMarker WITNESS =
+  private static final DurabilityMarker MARKER =
       new DurabilityMarker(
           "7f3c0a52-1c7e-4e0a-9d0b-3c1b5a8e2f10",
           new LogPosition(3, 400_000),
@@ -27,8 +27,8 @@ class DurabilityMarkerTest {
 
   @Test
   void aMarkerRoundTrips() {
-    assertEquals(WITNESS, DurabilityMarker.decode(WITNESS.encode()));
-    DurabilityMarker nothing = DurabilityMarker.empty(WITNESS.clusterId());
+    assertEquals(MARKER, DurabilityMarker.decode(MARKER.encode()));
+    DurabilityMarker nothing = DurabilityMarker.empty(MARKER.clusterId());
     assertEquals(nothing, DurabilityMarker.decode(nothing.encode()));
   }
 
@@ -45,9 +45,9 @@ class DurabilityMarkerTest {
     DurabilityMarker read = DurabilityMarker.decode(sealed(body));
     assertEquals(
         new DurabilityMarker(
-            WITNESS.clusterId(),
-            WITNESS.snapshot(),
-            WITNESS.applied(),
+            MARKER.clusterId(),
+            MARKER.snapshot(),
+            MARKER.applied(),
             new StoredConfiguration(399_999, "")),
         read);
   }
@@ -69,7 +69,7 @@ class DurabilityMarkerTest {
 
   @Test
   void aMarkerWithAnyBitFlippedIsRejected() {
-    byte[] good = WITNESS.encode();
+    byte[] good = MARKER.encode();
     for (int bit = 0; bit < good.length * 8; bit++) {
       byte[] flipped = good.clone();
       flipped[bit / 8] ^= (byte) (1 << bit % 8);
@@ -80,7 +80,7 @@ class DurabilityMarkerTest {
 
   @Test
   void aTruncatedMarkerIsRejected() {
-    byte[] good = WITNESS.encode();
+    byte[] good = MARKER.encode();
     for (int length = 0; length < good.length; length++) {
       byte[] torn = Arrays.copyOf(good, length);
       assertThrows(IllegalArgumentException.class, () -> DurabilityMarker.decode(torn));
@@ -93,10 +93,10 @@ class DurabilityMarkerTest {
     DurabilityMarkerFile written = DurabilityMarkerFile.open(file);
     assertNull(written.marker());
     assertThrows(IllegalStateException.class, () -> written.update(last -> last));
-    written.begin(WITNESS);
+    written.begin(MARKER);
     written.update(last -> last.withApplied(new LogPosition(5, 500_000)));
     DurabilityMarker read = DurabilityMarkerFile.open(file).marker();
-    assertEquals(WITNESS.withApplied(new LogPosition(5, 500_000)), read);
+    assertEquals(MARKER.withApplied(new LogPosition(5, 500_000)), read);
     try (var files = Files.list(home)) {
       assertEquals(1, files.count());
     }
@@ -106,9 +106,9 @@ class DurabilityMarkerTest {
   void anUnchangedMarkerIsNotWritten() throws Exception {
     Path file = home.resolve("witness");
     DurabilityMarkerFile written = DurabilityMarkerFile.open(file);
-    written.begin(WITNESS);
+    written.begin(MARKER);
     Files.delete(file);
-    written.update(last -> last.withSnapshot(WITNESS.snapshot()));
+    written.update(last -> last.withSnapshot(MARKER.snapshot()));
     assertEquals(false, Files.exists(file));
   }
 
@@ -117,6 +117,7 @@ class DurabilityMarkerTest {
     Path file = home.resolve("witness");
     Files.writeString(file, "tidemark witness 1\n");
     IOException thrown = assertThrows(IOException.class, () -> DurabilityMarkerFile.open(file));
-    assertEquals(file + " is not a witness, or its checksum does not match", thrown.getMessage());
+    assertEquals(
+        file + " is not a durability marker, or its checksum does not match", thrown.getMessage());
   }
 }

@@ -62,21 +62,22 @@ class StoredLogTest {
   }
 
   /**
-   * Otherwise a node that was killed would acknowledge entries that are only in the page cache. After a failed write even fsync doesn't help, so the segment is copied to a new file.
+   * Otherwise a node that was killed would acknowledge entries that are only in the page cache.
+   * After a failed write even fsync doesn't help, so the segment is copied to a new file.
    */
   @Test
   void theOpenSegmentIsRewrittenBeforeItIsUsed() throws IOException {
-    List<Path> forced = new ArrayList<>();
+    List<Path> fsynced = new ArrayList<>();
     Path finished = finished(1, 10);
     Path open = write("log_inprogress_11", segment(11, 15), PADDING);
     Path interrupted = write("log_inprogress_11.tmp", segment(11, 12), 0);
     Object before = fileKey(open);
     StoredLog log = StoredLog.read(current, -1);
     Files.write(open, new byte[0]); // The page cache lost the data after it was read.
-    log.repair(forced::add);
+    log.repair(fsynced::add);
     assertNotEquals(before, fileKey(open));
     assertArrayEquals(segment(11, 15), Files.readAllBytes(open));
-    assertEquals(List.of(finished), forced);
+    assertEquals(List.of(finished), fsynced);
     assertFalse(Files.exists(interrupted));
   }
 
@@ -150,7 +151,9 @@ class StoredLogTest {
   }
 
   /**
-   * A truncation deletes later segments, newest first, then shortens and renames the segment that it starts in. A closed segment that was shortened but not renamed looks like one that lost acknowledged entries.
+   * A truncation deletes later segments, newest first, then shortens and renames the segment that
+   * it starts in. A closed segment that was shortened but not renamed looks like one that lost
+   * acknowledged entries.
    */
   @Test
   void anInterruptedTruncationIsReportedOnlyIfIndistinguishableFromCorruption() throws IOException {
@@ -159,19 +162,19 @@ class StoredLogTest {
     Path later = finished(21, 30);
     open(31, 40, PADDING);
     Files.delete(current.resolve("log_inprogress_31"));
-    assertWholeUpTo(30);
+    assertIntactUpTo(30);
     Files.delete(later);
-    assertWholeUpTo(20);
+    assertIntactUpTo(20);
     write("log_11-20", segment(11, 14), 0);
     assertThrows(DamagedLogException.class, () -> StoredLog.read(current, -1));
     Files.move(cut, current.resolve("log_11-14"));
-    assertWholeUpTo(14);
+    assertIntactUpTo(14);
     open(15, 20, PADDING);
     open(15, 17, 0);
-    assertWholeUpTo(17);
+    assertIntactUpTo(17);
   }
 
-  private void assertWholeUpTo(long index) throws IOException {
+  private void assertIntactUpTo(long index) throws IOException {
     StoredLog log = StoredLog.read(current, -1);
     assertTrue(log.isIntact());
     assertEquals(new LogPosition(3, index), log.last());

@@ -32,12 +32,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Clusters run, are restored from backups, and continue. Nothing may be allocated twice.
- */
+/** Clusters run, are restored from backups, and continue. Nothing may be allocated twice. */
 @Tag("slow")
 @net.jqwik.api.Tag("slow")
-public class RestoredLivesTest {
+public class RepeatedRestoreTest {
 
   public static final String NEW = "9a0c1f5e-8d7b-4e2a-9c3f-0123456789ab";
   private static final long MAP_BYTES = 64 << 20;
@@ -58,15 +56,15 @@ public class RestoredLivesTest {
   @Property(tries = 300)
   void nothingIsAllocatedTwiceAcrossRestores(@ForAll long seed) {
     Path directory = temporary();
-    GivenAway book = lives(seed, Mistake.NONE, name -> new MemoryStore(), directory);
-    assertTrue(book.lines() + book.workers() > 0, "something was allocated");
+    Allocations allocations = runClusters(seed, Mistake.NONE, name -> new MemoryStore(), directory);
+    assertTrue(allocations.lines() + allocations.workers() > 0, "something was allocated");
     delete(directory);
   }
 
   @Property(tries = 20)
   void nothingIsAllocatedTwiceAcrossRestoresOnLmdb(@ForAll long seed) {
     Path directory = temporary();
-    lives(
+    runClusters(
         seed,
         Mistake.NONE,
         name -> {
@@ -85,8 +83,8 @@ public class RestoredLivesTest {
     List<String> noticed = new ArrayList<>();
     for (long seed = 0; seed < 400 && noticed.isEmpty(); seed++) {
       try {
-        lives(seed, mistake, name -> new MemoryStore(), directory);
-      } catch (GivenAway.GivenTwiceException e) {
+        runClusters(seed, mistake, name -> new MemoryStore(), directory);
+      } catch (Allocations.DuplicateAllocationException e) {
         noticed.add("seed %d: %s".formatted(seed, e.getMessage()));
       }
     }
@@ -95,22 +93,25 @@ public class RestoredLivesTest {
   }
 
   /**
-   * Runs a cluster, then one restored from its backup, then one restored from the second one's backup.
+   * Runs a cluster, then one restored from its backup, then one restored from the second one's
+   * backup.
    */
-  private static GivenAway lives(long seed, Mistake mistake, Stores stores, Path directory) {
+  private static Allocations runClusters(
+      long seed, Mistake mistake, Stores stores, Path directory) {
     Random random = new Random(seed);
-    GivenAway book = new GivenAway();
+    Allocations allocations = new Allocations();
     Store store = stores.open("0");
     store.writeOnly(tables -> ReplicatedState.begin(tables, TestCluster.ID));
     long now = TestCluster.BEGIN_MILLIS + random.nextInt(86_400_000);
     for (int generation = 1; generation < GENERATIONS; generation++) {
-      ClusterLife life = new ClusterLife(store, random, book, now);
-      life.live(random.nextInt(60));
+      RandomClusterRun life = new RandomClusterRun(store, random, allocations, now);
+      life.run(random.nextInt(60));
       Path backup = directory.resolve("backup");
       store.read(view -> SnapshotFile.write(view, backup));
-      ClusterLife.Bounds bounds = new ClusterLife.Bounds(random.nextInt(200), random.nextInt(10));
-      life.keepTo(bounds);
-      life.live(random.nextInt(120));
+      RandomClusterRun.Bounds bounds =
+          new RandomClusterRun.Bounds(random.nextInt(200), random.nextInt(10));
+      life.limitTo(bounds);
+      life.run(random.nextInt(120));
       now = life.nowMillis();
       store.close();
       store = stores.open(Integer.toString(generation));
@@ -122,12 +123,12 @@ public class RestoredLivesTest {
               bounds.valuesMax(),
               bounds.incarnationsMax(),
               now,
-              ClusterLife.CLOCK_ERROR_MILLIS_MAX),
+              RandomClusterRun.CLOCK_ERROR_MILLIS_MAX),
           mistake);
     }
-    new ClusterLife(store, random, book, now).live(120);
+    new RandomClusterRun(store, random, allocations, now).run(120);
     store.close();
-    return book;
+    return allocations;
   }
 
   @FunctionalInterface

@@ -2,10 +2,8 @@ package io.tidemark.template;
 
 import java.util.random.RandomGenerator;
 
-/**
- * Takes random symbols from a generator, and permutes values by counting backwards.
- */
-record FakeSurroundings(String node, long epoch, RandomGenerator generator, long permutedMax)
+/** Takes random symbols from a generator, and permutes values by counting backwards. */
+record FakeTemplateContext(String node, long epoch, RandomGenerator generator, long permutedMax)
     implements TemplateContext {
 
   @Override

@@ -18,26 +18,26 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
 import java.util.List;
 
-/**
- * One sample of each idempotency type. No two fields have the same value.
- */
-final class OnceSamples {
+/** One sample of each idempotency type. No two fields have the same value. */
+final class IdempotencySamples {
 
   static final RequestHash REQUEST = new RequestHash("0123456789abcdef0123".repeat(2));
-  static final RequestHash ASKED = new RequestHash("fedcba98765432100123".repeat(2));
+  static final RequestHash FINGERPRINT = new RequestHash("fedcba98765432100123".repeat(2));
   static final PeriodLabel LABEL = new PeriodLabel("2026-11-22");
-  static final IdempotencyRecordKey ANSWER_KEY = new IdempotencyRecordKey(Samples.TENANT, REQUEST);
+  static final IdempotencyRecordKey RECORD_KEY = new IdempotencyRecordKey(Samples.TENANT, REQUEST);
 
-  static final IdempotencyRecord ANSWER =
+  static final IdempotencyRecord IDEMPOTENCY_RECORD =
       new IdempotencyRecord(
-          ASKED,
+          FINGERPRINT,
           1_800_086_400_000L,
           2,
           new LineOutcome.RangeReserved(12, LABEL, new IdRange(1_000, 1_015, 5), 3, Samples.DAY));
 
-  static final IdempotencyBatch ANSWERS =
+  static final IdempotencyBatch IDEMPOTENCY_BATCH =
       new IdempotencyBatch(
-          2, List.of(new IdempotencyBatch.Item(ANSWER_KEY, ASKED, ANSWER.outcome())));
+          2,
+          List.of(
+              new IdempotencyBatch.Item(RECORD_KEY, FINGERPRINT, IDEMPOTENCY_RECORD.outcome())));
 
   static final RefKey REF_KEY = new RefKey(Samples.TENANT, 12, REQUEST);
 
@@ -50,11 +50,11 @@ final class OnceSamples {
   private static final LineCommand.ReserveRange RESERVATION =
       new LineCommand.ReserveRange(Samples.ORDERS, 3, LABEL, 1, 1, Samples.DAY);
 
-  private OnceSamples() {}
+  private IdempotencySamples() {}
 
   static List<Command> commands() {
     return List.of(
-        new IdempotentCommand.Execute(REQUEST, ASKED, RESERVATION),
+        new IdempotentCommand.Execute(REQUEST, FINGERPRINT, RESERVATION),
         new IdempotentCommand.KeepIds(Samples.ORDERS, 3, List.of("a", "b")),
         new IdempotentCommand.BindRef("order-8812 / für", RESERVATION),
         new IdempotentCommand.EraseRef(Samples.ORDERS, RequestHash.of(List.of("order-8812"))));
@@ -62,7 +62,7 @@ final class OnceSamples {
 
   static List<Outcome> outcomes() {
     return List.of(
-        new IdempotentOutcome.Executed(ANSWER, true, 86_399_000),
+        new IdempotentOutcome.Executed(IDEMPOTENCY_RECORD, true, 86_399_000),
         new IdempotentOutcome.IdsKept(List.of("a", "b")),
         new IdempotentOutcome.RefBound(12, REF, true));
   }

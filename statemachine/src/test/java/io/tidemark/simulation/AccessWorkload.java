@@ -24,9 +24,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Generates access commands. It keeps creating and revoking a few keys, so a command is often in flight when its key is revoked.
+ * Generates access commands. It keeps creating and revoking a few keys, so a command is often in
+ * flight when its key is revoked.
  */
-final class Administration {
+final class AccessWorkload {
 
   private static final int KEYS = 6;
   private static final TenantId ACME = new TenantId("acme");
@@ -38,7 +39,7 @@ final class Administration {
 
   private final Chance chance;
 
-  Administration(Chance chance) {
+  AccessWorkload(Chance chance) {
     this.chance = chance;
   }
 
@@ -114,9 +115,7 @@ final class Administration {
     return new KeyId("key%013d".formatted(chance.between(1, KEYS)));
   }
 
-  /**
-   * Key ids are random in production, so they are never reused.
-   */
+  /** Key ids are random in production, so they are never reused. */
   private KeyId newKey() {
     return new KeyId("r%015d".formatted(chance.between(0L, 999_999_999_999_999L)));
   }

@@ -14,18 +14,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Everything allocated by a cluster and by the clusters restored from its backups. It is keyed by what survives a restore: names, labels, values, worker numbers, times and incarnations.
+ * Everything allocated by a cluster and by the clusters restored from its backups. It is keyed by
+ * what survives a restore: names, labels, values, worker numbers, times and incarnations.
  */
-final class GivenAway {
+final class Allocations {
 
-  /**
-   * Something was allocated twice.
-   */
-  static final class GivenTwiceException extends RuntimeException {
+  /** Something was allocated twice. */
+  static final class DuplicateAllocationException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    GivenTwiceException(String what) {
+    DuplicateAllocationException(String what) {
       super(what);
     }
   }
@@ -41,7 +40,7 @@ final class GivenAway {
     List<IdRange> before = values.computeIfAbsent(name + "/" + label, line -> new ArrayList<>());
     for (IdRange other : before) {
       if (range.first() < other.end() && other.first() < range.end()) {
-        throw new GivenTwiceException(
+        throw new DuplicateAllocationException(
             "%s of %s/%s overlaps %s".formatted(range, name, label, other));
       }
     }
@@ -57,7 +56,8 @@ final class GivenAway {
           if (!same
               && window.startMillis() < other.endMillis()
               && other.startMillis() < window.endMillis()) {
-            throw new GivenTwiceException("%s of %s overlaps %s".formatted(window, worker, other));
+            throw new DuplicateAllocationException(
+                "%s of %s overlaps %s".formatted(window, worker, other));
           }
         });
     before.put(window, owner);
@@ -65,26 +65,22 @@ final class GivenAway {
 
   void incarnation(IncarnationNumber number) {
     if (!incarnations.add(number)) {
-      throw new GivenTwiceException("incarnation " + number);
+      throw new DuplicateAllocationException("incarnation " + number);
     }
   }
 
   void namespaceNumber(long number) {
     if (!namespaceNumbers.add(number)) {
-      throw new GivenTwiceException("namespace number " + number);
+      throw new DuplicateAllocationException("namespace number " + number);
     }
   }
 
-  /**
-   * The names under which values have been allocated so far.
-   */
+  /** The names under which values have been allocated so far. */
   Set<NamespaceName> names() {
     return Set.copyOf(names);
   }
 
-  /**
-   * The number of allocations, so that a test can check that something happened.
-   */
+  /** The number of allocations, so that a test can check that something happened. */
   int lines() {
     return values.size();
   }

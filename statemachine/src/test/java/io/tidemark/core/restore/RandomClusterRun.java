@@ -51,13 +51,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster with seeded random activity: processes register, namespaces are created and deleted, and ranges and windows are reserved. Every restored cluster uses the same names and rules. After the backup, the activity stays within the restore's bounds.
+ * A cluster with seeded random activity: processes register, namespaces are created and deleted,
+ * and ranges and windows are reserved. Every restored cluster uses the same names and rules. After
+ * the backup, the activity stays within the restore's bounds.
  */
-final class ClusterLife {
+final class RandomClusterRun {
 
-  /**
-   * The total clock skew: clocks may be off by half of this in either direction.
-   */
+  /** The total clock skew: clocks may be off by half of this in either direction. */
   static final long CLOCK_ERROR_MILLIS_MAX = 10_000;
 
   private static final long HOUR = 3_600_000;
@@ -67,9 +67,7 @@ final class ClusterLife {
   private static final List<WorkerClass> CLASSES =
       List.of(new WorkerClass(1, 1), new WorkerClass(1_000, 1), WorkerClass.DEFAULT);
 
-  /**
-   * A name always has the same rule, because under another rule new values could print old IDs.
-   */
+  /** A name always has the same rule, because under another rule new values could print old IDs. */
   private static final Map<NamespaceName, SequenceRule> RULES =
       Map.of(
           new NamespaceName("plain"),
@@ -102,13 +100,14 @@ final class ClusterLife {
               .withTemplate("{date:yyyyMMddHH}-{seq:5}", Reset.HOURLY, "UTC"));
 
   /**
-   * How much this cluster may still reserve. A line that it hasn't used yet may rise by the full bound.
+   * How much this cluster may still reserve. A line that it hasn't used yet may rise by the full
+   * bound.
    */
   record Bounds(long valuesMax, long incarnationsMax) {}
 
   private final Store store;
   private final Random random;
-  private final GivenAway book;
+  private final Allocations allocations;
   private final Set<NamespaceName> usedBefore;
   private final List<NamespaceName> names = RULES.keySet().stream().sorted().toList();
   private final Map<NodeName, Long> timeShift = new HashMap<>();
@@ -118,12 +117,12 @@ final class ClusterLife {
   private long lastNonce;
   private long incarnations;
 
-  ClusterLife(Store store, Random random, GivenAway book, long nowMillis) {
+  RandomClusterRun(Store store, Random random, Allocations allocations, long nowMillis) {
     this.store = store;
     this.random = random;
-    this.book = book;
+    this.allocations = allocations;
     this.nowMillis = nowMillis;
-    this.usedBefore = book.names();
+    this.usedBefore = allocations.names();
     store.writeOnly(
         tables ->
             ReplicatedState.changeMembers(
@@ -135,16 +134,14 @@ final class ClusterLife {
     return nowMillis;
   }
 
-  /**
-   * Limits how much the cluster reserves from now on.
-   */
-  void keepTo(Bounds limits) {
+  /** Limits how much the cluster reserves from now on. */
+  void limitTo(Bounds limits) {
     bounds = limits;
     risen.clear();
     incarnations = 0;
   }
 
-  void live(int steps) {
+  void run(int steps) {
     for (int i = 0; i < steps; i++) {
       step();
     }
@@ -187,13 +184,11 @@ final class ClusterLife {
                 "process-" + random.nextLong(), ClusterSecret.of(new byte[ClusterSecret.BYTES])));
     if (outcome
         instanceof IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, long epoch)) {
-      book.incarnation(number);
+      allocations.incarnation(number);
     }
   }
 
-  /**
-   * The operator truthfully declares that some names were never used.
-   */
+  /** The operator truthfully declares that some names were never used. */
   private void put(NodeName node, NamespaceName name) {
     boolean neverIssued = random.nextBoolean() && !usedBefore.contains(name);
     Outcome outcome =
@@ -207,7 +202,7 @@ final class ClusterLife {
     if (outcome instanceof NamespaceOutcome.NamespacePut(NamespaceRecord namespace, boolean created)
         && namespace.generation() == 1
         && created) {
-      book.namespaceNumber(namespace.number());
+      allocations.namespaceNumber(namespace.number());
     }
   }
 
@@ -216,18 +211,18 @@ final class ClusterLife {
     long end = nowMillis + random.nextLong(70_000);
     if (propose(node, new WindowCommand.ClaimWorker(workerClass, end))
         instanceof WindowOutcome.WorkerClaimed(WorkerKey worker, TimeWindow window)) {
-      book.window(worker, window, current(node));
+      allocations.window(worker, window, current(node));
       Command extend =
           new WindowCommand.ExtendWindow(
               new WindowOwner.Worker(worker), window.endMillis(), end + random.nextLong(20_000));
       if (propose(node, extend) instanceof WindowOutcome.WindowExtended(TimeWindow next)) {
-        book.window(worker, next, current(node));
+        allocations.window(worker, next, current(node));
       }
     }
   }
 
   private void reserve(NodeName node, NamespaceName name) {
-    NamespaceRecord namespace = live(name);
+    NamespaceRecord namespace = run(name);
     if (namespace == null) {
       return;
     }
@@ -254,12 +249,12 @@ final class ClusterLife {
             long generation,
             TimeWindow period)) {
       risen.merge(line.key(), range.count(), Long::sum);
-      book.values(name, label, range);
+      allocations.values(name, label, range);
     }
   }
 
   private void raise(NodeName node, NamespaceName name) {
-    NamespaceRecord namespace = live(name);
+    NamespaceRecord namespace = run(name);
     if (namespace == null) {
       return;
     }
@@ -286,9 +281,7 @@ final class ClusterLife {
 
   private record Line(String key, PeriodLabel label, TimeWindow period, boolean late) {}
 
-  /**
-   * Picks the line of the node's current period, of the next one, or of an earlier one.
-   */
+  /** Picks the line of the node's current period, of the next one, or of an earlier one. */
   private Line line(NodeName node, NamespaceName name) {
     SequenceRule rule = Objects.requireNonNull(RULES.get(name));
     if (rule.reset() == Reset.NONE) {
@@ -311,7 +304,7 @@ final class ClusterLife {
         late);
   }
 
-  private @Nullable NamespaceRecord live(NamespaceName name) {
+  private @Nullable NamespaceRecord run(NamespaceName name) {
     return store
         .read(
             view ->

@@ -31,9 +31,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Generates idempotent requests, transactions and leases. It uses few keys, refs and transaction ids, so that many of them repeat, through any node and in any order.
+ * Generates idempotent requests, transactions and leases. It uses few keys, refs and transaction
+ * ids, so that many of them repeat, through any node and in any order.
  */
-final class Paperwork {
+final class DocumentWorkload {
 
   /** The gapless line. */
   static final NamespaceName RECEIPTS = new NamespaceName("receipts");
@@ -44,16 +45,14 @@ final class Paperwork {
   private static final int VALUES = 400;
 
   private final Chance chance;
-  private final Undoing undoing;
+  private final CompensationWorkload compensationWorkload;
 
-  /**
-   * The attempts returned to clients for each transaction id, oldest first.
-   */
+  /** The attempts returned to clients for each transaction id, oldest first. */
   private final Map<String, List<Long>> attempts = new HashMap<>();
 
-  Paperwork(Chance chance, Undoing undoing) {
+  DocumentWorkload(Chance chance, CompensationWorkload compensationWorkload) {
     this.chance = chance;
-    this.undoing = undoing;
+    this.compensationWorkload = compensationWorkload;
   }
 
   void operate(IssuingProcess process) {
@@ -95,7 +94,7 @@ final class Paperwork {
               wanted(count),
               "",
               chance.between(200L, 8_000L),
-              undoing.compensations());
+              compensationWorkload.compensations());
       case 10, 11, 12, 13 ->
           new TransactionCommand.Commit(
               transaction,
@@ -143,9 +142,7 @@ final class Paperwork {
     };
   }
 
-  /**
-   * Takes one or two items from the same line.
-   */
+  /** Takes one or two items from the same line. */
   private List<Wanted> wanted(int count) {
     List<Wanted> wanted = new ArrayList<>();
     int items = chance.percent(60) ? 1 : 2;
@@ -168,6 +165,6 @@ final class Paperwork {
   }
 
   private void propose(IssuingProcess process, Command command) {
-    process.proposer().propose(command, Answer.of(this::remember));
+    process.proposer().propose(command, OutcomeCallback.of(this::remember));
   }
 }

@@ -16,16 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Like {@link BrokenCore}, for the compensation rules.
- */
-final class BrokenUndoing {
+/** Like {@link BrokenCore}, for the compensation rules. */
+final class BrokenCompensations {
 
-  private BrokenUndoing() {}
+  private BrokenCompensations() {}
 
-  /**
-   * Treats a started call as if it had succeeded.
-   */
+  /** Treats a started call as if it had succeeded. */
   static final Decider CALLS_AT_MOST_ONCE =
       (tables, position, entry) -> {
         List<Reply> replies = Decider.REAL.apply(tables, position, entry);
@@ -42,10 +38,8 @@ final class BrokenUndoing {
         return replies;
       };
 
-  /**
-   * Calls again immediately, even while a response is pending.
-   */
-  static final Decider AWAITS_NO_ANSWER =
+  /** Calls again immediately, even while a response is pending. */
+  static final Decider AWAITS_NO_RESPONSE =
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
           if (envelope.command() instanceof CompensationCommand.BeginCall begin) {
@@ -60,10 +54,8 @@ final class BrokenUndoing {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /**
-   * Also compensates committed transactions.
-   */
-  static final Decider UNDOES_EVERYTHING =
+  /** Also compensates committed transactions. */
+  static final Decider COMPENSATES_COMMITTED =
       (tables, position, entry) -> {
         Map<CompensationKey, CompensationRecord> open = new TreeMap<>();
         for (Envelope envelope : entry.envelopes()) {

@@ -19,22 +19,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Generates compensation traffic. Each node makes calls as if it were the leader, receivers fail, responses get lost, and operators intervene.
+ * Generates compensation traffic. Each node makes calls as if it were the leader, receivers fail,
+ * responses get lost, and operators intervene.
  */
-final class Undoing {
+final class CompensationWorkload {
 
   private static final String SHOP = "https://shop.example/undo";
   private static final NamespaceName DESTINATION = new NamespaceName("shop");
 
   private final Chance chance;
 
-  Undoing(Chance chance) {
+  CompensationWorkload(Chance chance) {
     this.chance = chance;
   }
 
-  /**
-   * Picks distinct steps from a small set.
-   */
+  /** Picks distinct steps from a small set. */
   List<Compensation> compensations() {
     List<Compensation> calls = new ArrayList<>();
     int count = chance.percent(60) ? 0 : chance.between(1, 3);
@@ -84,10 +83,10 @@ final class Undoing {
         .proposer()
         .propose(
             new CompensationCommand.BeginCall(key.saga(), key.step(), attempt),
-            Answer.of(
+            OutcomeCallback.of(
                 outcome -> {
-                  if (outcome instanceof CompensationOutcome.CompensationStored stands
-                      && stands.compensation().state() == CompensationState.PENDING
+                  if (outcome instanceof CompensationOutcome.CompensationStored stored
+                      && stored.compensation().state() == CompensationState.PENDING
                       && chance.percent(85)) {
                     int status = chance.percent(70) ? 200 : 503;
                     propose(
@@ -117,6 +116,6 @@ final class Undoing {
   }
 
   private static void propose(IssuingProcess process, Command command) {
-    process.proposer().propose(command, Answer.IGNORED);
+    process.proposer().propose(command, OutcomeCallback.IGNORED);
   }
 }

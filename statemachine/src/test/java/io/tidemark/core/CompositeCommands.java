@@ -16,17 +16,17 @@ import io.tidemark.core.value.NamespaceName;
 import java.util.List;
 
 /**
- * The real core plus a composite command: a reservation that is granted only together with one from a second namespace, like a document that takes two numbers. It can be rejected after the first range has been written.
+ * The real core plus a composite command: a reservation that is granted only together with one from
+ * a second namespace, like a document that takes two numbers. It can be rejected after the first
+ * range has been written.
  */
-public final class ComposedCommands {
+public final class CompositeCommands {
 
   private static final String AND = "and ";
 
-  private ComposedCommands() {}
+  private CompositeCommands() {}
 
-  /**
-   * The request id that makes a reservation also take the same count from another namespace.
-   */
+  /** The request id that makes a reservation also take the same count from another namespace. */
   public static String and(NamespaceName second) {
     return AND + second;
   }
@@ -39,12 +39,10 @@ public final class ComposedCommands {
 
   /** As {@link ReplicatedState#apply}. */
   public static List<Reply> apply(Tables tables, LogPosition position, Entry entry) {
-    return ReplicatedState.apply(tables, position, entry, ComposedCommands::decide);
+    return ReplicatedState.apply(tables, position, entry, CompositeCommands::decide);
   }
 
-  /**
-   * Like {@link #apply}, but doesn't roll back the writes of a rejected command.
-   */
+  /** Like {@link #apply}, but doesn't roll back the writes of a rejected command. */
   public static List<Reply> applyWithoutUndo(Tables tables, LogPosition position, Entry entry) {
     return ReplicatedState.apply(
         tables,

@@ -23,10 +23,8 @@ import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/**
- * Number lines in a state that is nearly full or inconsistent.
- */
-final class LineTroubleTest {
+/** Number lines in a state that is nearly full or inconsistent. */
+final class LineFaultsTest {
 
   private final TestCluster cluster = TestCluster.withTime();
   private final TestProcess n1 = cluster.start("n1");

@@ -4,16 +4,12 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.LogPosition;
 import java.util.Collections;
 
-/**
- * The part of the cluster record that a rejected command must not change.
- */
-public final class Timeless {
+/** The part of the cluster record that a rejected command must not change. */
+public final class StableClusterFields {
 
-  private Timeless() {}
+  private StableClusterFields() {}
 
-  /**
-   * Returns the record without its log position, clocks and replicated time.
-   */
+  /** Returns the record without its log position, clocks and replicated time. */
   public static ClusterRecord of(ClusterRecord cluster) {
     return new ClusterRecord(
         cluster.clusterId(),
