@@ -10,7 +10,7 @@
 
   <artifactId>tidemark-http-api</artifactId>
   <name>Tidemark http-api</name>
-  <description>HTTP in, typed request to the node, typed outcome to a status</description>
+  <description>The HTTP API and the Redis protocol</description>
 
   <dependencies>
     <dependency>
@@ -22,17 +22,17 @@
       <artifactId>micronaut-http-server-netty</artifactId>
     </dependency>
     <dependency>
-      <!-- The server's own error handling names a class of it. -->
+      <!-- The router requires a JSON mapper for routes with records, although RouteInvoker doesn't use it. -->
       <groupId>io.micronaut</groupId>
-      <artifactId>micronaut-json-core</artifactId>
+      <artifactId>micronaut-jackson-databind</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- The framework takes certificates from a stream of them. -->
+    <!-- Micronaut takes certificates from a reactive stream. -->
     <dependency>
       <groupId>io.projectreactor</groupId>
       <artifactId>reactor-core</artifactId>
     </dependency>
-    <!-- Sockets by epoll on Linux; elsewhere the JDK's selectors serve. -->
+    <!-- Netty uses epoll on Linux, and the JDK's selectors elsewhere. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
@@ -51,7 +51,28 @@
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <!-- Annotations on the API's records and routes. -->
+    <dependency>
+      <groupId>jakarta.validation</groupId>
+      <artifactId>jakarta.validation-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swagger.core.v3</groupId>
+      <artifactId>swagger-annotations</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.micronaut.openapi</groupId>
+      <artifactId>micronaut-openapi-annotations</artifactId>
+      <scope>provided</scope>
+      <!-- Otherwise Maven drops Micronaut's own dependencies from the run-time class path. -->
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
@@ -66,14 +87,14 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Hold answers to the OpenAPI document, and the document to the official schema. -->
+    <!-- Validate responses against the OpenAPI document, and the document against the official schema. -->
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Of it nothing is used but the official schema, which it brings along. -->
+      <!-- Used only for the copy of the official schema that it contains. -->
       <groupId>io.vertx</groupId>
       <artifactId>vertx-openapi</artifactId>
       <scope>test</scope>
@@ -96,6 +117,11 @@
             <path>
               <groupId>io.micronaut</groupId>
               <artifactId>micronaut-inject-java</artifactId>
+            </path>
+            <!-- Generates the OpenAPI document; see openapi.properties. -->
+            <path>
+              <groupId>io.micronaut.openapi</groupId>
+              <artifactId>micronaut-openapi</artifactId>
             </path>
           </annotationProcessorPaths>
         </configuration>

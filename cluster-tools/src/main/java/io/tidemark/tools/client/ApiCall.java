@@ -1,5 +1,9 @@
 package io.tidemark.tools.client;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.http.json.ApiJson;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -26,6 +30,13 @@ public record ApiCall(
 
   private static final int RESPONSE_MILLIS_MAX = 10_000;
 
+  private static final JsonMapper REQUESTS =
+      ApiJson.MAPPER
+          .rebuild()
+          .defaultPropertyInclusion(
+              JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
+          .build();
+
   public ApiCall {
     headers = Map.copyOf(headers);
   }
@@ -43,6 +54,31 @@ public record ApiCall(
   /** Returns a mutating request, which is not retried if it may have taken effect. */
   public static ApiCall change(String method, String path, @Nullable String body) {
     return new ApiCall(method, path, body, "application/json", false);
+  }
+
+  /**
+   * Returns a mutating request with a record as its body; it is not retried if it may have taken
+   * effect.
+   */
+  public static ApiCall mutation(String method, String path, @Nullable Record body) {
+    return new ApiCall(method, path, body == null ? null : json(body), "application/json", false);
+  }
+
+  /** Returns a mutating request that is safe to send twice. */
+  public static ApiCall idempotent(String method, String path, @Nullable Record body) {
+    return new ApiCall(method, path, body == null ? null : json(body), "application/json", true);
+  }
+
+  /**
+   * Omits null fields, so that a node of an earlier release accepts a request that needs no new
+   * ones.
+   */
+  private static String json(Record body) {
+    try {
+      return REQUESTS.writeValueAsString(body);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("can't write a " + body.getClass().getName(), e);
+    }
   }
 
   /** Returns a copy with an additional header. */

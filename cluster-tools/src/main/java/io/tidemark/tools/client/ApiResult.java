@@ -3,6 +3,7 @@ package io.tidemark.tools.client;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.http.json.ApiJson;
 import java.util.List;
 
 /** The result of an {@link ApiCall}. */
@@ -35,6 +36,20 @@ public sealed interface ApiResult {
     /** Returns whether the status is 2xx. */
     public boolean succeeded() {
       return status >= 200 && status < 300;
+    }
+
+    /**
+     * Returns the body as one of the API's records.
+     *
+     * @throws IllegalStateException if the body doesn't fit the record
+     */
+    public <T> T as(Class<T> type) {
+      try {
+        return ApiJson.MAPPER.readValue(text, type);
+      } catch (JsonProcessingException e) {
+        throw new IllegalStateException(
+            "the response of %s is not the expected JSON".formatted(endpoint), e);
+      }
     }
 
     /**

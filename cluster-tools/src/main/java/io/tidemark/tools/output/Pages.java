@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.api.Page;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
@@ -14,6 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Fetches and prints a paginated list. */
@@ -80,6 +84,85 @@ public final class Pages {
           case PLAIN -> Columns.tabbed(rows);
         });
     return ExitCode.OK.code();
+  }
+
+  /**
+   * Prints all pages and returns the exit code.
+   *
+   * @param path the list's path, optionally with a query
+   * @param row maps an item to its cells, one per header column
+   */
+  public static <T, P extends Page<T>> int print(
+      CommandSpec spec,
+      ClientOptions client,
+      String path,
+      Class<P> type,
+      List<String> header,
+      Function<T, List<String>> row)
+      throws JsonProcessingException {
+    return print(spec, client, path, type, header, row, page -> "");
+  }
+
+  /**
+   * Prints all pages, with a summary below the table. JSON output is the last page, with the items
+   * of all pages.
+   *
+   * @param summary builds the summary from the last page
+   */
+  public static <T, P extends Page<T>> int print(
+      CommandSpec spec,
+      ClientOptions client,
+      String path,
+      Class<P> type,
+      List<String> header,
+      Function<T, List<String>> row,
+      Function<P, String> summary)
+      throws JsonProcessingException {
+    String itemsField =
+        Stream.of(type.getRecordComponents())
+            .filter(component -> component.getType() == List.class)
+            .map(component -> ApiJson.fieldName(component.getName()))
+            .findFirst()
+            .orElseThrow();
+    // JSON output keeps the fields that this release doesn't know.
+    ArrayNode items = ApiJson.MAPPER.createArrayNode();
+    List<List<String>> rows = new ArrayList<>();
+    String first = path + (path.contains("?") ? "&" : "?") + "limit=1000";
+    JsonNode json;
+    P page;
+    String token = null;
+    do {
+      ApiResult result =
+          client.call(ApiCall.get(token == null ? first : first + "&page_token=" + encoded(token)));
+      if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
+        return CommandOutput.print(spec, result);
+      }
+      json = ApiJson.MAPPER.readTree(response.text());
+      json.path(itemsField).forEach(items::add);
+      page = response.as(type);
+      page.items().forEach(item -> rows.add(row.apply(item)));
+      token = page.nextPageToken();
+    } while (token != null);
+    CommandOutput.print(
+        spec,
+        switch (client.output()) {
+          case JSON -> whole(json, itemsField, items).toString();
+          case TABLE -> Columns.aligned(header, rows) + summary.apply(page);
+          case PLAIN -> Columns.tabbed(rows);
+        });
+    return ExitCode.OK.code();
+  }
+
+  /**
+   * Returns values as the cells of a row. A null or empty value prints as {@link Columns#NOTHING}.
+   */
+  public static List<String> cells(@Nullable Object... values) {
+    List<String> cells = new ArrayList<>();
+    for (Object value : values) {
+      String text = value == null ? "" : value.toString();
+      cells.add(text.isEmpty() ? Columns.NOTHING : text.replaceAll("\\s", " "));
+    }
+    return cells;
   }
 
   private static JsonNode whole(JsonNode page, String name, ArrayNode items) {

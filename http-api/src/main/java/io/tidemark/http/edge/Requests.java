@@ -4,9 +4,11 @@ import io.tidemark.access.Role;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.api.NameChecks;
 import io.tidemark.http.json.DurationText;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.json.MalformedJsonException;
+import io.tidemark.http.json.RecordBinder;
 import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.problem.HttpProblem;
@@ -17,13 +19,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Parses the fields and parameters that several routes share. */
 public final class Requests {
 
-  private static final String NAME_GRAMMAR =
-      "is not a namespace name: 1 to 63 characters of a-z, 0-9, '.', '_' and '-', the first a"
-          + " letter or a digit";
+  private static final String NAME_GRAMMAR = NameChecks.NOT_A_NAMESPACE;
 
   private Requests() {}
 
@@ -42,6 +43,22 @@ public final class Requests {
     if (!faults.isEmpty()) {
       throw ApiError.invalid(faults).asException();
     }
+  }
+
+  /** Binds the fields to a request record, and rejects the request if any is invalid or unknown. */
+  public static <T> T bind(JsonFields fields, Class<T> type) throws ApiErrorException {
+    T request = RecordBinder.bind(fields, type);
+    check(fields);
+    return request;
+  }
+
+  /** Parses a namespace name from the query. */
+  public static Optional<NamespaceName> namespace(String parameter, @Nullable String text)
+      throws ApiErrorException {
+    if (text != null && !NamespaceName.isValid(text)) {
+      throw ApiError.invalid(parameter, NAME_GRAMMAR).asException();
+    }
+    return Optional.ofNullable(text).map(NamespaceName::new);
   }
 
   /** Parses a namespace name from a path. */
@@ -132,7 +149,13 @@ public final class Requests {
 
   /** Parses the long-poll timeout from the query parameter {@code wait}. */
   public static Optional<Duration> wait(Exchange exchange, Duration max) throws ApiErrorException {
-    Optional<String> text = exchange.parameter("wait");
+    return wait(exchange.parameter("wait").orElse(null), max);
+  }
+
+  /** Parses the long-poll timeout from the query parameter {@code wait}. */
+  public static Optional<Duration> wait(@Nullable String wait, Duration max)
+      throws ApiErrorException {
+    Optional<String> text = Optional.ofNullable(wait);
     if (text.isEmpty()) {
       return Optional.empty();
     }

@@ -8,6 +8,7 @@ import io.micronaut.http.MediaType;
 import io.micronaut.http.MutableHttpResponse;
 import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.micronaut.http.server.types.files.StreamedFile;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.JsonWriting;
 import io.tidemark.http.json.JsonWriting.Content;
 import io.tidemark.http.problem.ApiError;
@@ -51,6 +52,11 @@ public final class ResponseFactory {
   /** Returns a JSON object with the given status. */
   public MutableHttpResponse<byte[]> json(Exchange exchange, HttpStatus status, Content content) {
     return bytes(exchange, status, JSON, JsonWriting.object(OBJECT_LENGTH_GUESS, content));
+  }
+
+  /** Serializes the record that is the body of a response. */
+  public MutableHttpResponse<byte[]> json(Exchange exchange, MutableHttpResponse<?> response) {
+    return finished(exchange, response, JSON, ApiJson.write(response.getBody().orElseThrow()));
   }
 
   /** Returns text with status 200. */

@@ -1,8 +1,11 @@
 package io.tidemark.http.json;
 
+import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Parses and formats durations written as a whole number and one unit, such as {@code 5d}. */
 public final class DurationText {
@@ -24,6 +27,12 @@ public final class DurationText {
         ? OptionalLong.of(
             Long.parseLong(matcher.group(1)) * UNIT_MILLIS[UNITS.indexOf(matcher.group(2))])
         : OptionalLong.empty();
+  }
+
+  /** Returns the duration of an optional field; empty if it is omitted or invalid. */
+  public static Optional<Duration> duration(@Nullable String text) {
+    OptionalLong millis = text == null ? OptionalLong.empty() : parse(text);
+    return millis.isEmpty() ? Optional.empty() : Optional.of(Duration.ofMillis(millis.getAsLong()));
   }
 
   /** Formats a duration of whole seconds in the largest unit that divides it. */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * the client sees all of them at once. Fields that are never consumed are rejected as unknown. A
  * {@code null} field is treated as omitted.
  */
-public final class JsonFields {
+public final class JsonFields implements FieldErrors {
 
   /** The maximum number of errors reported for one body. */
   public static final int FAULTS_MAX = 20;
@@ -123,15 +123,16 @@ public final class JsonFields {
     };
   }
 
-  /**
-   * Consumes a 64-bit integer, written as a string of digits or as a JSON number up to 2^53.
-   *
-   * @param defaultValue returned if the field is omitted
-   */
+  /** Like {@link #wideInteger(String)}, with a default. */
   public long wideInteger(String name, long defaultValue) {
+    return wideInteger(name).orElse(defaultValue);
+  }
+
+  /** Consumes a 64-bit integer, written as a string of digits or as a JSON number up to 2^53. */
+  public OptionalLong wideInteger(String name) {
     JsonValue value = take(name);
     if (value == null) {
-      return defaultValue;
+      return OptionalLong.empty();
     }
     String digits =
         switch (value) {
@@ -149,9 +150,9 @@ public final class JsonFields {
           name,
           digits + " is beyond 2^53, where JSON numbers are no longer exact; write it as a string");
     } else {
-      return number.getAsLong();
+      return number;
     }
-    return defaultValue;
+    return OptionalLong.empty();
   }
 
   /** Consumes an RFC 3339 timestamp. */
@@ -314,10 +315,7 @@ public final class JsonFields {
     }
   }
 
-  /**
-   * Records an error for a field. Only the first error per field is kept, so that a value of the
-   * wrong type is not also reported as missing.
-   */
+  @Override
   public void addError(String name, String detail) {
     String field = prefix + name;
     if (errors.size() < FAULTS_MAX

@@ -1,156 +1,232 @@
 package io.tidemark.http.openapi;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.micronaut.http.HttpStatus;
+import io.micronaut.http.MediaType;
 import io.tidemark.access.Permission;
+import io.tidemark.http.edge.Errors;
+import io.tidemark.http.edge.IdempotencyKey;
+import io.tidemark.http.edge.MayCreate;
+import io.tidemark.http.edge.MayReplay;
+import io.tidemark.http.edge.PerTenant;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.edge.ResponseFactory;
+import io.tidemark.http.openapi.GeneratedDocument.Operation;
 import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.HttpProblem;
+import io.tidemark.http.problem.ProblemType;
+import io.tidemark.node.service.request.Problem;
+import java.lang.reflect.Method;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Builds the OpenAPI document from the operations and the permissions that their routes require.
+ * Completes the generated OpenAPI document with what all routes share, and with their permissions
+ * and errors.
  */
 final class OpenApiDocument {
 
-  private static final String ABOUT =
-      """
-      Any node can serve any request. Bodies are JSON, and unknown request fields are rejected. \
-      IDs and sequence values are strings, because many clients store numbers as doubles. Later \
-      releases may add response fields and enumerated values, and clients must tolerate both. \
-      Every response has an `X-Request-Id` header, which echoes the request's if it had one.\
-      """;
+  private static final String DESCRIPTION = "description";
+  private static final String RESPONSES = "responses";
+  private static final String CONTENT = "content";
+  private static final String SCHEMA = "schema";
 
   /** The security schemes, which are the two ways to present a credential. */
   private static final List<String> SCHEMES = List.of("bearer", "api_key");
 
-  private record Subject(String name, String description, List<ApiOperation> calls) {}
-
-  private static final List<Subject> SUBJECTS =
-      List.of(
-          new Subject(
-              "IDs", "Issue and decode IDs, and look up the numbers of documents.", IdRoutes.ALL),
-          new Subject(
-              "Namespaces", "Manage the rules by which IDs are generated.", NamespaceRoutes.ALL),
-          new Subject(
-              "Transactions",
-              "Assign several numbers atomically, and undo steps in other systems.",
-              TransactionRoutes.ALL),
-          new Subject(
-              "Leases", "Lease names and worker numbers, with fencing tokens.", LeaseRoutes.ALL),
-          new Subject("Events", "Read and verify the audit log.", EventRoutes.ALL),
-          new Subject(
-              "Access", "Manage API keys, tokens, tenants and the access mode.", AccessRoutes.ALL),
-          new Subject(
-              "Cluster",
-              "Inspect the cluster, change its members and take snapshots.",
-              ClusterRoutes.ALL),
-          new Subject("Node", "Check the health of one node and troubleshoot it.", NodeRoutes.ALL));
-
-  private final ObjectNode json = JsonNodeFactory.instance.objectNode();
+  private final GeneratedDocument document = GeneratedDocument.read();
+  private final Schemas schemas = new Schemas(document.json().at("/components/schemas"));
+  private final ObjectNode problem =
+      schemas.convert(
+          JsonNodeFactory.instance.objectNode().put("$ref", Schemas.PREFIX + "Problem"), true);
 
   private OpenApiDocument() {}
 
   /**
    * Builds the document.
    *
-   * @param routes the required permission by method and path; empty for a public route
+   * @param methods the resource methods by name, which is the operation id
    */
-  static ObjectNode of(Map<String, Optional<Permission>> routes) {
-    OpenApiDocument document = new OpenApiDocument();
-    document.begin();
-    for (Subject subject : SUBJECTS) {
-      document
-          .json
-          .withArrayProperty("tags")
-          .addObject()
-          .put("name", subject.name())
-          .put("description", subject.description());
-      for (ApiOperation call : subject.calls()) {
-        Optional<Permission> required = routes.get(call.route());
-        if (required != null) {
-          document.add(call, subject, required);
-        }
-      }
-    }
-    return document.json;
-  }
-
-  private void begin() {
+  static ObjectNode of(Map<String, Method> methods) {
+    OpenApiDocument builder = new OpenApiDocument();
+    ObjectNode json = builder.document.json();
     json.put("openapi", "3.1.0");
-    // The API version. The release is only disclosed by GET /version, to authorized callers.
-    json.putObject("info").put("title", "Tidemark").put("version", "1").put("description", ABOUT);
-    json.withObjectProperty("info")
-        .putObject("license")
-        .put("name", "Apache-2.0")
-        .put("identifier", "Apache-2.0");
-    json.putArray("servers").addObject().put("url", "/"); // The node that serves the document.
-    ObjectNode components = json.putObject("components");
-    ObjectNode schemes = components.putObject("securitySchemes");
-    schemes
-        .putObject("bearer")
-        .put("type", "http")
-        .put("scheme", "bearer")
-        .put("description", "An API key or a token. Required once access control is enforced.");
-    schemes
-        .putObject("api_key")
-        .put("type", "apiKey")
-        .put("in", "header")
-        .put("name", "X-API-Key")
-        .put("description", "The same credential, for clients that can't set `Authorization`.");
-    components.putObject("parameters").set("tenant", CommonSchemas.TENANT.parameter("query"));
-    ObjectNode error = components.putObject("responses").putObject("Refusal");
-    error.put("description", "An error; `code` identifies the cause");
-    error
-        .putObject("headers")
-        .putObject("Retry-After")
-        .put("description", "Seconds to wait before a retry; sent with status 429 and 503")
-        .putObject("schema")
-        .put("type", "integer");
-    error
-        .putObject("content")
-        .putObject(ApiError.MEDIA_TYPE)
-        .set("schema", CommonSchemas.PROBLEM.reference());
-    addModel(CommonSchemas.PROBLEM);
+    json.withObject("/info/license").put("identifier", "Apache-2.0");
+    for (Operation operation : builder.document.operations()) {
+      builder.complete(
+          operation,
+          Objects.requireNonNull(
+              methods.get(operation.json().path("operationId").asText()), operation.route()));
+    }
+    builder.addComponents(json.withObjectProperty("components"));
+    return json;
   }
 
-  private void add(ApiOperation call, Subject subject, Optional<Permission> required) {
-    ObjectNode operation = call.json().deepCopy();
-    operation.putArray("tags").add(subject.name());
-    ObjectNode error = operation.withObjectProperty("responses").putObject("default");
-    if (call.returnsJson()) {
-      error.put("$ref", "#/components/responses/Refusal");
-    } else {
-      error.put("description", "An error; the body is a `Problem`");
+  private void complete(Operation operation, Method method) {
+    ObjectNode json = operation.json();
+    // The generator takes the first sentence of the Javadoc as the summary, and repeats it.
+    String summary = json.path("summary").asText();
+    String details = json.remove(DESCRIPTION).asText().replace(summary, "").strip();
+    json.put("summary", summary.replaceFirst("\\.$", ""));
+    if (!details.isEmpty()) {
+      json.put(DESCRIPTION, details);
     }
-    ArrayNode security = operation.putArray("security");
-    if (required.isPresent() || call.isForAnyKey()) {
-      operation.withObjectProperty("responses").putIfAbsent("401", error.deepCopy());
-      for (String scheme : SCHEMES) {
-        // OpenAPI 3.1 calls the permissions in this list roles.
-        ArrayNode roles = security.addObject().putArray(scheme);
-        required.ifPresent(permission -> roles.add(permission.word()));
+    for (JsonNode parameter : json.path("parameters")) {
+      ObjectNode schema = ((ObjectNode) parameter.path(SCHEMA)).without("nullable");
+      Schemas.capitalize(((ObjectNode) parameter).without("explode"));
+      ((ObjectNode) parameter).set(SCHEMA, schemas.convert(schema, false));
+    }
+    if (json.get("requestBody") instanceof ObjectNode body) {
+      body.put("required", document.bodySchema(operation).has("required"));
+      convertContent(body, false);
+    }
+    completeResponses(json.withObjectProperty(RESPONSES), method);
+    addErrors(json, method);
+  }
+
+  private void completeResponses(ObjectNode responses, Method method) {
+    if (method.isAnnotationPresent(MayCreate.class)) {
+      responses.set("201", responses.path("200").deepCopy());
+    }
+    for (Map.Entry<String, JsonNode> entry : responses.properties()) {
+      ObjectNode response = (ObjectNode) entry.getValue();
+      if (response.path(DESCRIPTION).asText().matches("|.* response")) {
+        response.put(DESCRIPTION, HttpStatus.valueOf(Integer.parseInt(entry.getKey())).getReason());
+      }
+      convertContent(response, true);
+      if (method.isAnnotationPresent(MayReplay.class)) {
+        addHeader(
+            response,
+            IdempotencyKey.REPLAYED.toString(),
+            "string",
+            "`true` if this is the replayed result of an earlier request");
       }
     }
-    if (required
-        .filter(permission -> permission.scope() != Permission.PermissionScope.CLUSTER)
-        .isPresent()) {
+  }
+
+  private void convertContent(ObjectNode message, boolean isResponse) {
+    if (message.get(CONTENT) instanceof ObjectNode content) {
+      if (content.has(MediaType.ALL)) {
+        content.set(ResponseFactory.JSON, content.remove(MediaType.ALL));
+      }
+      content.forEach(
+          form -> ((ObjectNode) form).set(SCHEMA, schemas.convert(form.path(SCHEMA), isResponse)));
+    }
+  }
+
+  private void addErrors(ObjectNode operation, Method method) {
+    ObjectNode responses = operation.withObjectProperty(RESPONSES);
+    // If a route has no JSON response, its errors must not be declared as JSON either, because
+    // generated Python clients would then accept only JSON.
+    JsonNode forms = responses.at("/200/content");
+    boolean json =
+        forms.isEmpty()
+            || forms.properties().stream().anyMatch(form -> form.getKey().endsWith("json"));
+    Errors errors = method.getAnnotation(Errors.class);
+    Stream<ProblemType> types =
+        errors == null ? Stream.of() : Stream.of(errors.value()).map(OpenApiDocument::type);
+    codesByStatus(types)
+        .forEach(
+            (status, codes) -> {
+              ObjectNode response = responses.putObject(status.toString()).put(DESCRIPTION, codes);
+              if (json) {
+                addProblem(response);
+              }
+            });
+    ObjectNode other = responses.putObject("default");
+    if (json) {
+      other.put("$ref", "#/components/responses/Refusal");
+    } else {
+      other.put(DESCRIPTION, "An error; the body is a `Problem`");
+    }
+    if (addSecurity(operation, method)) {
+      responses.putIfAbsent("401", other.deepCopy());
+    }
+  }
+
+  /** Returns whether the route requires a credential. */
+  private static boolean addSecurity(ObjectNode operation, Method method) {
+    Optional<Permission> required =
+        Optional.ofNullable(method.getAnnotation(RequiresPermission.class))
+            .map(RequiresPermission::value);
+    boolean authenticated = required.isPresent() || operation.has("security");
+    ArrayNode security = operation.putArray("security");
+    for (String scheme : authenticated ? SCHEMES : List.<String>of()) {
+      // OpenAPI 3.1 calls the permissions in this list roles.
+      ArrayNode roles = security.addObject().putArray(scheme);
+      required.ifPresent(permission -> roles.add(permission.word()));
+    }
+    if (method.isAnnotationPresent(PerTenant.class)
+        || required
+            .filter(permission -> permission.scope() != Permission.PermissionScope.CLUSTER)
+            .isPresent()) {
       operation
           .withArrayProperty("parameters")
           .addObject()
           .put("$ref", "#/components/parameters/tenant");
     }
-    int space = call.route().indexOf(' ');
-    json.withObjectProperty("paths")
-        .withObjectProperty(call.route().substring(space + 1))
-        .set(call.route().substring(0, space).toLowerCase(Locale.ROOT), operation);
-    call.models().forEach(this::addModel);
+    return authenticated;
   }
 
-  private void addModel(Model model) {
-    ObjectNode schemas = json.withObjectProperty("components").withObjectProperty("schemas");
-    model.all().forEach(part -> schemas.set(part.name(), part.schema()));
+  private void addComponents(ObjectNode components) {
+    components.putObject("schemas").setAll(schemas.used());
+    ObjectNode code = components.withObject("/schemas/Problem/properties/code");
+    Stream<ProblemType> all =
+        Stream.concat(
+            Stream.of(HttpProblem.values()).map(HttpProblem::type),
+            Stream.of(Problem.Code.values()).map(OpenApiDocument::type));
+    StringBuilder text = new StringBuilder(code.path(DESCRIPTION).asText());
+    codesByStatus(all).forEach((status, codes) -> text.append(". %d: %s".formatted(status, codes)));
+    code.put(DESCRIPTION, text + ". Later releases may add codes.");
+
+    components
+        .withObject("/parameters/tenant")
+        .put("name", "tenant")
+        .put("in", "query")
+        .put(DESCRIPTION, "The tenant to act on; only a root key may name another tenant")
+        .putObject(SCHEMA)
+        .put("type", "string");
+    ObjectNode error = components.withObject("/responses/Refusal");
+    error.put(DESCRIPTION, "An error; `code` identifies the cause");
+    addHeader(
+        error,
+        "Retry-After",
+        "integer",
+        "Seconds to wait before a retry; sent with status 429 and 503");
+    addProblem(error);
+  }
+
+  private void addProblem(ObjectNode response) {
+    response.putObject(CONTENT).putObject(ApiError.MEDIA_TYPE).set(SCHEMA, problem);
+  }
+
+  private static void addHeader(ObjectNode response, String name, String type, String description) {
+    response
+        .withObjectProperty("headers")
+        .putObject(name)
+        .put(DESCRIPTION, description)
+        .putObject(SCHEMA)
+        .put("type", type);
+  }
+
+  private static SortedMap<Integer, String> codesByStatus(Stream<ProblemType> types) {
+    return types.collect(
+        Collectors.groupingBy(
+            ProblemType::status,
+            TreeMap::new,
+            Collectors.mapping(type -> "`" + type.code() + "`", Collectors.joining(", "))));
+  }
+
+  private static ProblemType type(Problem.Code code) {
+    return ApiError.of(Problem.refused(code, "")).type();
   }
 }

@@ -13,6 +13,7 @@ import io.tidemark.http.edge.PublicRoute;
 import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.RequiresPermission;
 import io.tidemark.http.edge.ResponseFactory;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,11 +64,43 @@ final class OpenApiResource {
   private synchronized Rendered rendered() {
     Rendered cached = rendered;
     if (cached == null) {
-      ObjectNode document = OpenApiDocument.of(permissions());
+      ObjectNode document = OpenApiDocument.of(methods());
+      addLegacy(document, LegacyDocument.of(permissions()));
       cached = new Rendered(document.toString(), ReferencePage.of(document));
       rendered = cached;
     }
     return cached;
+  }
+
+  private Map<String, Method> methods() {
+    return router
+        .uriRoutes()
+        .map(route -> route.getTargetMethod().getTargetMethod())
+        // The router lists some routes twice.
+        .collect(Collectors.toMap(Method::getName, method -> method, (one, _) -> one));
+  }
+
+  private static void addLegacy(ObjectNode document, ObjectNode legacy) {
+    document
+        .path("paths")
+        .forEach(
+            item -> item.properties().removeIf(operation -> !operation.getValue().has("tags")));
+    document.path("paths").properties().removeIf(item -> item.getValue().isEmpty());
+    legacy
+        .path("paths")
+        .forEachEntry(
+            (path, item) ->
+                item.forEachEntry(
+                    (method, json) -> {
+                      ObjectNode generated =
+                          document.withObjectProperty("paths").withObjectProperty(path);
+                      if (!generated.path(method).has("tags")) {
+                        generated.set(method, json);
+                      }
+                    }));
+    legacy
+        .at("/components/schemas")
+        .forEachEntry(document.withObject("/components/schemas")::putIfAbsent);
   }
 
   /** Returns the permission that each route requires. */

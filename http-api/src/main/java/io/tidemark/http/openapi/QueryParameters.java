@@ -5,11 +5,12 @@ import io.tidemark.http.edge.QueryCheck;
 import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
  * Decides which query parameters each route rejects, based on the OpenAPI operations.
@@ -51,23 +52,41 @@ public final class QueryParameters implements QueryCheck {
   /** Built on first use, so that it doesn't delay a node's start. */
   private static final class Table {
 
+    /** The tags whose routes are all related. */
+    private static final Set<String> ISSUING = Set.of("IDs", "Namespaces", "Transactions");
+
     /** The rejection message, by route and parameter. */
     static final Map<String, Map<String, String>> REFUSED = build();
 
+    private record Names(String route, List<String> queryParameters, List<String> bodyFields) {}
+
     private static Map<String, Map<String, String>> build() {
-      List<List<ApiOperation>> groups =
-          List.of(
-              Stream.of(IdRoutes.ALL, NamespaceRoutes.ALL, TransactionRoutes.ALL)
-                  .flatMap(List::stream)
-                  .toList(),
-              LeaseRoutes.ALL,
-              EventRoutes.ALL,
-              AccessRoutes.ALL,
-              ClusterRoutes.ALL,
-              NodeRoutes.ALL);
+      GeneratedDocument document = GeneratedDocument.read();
+      Map<String, List<Names>> groups = new HashMap<>();
+      for (GeneratedDocument.Operation operation : document.operations()) {
+        String tag = operation.json().at("/tags/0").asText();
+        groups
+            .computeIfAbsent(ISSUING.contains(tag) ? "" : tag, _ -> new ArrayList<>())
+            .add(names(document, operation));
+      }
+      Set<String> generated =
+          document.operations().stream()
+              .map(GeneratedDocument.Operation::route)
+              .collect(Collectors.toSet());
+      for (LegacyDocument.Subject subject : LegacyDocument.SUBJECTS) {
+        subject.calls().stream()
+            .filter(call -> !generated.contains(call.route()))
+            .forEach(
+                call ->
+                    groups
+                        .computeIfAbsent(
+                            ISSUING.contains(subject.name()) ? "" : subject.name(),
+                            _ -> new ArrayList<>())
+                        .add(new Names(call.route(), call.queryParameters(), call.bodyFields())));
+      }
       Map<String, Map<String, String>> table = new HashMap<>();
-      for (List<ApiOperation> related : groups) {
-        for (ApiOperation call : related) {
+      for (List<Names> related : groups.values()) {
+        for (Names call : related) {
           String route = call.route();
           if (route.contains(" /v1/") || route.equals(GENERATE) || route.equals("GET /logs")) {
             table.put(route, refusedBy(call, related));
@@ -77,13 +96,31 @@ public final class QueryParameters implements QueryCheck {
       return Map.copyOf(table);
     }
 
-    private static Map<String, String> refusedBy(ApiOperation call, List<ApiOperation> related) {
+    private static Names names(GeneratedDocument document, GeneratedDocument.Operation operation) {
+      return new Names(
+          operation.route(),
+          operation
+              .json()
+              .path("parameters")
+              .valueStream()
+              .filter(parameter -> parameter.path("in").asText().equals("query"))
+              .map(parameter -> parameter.path("name").asText())
+              .toList(),
+          document
+              .bodySchema(operation)
+              .path("properties")
+              .propertyStream()
+              .map(Map.Entry::getKey)
+              .toList());
+    }
+
+    private static Map<String, String> refusedBy(Names call, List<Names> related) {
       String unsupported = "is not supported by %s; remove it".formatted(call.route());
       Map<String, String> refused = new HashMap<>();
       for (String name : call.bodyFields()) {
         refused.put(name, "must be sent in the JSON body, not in the query");
       }
-      for (ApiOperation other : related) {
+      for (Names other : related) {
         String reason = "%s (it belongs to %s)".formatted(unsupported, other.route());
         other.queryParameters().forEach(name -> refused.putIfAbsent(name, reason));
         other.bodyFields().forEach(name -> refused.putIfAbsent(name, reason));

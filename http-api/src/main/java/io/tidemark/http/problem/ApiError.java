@@ -1,11 +1,13 @@
 package io.tidemark.http.problem;
 
 import io.tidemark.core.value.FieldFault;
-import io.tidemark.http.json.JsonWriting;
+import io.tidemark.http.api.ProblemDetails;
+import io.tidemark.http.json.ApiJson;
+import io.tidemark.http.json.ApiNames;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Problem.Effect;
+import io.tidemark.node.service.request.Result;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
@@ -25,8 +27,6 @@ public record ApiError(
 
   /** The media type of error responses. */
   public static final String MEDIA_TYPE = "application/problem+json";
-
-  private static final int LENGTH_GUESS = 512;
 
   public ApiError {
     faults = List.copyOf(faults);
@@ -109,29 +109,29 @@ public record ApiError(
    * @param repeatable whether it is harmless if the request takes effect twice
    */
   public byte[] json(String requestId, boolean repeatable) {
-    return JsonWriting.object(
-        LENGTH_GUESS,
-        json -> {
-          json.writeStringField("type", type.uri());
-          json.writeStringField("title", type.title());
-          json.writeNumberField("status", type.status());
-          json.writeStringField("detail", detail);
-          json.writeStringField("code", type.code());
-          json.writeStringField("request_id", requestId);
-          json.writeStringField("outcome", effect.name().toLowerCase(Locale.ROOT));
-          json.writeBooleanField(
-              "retryable", retryable || (repeatable && effect == Effect.UNKNOWN));
-          if (!faults.isEmpty()) {
-            json.writeArrayFieldStart("errors");
-            for (FieldFault fault : faults) {
-              json.writeStartObject();
-              json.writeStringField("field", fault.field());
-              json.writeStringField("detail", fault.detail());
-              json.writeEndObject();
-            }
-            json.writeEndArray();
-          }
-        });
+    return ApiJson.write(
+        new ProblemDetails(
+            type.uri(),
+            type.title(),
+            type.status(),
+            detail,
+            type.code(),
+            requestId,
+            ApiNames.of(effect),
+            retryable || (repeatable && effect == Effect.UNKNOWN),
+            faults.isEmpty()
+                ? null
+                : faults.stream()
+                    .map(fault -> new ProblemDetails.FieldError(fault.field(), fault.detail()))
+                    .toList()));
+  }
+
+  /** Returns the value of a successful result, or fails the request with its error. */
+  public static <T> T valueOrThrow(Result<T> result) throws ApiErrorException {
+    return switch (result) {
+      case Result.Success<T>(T value) -> value;
+      case Result.Failure<T>(Problem problem) -> throw of(problem).asException();
+    };
   }
 
   /** Returns an exception that fails the request with this error. */

@@ -1,221 +1,209 @@
 package io.tidemark.http.resource.transaction;
 
-import io.micronaut.http.HttpRequest;
+import static io.tidemark.http.problem.ApiError.valueOrThrow;
+
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.MutableHttpResponse;
+import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Post;
 import io.micronaut.http.annotation.Put;
+import io.micronaut.http.annotation.QueryValue;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.enums.ParameterIn;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
-import io.tidemark.core.compensation.Compensation;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.api.transaction.AddCompensationRequest;
+import io.tidemark.http.api.transaction.CommitRequest;
+import io.tidemark.http.api.transaction.CompensationResponse;
+import io.tidemark.http.api.transaction.Reason;
+import io.tidemark.http.api.transaction.Transaction;
+import io.tidemark.http.api.transaction.TransactionPage;
+import io.tidemark.http.api.transaction.TransactionRequest;
+import io.tidemark.http.api.transaction.VoidRequest;
+import io.tidemark.http.edge.Errors;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.IdempotencyKey;
-import io.tidemark.http.edge.RequestRunner;
+import io.tidemark.http.edge.MayCreate;
+import io.tidemark.http.edge.MayReplay;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.edge.RequiresPermission;
-import io.tidemark.http.edge.ResponseFactory;
-import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.service.Compensations;
+import io.tidemark.node.service.Compensations.CompensationStatus;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.Transactions;
 import io.tidemark.node.service.Transactions.Name;
-import io.tidemark.node.service.Transactions.OpenRequest;
-import io.tidemark.node.service.Transactions.Page;
 import io.tidemark.node.service.Transactions.TransactionStatus;
+import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.node.service.request.Result;
-import java.util.List;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/transactions}: assigns several numbers to a document atomically. */
 @Controller(value = "/v1/transactions", consumes = MediaType.ALL, produces = MediaType.ALL)
+@Tag(name = "Transactions")
 final class TransactionsResource {
 
-  private static final int LIMIT_DEFAULT = 100;
-  private static final List<String> OFFERS = List.of(ResponseFactory.JSON);
-
   private final Services services;
-  private final RequestRunner exchanges;
-  private final ResponseFactory responses;
 
-  TransactionsResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
+  TransactionsResource(Services services) {
     this.services = services;
-    this.exchanges = exchanges;
-    this.responses = responses;
   }
 
+  /**
+   * List transactions.
+   *
+   * @param state only transactions in this state
+   * @param namespace only transactions that reserve numbers in this namespace
+   * @param limit the maximum number of items to return
+   * @param pageToken {@code next_page_token} of the previous page; omit for the first page
+   */
   @Get
   @RequiresPermission(Permission.READ)
-  CompletionStage<HttpResponse<byte[]>> list(HttpRequest<?> request) {
-    return exchanges.blocking(
-        request,
-        exchange -> {
-          responses.negotiate(exchange, OFFERS);
-          int limit = Requests.pageSize(exchange, LIMIT_DEFAULT, Transactions.PAGE_MAX);
-          Optional<NamespaceName> namespace = Requests.namespaceParameter(exchange);
-          Page page =
-              responses.valueOrThrow(
-                  transactions()
-                      .list(
-                          exchange.context(),
-                          state(exchange).orElse(null),
-                          namespace.orElse(null),
-                          limit,
-                          exchange.parameter("page_token")));
-          return responses.json(
-              exchange,
-              json -> {
-                json.writeArrayFieldStart("transactions");
-                for (TransactionStatus transaction : page.transactions()) {
-                  json.writeStartObject();
-                  TransactionJson.write(json, transaction);
-                  json.writeEndObject();
-                }
-                json.writeEndArray();
-                json.writeStringField("next_page_token", page.nextPageToken().orElse(null));
-              });
-        });
+  @Errors(Code.PAGE_TOKEN_INVALID)
+  TransactionPage listTransactions(
+      Exchange exchange,
+      @QueryValue @Nullable TransactionState state,
+      @QueryValue @Nullable String namespace,
+      @QueryValue(defaultValue = "100") @Min(1) @Max(Transactions.PAGE_MAX) int limit,
+      @QueryValue("page_token") @Nullable String pageToken)
+      throws ApiErrorException {
+    NamespaceName name = Requests.namespace("namespace", namespace).orElse(null);
+    Transactions.Page page =
+        valueOrThrow(
+            transactions()
+                .list(exchange.context(), state, name, limit, Optional.ofNullable(pageToken)));
+    return new TransactionPage(
+        page.transactions().stream().map(Transaction::of).toList(),
+        page.nextPageToken().orElse(null));
   }
 
-  private static Optional<TransactionState> state(Exchange exchange) throws ApiErrorException {
-    Optional<String> word = exchange.parameter("state");
-    Optional<TransactionState> state =
-        word.flatMap(text -> Requests.constant(TransactionState.class, text));
-    if (word.isPresent() && state.isEmpty()) {
-      throw ApiError.invalid("state", "must be one of " + Requests.apiNames(TransactionState.class))
-          .asException();
-    }
-    return state;
-  }
-
-  /** Opens a transaction with a generated id, or one derived from the {@code Idempotency-Key}. */
+  /** Open a transaction. The id is generated, or derived from the {@code Idempotency-Key}. */
   @Post
   @RequiresPermission(Permission.ISSUE)
-  CompletionStage<HttpResponse<byte[]>> open(HttpRequest<?> request) {
-    return exchanges.withBody(
-        request,
-        (exchange, body) -> {
-          Idempotency.ByKey key =
-              IdempotencyKey.of(exchange.request().getHeaders().getAll(IdempotencyKey.NAME));
-          return open(
-              exchange, key == null ? new Name.Generated() : new Name.ByKey(key.key()), body);
-        });
+  @Parameter(
+      name = "Idempotency-Key",
+      in = ParameterIn.HEADER,
+      description = "a random key that makes the request idempotent",
+      schema = @Schema(implementation = String.class))
+  @MayCreate
+  @MayReplay
+  @Errors({
+    Code.NAMESPACE_NOT_FOUND,
+    Code.TRANSACTION_ENDED,
+    Code.WRONG_KIND,
+    Code.DESTINATION_NOT_ALLOWED,
+    Code.SEQUENCE_EXHAUSTED
+  })
+  HttpResponse<Transaction> openTransaction(Exchange exchange, @Body TransactionRequest body)
+      throws ApiErrorException {
+    Idempotency.ByKey key =
+        IdempotencyKey.of(exchange.request().getHeaders().getAll(IdempotencyKey.NAME));
+    Name name = key == null ? new Name.Generated() : new Name.ByKey(key.key());
+    return respond(
+        HttpStatus.CREATED, transactions().reserve(exchange.context(), body.toOpenRequest(name)));
   }
 
+  /** Open a transaction with a given id. Repeating the request returns the same transaction. */
   @Put("/{id}")
   @RequiresPermission(Permission.ISSUE)
-  CompletionStage<HttpResponse<byte[]>> open(HttpRequest<?> request, @PathVariable String id) {
-    return exchanges.withBody(
-        request, (exchange, body) -> open(exchange, new Name.Given(id(id)), body));
-  }
-
-  private HttpResponse<byte[]> open(Exchange exchange, Name name, byte[] body)
+  @MayCreate
+  @MayReplay
+  @Errors({
+    Code.NAMESPACE_NOT_FOUND,
+    Code.TRANSACTION_ENDED,
+    Code.WRONG_KIND,
+    Code.DESTINATION_NOT_ALLOWED,
+    Code.SEQUENCE_EXHAUSTED
+  })
+  HttpResponse<Transaction> putTransaction(
+      Exchange exchange, @PathVariable String id, @Body TransactionRequest body)
       throws ApiErrorException {
-    responses.negotiate(exchange, OFFERS);
-    TransactionBody parsed = TransactionBody.read(body);
+    Name name = new Name.Given(validId(id));
     return respond(
-        exchange,
-        HttpStatus.CREATED,
-        transactions()
-            .reserve(
-                exchange.context(),
-                new OpenRequest(
-                    name, parsed.items(), parsed.ref(), parsed.life(), parsed.compensations())));
+        HttpStatus.CREATED, transactions().reserve(exchange.context(), body.toOpenRequest(name)));
   }
 
+  /** Get a transaction. The permission {@code issue} is accepted instead of {@code read}. */
   @Get("/{id}")
   @RequiresPermission(value = Permission.READ, or = Permission.ISSUE)
-  CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request, @PathVariable String id) {
-    return exchanges.blocking(
-        request,
-        exchange -> {
-          responses.negotiate(exchange, OFFERS);
-          TransactionStatus transaction =
-              responses.valueOrThrow(transactions().get(exchange.context(), id(id)));
-          return responses.json(exchange, json -> TransactionJson.write(json, transaction));
-        });
+  @Errors({Code.TRANSACTION_NOT_FOUND, Code.TRANSACTION_FORGOTTEN})
+  Transaction getTransaction(Exchange exchange, @PathVariable String id) throws ApiErrorException {
+    return Transaction.of(valueOrThrow(transactions().get(exchange.context(), validId(id))));
   }
 
+  /** Commit a transaction and get its numbers. */
   @Post("/{id}/commit")
   @RequiresPermission(Permission.ISSUE)
-  CompletionStage<HttpResponse<byte[]>> commit(HttpRequest<?> request, @PathVariable String id) {
-    return exchanges.withBody(
-        request,
-        (exchange, body) -> {
-          JsonFields fields = Requests.fields(body);
-          boolean afterRestore = fields.flag("after_restore");
-          long attempt = TransactionBody.attempt(fields);
-          Requests.check(fields);
-          return respond(
-              exchange,
-              HttpStatus.OK,
-              transactions().commit(exchange.context(), id(id), afterRestore, attempt));
-        });
+  @MayReplay
+  @Errors({Code.TRANSACTION_NOT_FOUND, Code.TRANSACTION_ENDED, Code.TRANSACTION_FORGOTTEN})
+  HttpResponse<Transaction> commitTransaction(
+      Exchange exchange, @PathVariable String id, @Body CommitRequest body)
+      throws ApiErrorException {
+    boolean afterRestore = Boolean.TRUE.equals(body.afterRestore());
+    return respond(
+        HttpStatus.OK,
+        transactions().commit(exchange.context(), validId(id), afterRestore, body.attemptNumber()));
   }
 
+  /** Void an open transaction. */
   @Post("/{id}/void")
   @RequiresPermission(Permission.ISSUE)
-  CompletionStage<HttpResponse<byte[]>> annul(HttpRequest<?> request, @PathVariable String id) {
-    return exchanges.withBody(
-        request,
-        (exchange, body) -> {
-          JsonFields fields = Requests.fields(body);
-          String reason = TransactionBody.reason(fields);
-          long attempt = TransactionBody.attempt(fields);
-          Requests.check(fields);
-          return respond(
-              exchange,
-              HttpStatus.OK,
-              transactions().annul(exchange.context(), id(id), reason, attempt));
-        });
+  @MayReplay
+  @Errors({Code.TRANSACTION_NOT_FOUND, Code.TRANSACTION_ENDED, Code.TRANSACTION_FORGOTTEN})
+  HttpResponse<Transaction> voidTransaction(
+      Exchange exchange, @PathVariable String id, @Body VoidRequest body) throws ApiErrorException {
+    String reason = Objects.requireNonNullElse(body.reason(), "");
+    return respond(
+        HttpStatus.OK,
+        transactions().annul(exchange.context(), validId(id), reason, body.attemptNumber()));
   }
 
+  /** Cancel the document of a committed transaction. */
   @Post("/{id}/cancel")
   @RequiresPermission(Permission.ISSUE)
-  CompletionStage<HttpResponse<byte[]>> cancel(HttpRequest<?> request, @PathVariable String id) {
-    return exchanges.withBody(
-        request,
-        (exchange, body) -> {
-          String reason = TransactionBody.reason(body);
-          return respond(
-              exchange, HttpStatus.OK, transactions().cancel(exchange.context(), id(id), reason));
-        });
+  @MayReplay
+  @Errors({Code.TRANSACTION_NOT_FOUND, Code.TRANSACTION_ENDED, Code.TRANSACTION_FORGOTTEN})
+  HttpResponse<Transaction> cancelTransaction(
+      Exchange exchange, @PathVariable String id, @Body Reason body) throws ApiErrorException {
+    String reason = Objects.requireNonNullElse(body.reason(), "");
+    return respond(HttpStatus.OK, transactions().cancel(exchange.context(), validId(id), reason));
   }
 
-  /** Registers the webhook that undoes a step, before the step is performed. */
+  /** Register how to undo a step, before performing it. */
   @Post("/{id}/compensations")
   @RequiresPermission(Permission.ISSUE)
-  CompletionStage<HttpResponse<byte[]>> compensate(
-      HttpRequest<?> request, @PathVariable String id) {
-    return exchanges.withBody(
-        request,
-        (exchange, body) -> {
-          responses.negotiate(exchange, OFFERS);
-          JsonFields fields = Requests.fields(body);
-          Compensation call = CompensationBody.read(fields);
-          long attempt = TransactionBody.attempt(fields);
-          Requests.check(fields);
-          Compensations.CompensationStatus added =
-              responses.valueOrThrow(
-                  services
-                      .open()
-                      .compensations()
-                      .register(exchange.context(), id(id), call, attempt));
-          return responses.json(
-              exchange,
-              added.replayed() ? HttpStatus.OK : HttpStatus.CREATED,
-              json -> CompensationJson.write(json, added));
-        });
+  @MayCreate
+  @Errors({
+    Code.TRANSACTION_NOT_FOUND,
+    Code.TRANSACTION_ENDED,
+    Code.COMPENSATION_CONFLICT,
+    Code.DESTINATION_NOT_ALLOWED
+  })
+  HttpResponse<CompensationResponse> addCompensation(
+      Exchange exchange, @PathVariable String id, @Body AddCompensationRequest body)
+      throws ApiErrorException {
+    Compensations compensations = services.open().compensations();
+    CompensationStatus added =
+        valueOrThrow(
+            compensations.register(
+                exchange.context(), validId(id), body.toCompensation(), body.attemptNumber()));
+    return HttpResponse.status(added.replayed() ? HttpStatus.OK : HttpStatus.CREATED)
+        .body(CompensationResponse.of(added));
   }
 
   /**
@@ -223,31 +211,24 @@ final class TransactionsResource {
    *
    * @param status the HTTP status; a replayed request gets 200 instead
    */
-  private HttpResponse<byte[]> respond(
-      Exchange exchange, HttpStatus status, Result<TransactionStatus> result)
-      throws ApiErrorException {
-    responses.negotiate(exchange, OFFERS);
-    TransactionStatus transaction = responses.valueOrThrow(result);
-    MutableHttpResponse<byte[]> response =
-        responses.json(
-            exchange,
-            transaction.replayed() ? HttpStatus.OK : status,
-            json -> TransactionJson.write(json, transaction));
+  private static HttpResponse<Transaction> respond(
+      HttpStatus status, Result<TransactionStatus> result) throws ApiErrorException {
+    TransactionStatus transaction = valueOrThrow(result);
+    MutableHttpResponse<Transaction> response = HttpResponse.ok(Transaction.of(transaction));
     return transaction.replayed()
         ? response.header(IdempotencyKey.REPLAYED.toString(), "true")
-        : response;
+        : response.status(status);
   }
 
   private Transactions transactions() throws ApiErrorException {
     return services.open().transactions();
   }
 
-  private static String id(String text) throws ApiErrorException {
+  private static String validId(String text) throws ApiErrorException {
     if (!TransactionKey.isId(text)) {
       throw ApiError.invalid(
               "id",
-              ("is not a valid transaction id: use 1 to %d letters, digits, dots, dashes or"
-                      + " underscores")
+              "is not a valid transaction id: use 1 to %d letters, digits, dots, dashes or underscores"
                   .formatted(TransactionKey.ID_LENGTH_MAX))
           .asException();
     }

@@ -1,0 +1,26 @@
+package io.tidemark.http.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The response to a deletion.
+ *
+ * @param name the name of the deleted object
+ * @param deleted true
+ * @param inForceOn nodes that have applied the change
+ * @param stillHolding nodes that may still use the previous state
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Deleted(
+    String name,
+    boolean deleted,
+    @Nullable List<String> inForceOn,
+    @Nullable List<HoldingNode> stillHolding) {
+
+  /** Returns the response for an object that nodes don't cache. */
+  public static Deleted of(String name) {
+    return new Deleted(name, true, null, null);
+  }
+}

@@ -1,0 +1,7 @@
+package io.tidemark.http.api.transaction;
+
+/** When the numbers of a transaction are assigned. */
+public enum NumberAt {
+  COMMIT,
+  RESERVE
+}

@@ -1,0 +1,109 @@
+package io.tidemark.http.api.transaction;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.core.compensation.Compensation;
+import io.tidemark.core.document.IdempotentCommand.BindRef;
+import io.tidemark.core.transaction.TransactionCommand;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.api.NameChecks;
+import io.tidemark.http.json.ApiNames;
+import io.tidemark.http.json.DurationString;
+import io.tidemark.http.json.DurationText;
+import io.tidemark.http.json.FieldErrors;
+import io.tidemark.http.json.Validated;
+import io.tidemark.node.service.Transactions.Item;
+import io.tidemark.node.service.Transactions.Name;
+import io.tidemark.node.service.Transactions.OpenRequest;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The request that opens a transaction.
+ *
+ * @param reserve the numbers to reserve
+ * @param ref a free-form note, such as the document's name
+ * @param ttl how long it may stay open, such as 15m
+ * @param compensations webhooks to call if the transaction is aborted
+ */
+public record TransactionRequest(
+    @NotNull(message = RESERVE_SIZE)
+        @Size(min = 1, max = TransactionCommand.ITEMS_MAX, message = RESERVE_SIZE)
+        List<Reservation> reserve,
+    @Size(max = BindRef.REF_LENGTH_MAX) @Nullable String ref,
+    @DurationString @Nullable String ttl,
+    @Size(
+            max = Compensation.COUNT_MAX,
+            message = "must have at most " + Compensation.COUNT_MAX + " items")
+        @Nullable List<CompensationRequest> compensations)
+    implements Validated {
+
+  private static final String RESERVE_SIZE =
+      "must have 1 to "
+          + TransactionCommand.ITEMS_MAX
+          + " items, such as [{\"namespace\":\"invoices\",\"count\":1}]";
+  private static final Duration TTL_DEFAULT = Duration.ofMinutes(15);
+  private static final Duration TTL_MAX = Duration.ofMillis(TransactionRecord.OPEN_MILLIS_MAX);
+
+  /**
+   * Numbers of one namespace.
+   *
+   * @param namespace the sequence's namespace
+   * @param count how many numbers
+   * @param numberAt when the numbers are assigned
+   */
+  public record Reservation(
+      String namespace,
+      @Min(1) @Max(TransactionCommand.COUNT_MAX) @Nullable Integer count,
+      @Schema(oneOf = NumberAt.class) @Nullable String numberAt)
+      implements Validated {
+
+    @Override
+    public void validate(FieldErrors errors) {
+      NameChecks.checkNamespace(errors, "namespace", namespace);
+    }
+
+    private Item toItem() {
+      return new Item(
+          new NamespaceName(namespace),
+          count == null ? 1 : count,
+          ApiNames.of(NumberAt.RESERVE).equals(numberAt));
+    }
+  }
+
+  @Override
+  public void validate(FieldErrors errors) {
+    if (timeToLive().compareTo(TTL_MAX) > 0) {
+      errors.addError("ttl", "must not be longer than %d days".formatted(TTL_MAX.toDays()));
+    }
+    if (new HashSet<>(webhooks()).size() < webhooks().size()) {
+      errors.addError("compensations", "has two identical items; give them different bodies");
+    }
+  }
+
+  /** Returns the request for the node, with defaults filled in. */
+  public OpenRequest toOpenRequest(Name name) {
+    return new OpenRequest(
+        name,
+        reserve.stream().map(Reservation::toItem).toList(),
+        ref == null ? "" : ref,
+        timeToLive(),
+        webhooks());
+  }
+
+  private Duration timeToLive() {
+    return DurationText.duration(ttl).orElse(TTL_DEFAULT);
+  }
+
+  private List<Compensation> webhooks() {
+    return compensations == null
+        ? List.of()
+        : compensations.stream().map(CompensationRequest::toCompensation).toList();
+  }
+}

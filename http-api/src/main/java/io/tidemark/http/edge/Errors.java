@@ -1,0 +1,15 @@
+package io.tidemark.http.edge;
+
+import io.tidemark.node.service.request.Problem;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/** Lists the errors that are specific to a route, for the OpenAPI document. */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+public @interface Errors {
+  /** The codes. */
+  Problem.Code[] value();
+}

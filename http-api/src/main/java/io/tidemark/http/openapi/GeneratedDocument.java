@@ -1,0 +1,63 @@
+package io.tidemark.http.openapi;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.json.ApiJson;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The OpenAPI document that micronaut-openapi generates from the resources during compilation. */
+final class GeneratedDocument {
+
+  private static final String RESOURCE = "/META-INF/swagger/openapi.json";
+
+  /**
+   * One route in the document.
+   *
+   * @param route method and path, such as {@code GET /v1/leases/{name}}
+   */
+  record Operation(String route, ObjectNode json) {}
+
+  private final ObjectNode json;
+
+  private GeneratedDocument(ObjectNode json) {
+    this.json = json;
+  }
+
+  /** Reads a new copy, which the caller may modify. */
+  static GeneratedDocument read() {
+    try (InputStream in = GeneratedDocument.class.getResourceAsStream(RESOURCE)) {
+      return new GeneratedDocument((ObjectNode) ApiJson.MAPPER.readTree(in));
+    } catch (IOException e) {
+      throw new UncheckedIOException("can't read " + RESOURCE, e);
+    }
+  }
+
+  ObjectNode json() {
+    return json;
+  }
+
+  List<Operation> operations() {
+    List<Operation> operations = new ArrayList<>();
+    for (Map.Entry<String, JsonNode> path : json.path("paths").properties()) {
+      for (Map.Entry<String, JsonNode> method : path.getValue().properties()) {
+        String route = method.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey();
+        if (method.getValue().has("tags")) {
+          operations.add(new Operation(route, (ObjectNode) method.getValue()));
+        }
+      }
+    }
+    return operations;
+  }
+
+  /** Returns the schema of an operation's request body; a missing node if it has none. */
+  JsonNode bodySchema(Operation operation) {
+    JsonNode reference = operation.json().path("requestBody").findPath("$ref");
+    return reference.isMissingNode() ? reference : json.at(reference.asText().substring(1));
+  }
+}
