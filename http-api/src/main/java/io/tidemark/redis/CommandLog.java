@@ -90,9 +90,9 @@ final class CommandLog {
    */
   String refused(Entry entry, Session session, int commands, Problem problem) {
     refused.increment(commands);
-    ApiError refusal = ApiError.of(problem);
-    ServerErrorLog.write(refusal, entry.command(), entry.key(), entry.requestId(), null);
-    int status = refusal.type().status();
+    ApiError error = ApiError.of(problem);
+    ServerErrorLog.write(error, entry.command(), entry.key(), entry.requestId(), null);
+    int status = error.type().status();
     note(entry, session, status);
     if (AccessLog.isEnabled()) {
       log(entry, status);

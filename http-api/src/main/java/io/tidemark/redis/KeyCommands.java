@@ -197,11 +197,11 @@ final class KeyCommands {
     }
 
     private <T> CompletionStage<Void> step(
-        CompletionStage<Result<T>> call, Function<T, CompletionStage<Void>> granted) {
-      return call.thenCompose(
+        CompletionStage<Result<T>> stage, Function<T, CompletionStage<Void>> onSuccess) {
+      return stage.thenCompose(
           outcome ->
               switch (outcome) {
-                case Result.Success<T>(T result) -> granted.apply(result);
+                case Result.Success<T>(T result) -> onSuccess.apply(result);
                 case Result.Failure<T>(Problem refusal) -> {
                   problem = refusal;
                   yield done();

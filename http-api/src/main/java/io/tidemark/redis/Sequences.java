@@ -315,13 +315,13 @@ final class Sequences {
     return problem.code() == Problem.Code.PRECONDITION_FAILED;
   }
 
-  /** Authenticates and authorizes the caller, then runs {@code call}. Blocks. */
+  /** Authenticates and authorizes the caller, then runs {@code action}. Blocks. */
   private <T> Result<T> authorized(
       Credential credential,
       String requestId,
       Set<Permission> permissions,
       NamespaceName name,
-      Function<RequestContext, Result<T>> call) {
+      Function<RequestContext, Result<T>> action) {
     Admission admission = node.admission();
     for (Permission permission : permissions) {
       Problem stale = admission.confirm(permission);
@@ -338,7 +338,7 @@ final class Sequences {
             yield Result.failure(refusal);
           }
         }
-        yield call.apply(new RequestContext(caller, requestId));
+        yield action.apply(new RequestContext(caller, requestId));
       }
     };
   }
@@ -359,9 +359,9 @@ final class Sequences {
     };
   }
 
-  private <T> Result<T> whenServing(Function<ServingNode, Result<T>> call) {
+  private <T> Result<T> whenServing(Function<ServingNode, Result<T>> action) {
     return switch (node.serving()) {
-      case Result.Success<ServingNode>(ServingNode serving) -> call.apply(serving);
+      case Result.Success<ServingNode>(ServingNode serving) -> action.apply(serving);
       case Result.Failure<ServingNode>(Problem problem) -> Result.failure(problem);
     };
   }

@@ -19,9 +19,9 @@ final class CommandReaderTest {
 
   private final CommandReader reader = new CommandReader();
 
-  /** However a stream is cut into pieces, the commands that were sent come out of it. */
+  /** However a stream is split, the same commands are read from it. */
   @Test
-  void commandsAreReadAsTheyWereSentHoweverTheyAreCut() throws MalformedCommandException {
+  void readsCommandsHoweverTheyAreSplit() throws MalformedCommandException {
     long seed = Long.getLong("tidemark.test.seed", System.nanoTime());
     Random random = new Random(seed);
     ByteBuf sent = Unpooled.buffer();
@@ -29,7 +29,7 @@ final class CommandReaderTest {
     for (int i = 0; i < ROUNDS; i++) {
       List<String> words = new ArrayList<>();
       for (int word = random.nextInt(5); word >= 0; word--) {
-        // Bytes that mean something in the protocol, and some that don't.
+        // Bytes with and without a meaning in the protocol.
         words.add(
             random
                 .ints(random.nextInt(12), 0, 16)
@@ -42,7 +42,7 @@ final class CommandReaderTest {
       commands.add(words);
       sent.writeBytes(array(words));
       if (random.nextInt(8) == 0) {
-        sent.writeBytes(bytes(random.nextBoolean() ? "\r\n" : "*0\r\n")); // Asks for nothing.
+        sent.writeBytes(bytes(random.nextBoolean() ? "\r\n" : "*0\r\n")); // An empty command.
       }
     }
     ByteBuf come = Unpooled.buffer();
@@ -58,9 +58,9 @@ final class CommandReaderTest {
     assertEquals(0, come.readableBytes());
   }
 
-  /** Whatever comes, it is a command, or it is refused before it takes much memory. */
+  /** Any input is parsed or rejected before it uses much memory. */
   @Test
-  void rubbishIsReadOrRefusedAndNeverKeptForLong() {
+  void randomBytesAreParsedOrRejectedWithBoundedMemory() {
     long seed = Long.getLong("tidemark.test.seed", System.nanoTime());
     Random random = new Random(seed);
     for (int i = 0; i < ROUNDS; i++) {
@@ -69,7 +69,7 @@ final class CommandReaderTest {
       random
           .ints(random.nextInt(60), 0, 10)
           .forEach(c -> come.writeBytes(bytes("*$12\r\n\r\n-a".substring(c, c + 1))));
-      come.writeBytes(new byte[CommandReader.BYTES_MAX + 1]); // No word and no line is so long.
+      come.writeBytes(new byte[CommandReader.BYTES_MAX + 1]); // Longer than any argument or line.
       assertThrows(
           MalformedCommandException.class,
           () -> {
@@ -80,7 +80,7 @@ final class CommandReaderTest {
   }
 
   @Test
-  void whatIsAnnouncedBeyondTheBoundsIsRefusedBeforeItComes() {
+  void rejectsAnOversizedLengthBeforeItsContentArrives() {
     for (String begin :
         List.of(
             "*1025\r\n",
@@ -100,7 +100,7 @@ final class CommandReaderTest {
   }
 
   @Test
-  void linesAreReadAsPeopleTypeThem() throws MalformedCommandException {
+  void readsInlineCommands() throws MalformedCommandException {
     ByteBuf typed = Unpooled.wrappedBuffer(bytes("\n incr   orders\r\nPING\nhalf"));
 
     assertEquals(List.of("incr", "orders"), words(reader.read(typed)));
@@ -116,7 +116,7 @@ final class CommandReaderTest {
     return words;
   }
 
-  /** As clients send it. */
+  /** Encodes a command as clients do. */
   static byte[] array(List<String> words) {
     StringBuilder text = new StringBuilder("*" + words.size() + "\r\n");
     words.forEach(word -> text.append("$%d\r\n%s\r\n".formatted(word.length(), word)));

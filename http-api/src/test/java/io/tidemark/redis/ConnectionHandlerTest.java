@@ -39,16 +39,16 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a connection is told, byte by byte. */
+/** Tests the exact bytes of a connection's responses. */
 final class ConnectionHandlerTest {
 
   private static final NamespaceRule FROM_MEMORY = NamespaceRule.of(SequenceRule.DEFAULT);
 
   private final FakeSequences node = new FakeSequences();
-  private final BlockingExecutor waitingCalls = new BlockingExecutor(new BlockingLimit(8));
+  private final BlockingExecutor executor = new BlockingExecutor(new BlockingLimit(8));
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final CommandLog journal = new CommandLog(registry, System::nanoTime, () -> 1);
-  private final Sequences sequences = new Sequences(node, waitingCalls);
+  private final Sequences sequences = new Sequences(node, executor);
   private final Flushes flushes = new Flushes();
   private final EmbeddedChannel channel = new EmbeddedChannel(flushes, handler());
 
@@ -71,17 +71,17 @@ final class ConnectionHandlerTest {
             5),
         new IncrementCommands(sequences, journal),
         new KeyCommands(sequences, journal),
-        new ConnectionCommands(node, waitingCalls, journal));
+        new ConnectionCommands(node, executor, journal));
   }
 
   @AfterEach
   void end() {
     channel.finishAndReleaseAll();
-    waitingCalls.interrupt();
+    executor.interrupt();
   }
 
-  /** Sends commands at once, and compares all that comes back. */
-  private void assertAnswers(String expected, String... commands) {
+  /** Sends commands in one write, and compares all responses. */
+  private void assertResponses(String expected, String... commands) {
     channel.writeInbound(
         Unpooled.wrappedBuffer(
             Stream.of(commands)
@@ -109,7 +109,7 @@ final class ConnectionHandlerTest {
     assertEquals(expected, come.toString());
   }
 
-  /** Compares what a refusal begins with. */
+  /** Checks the prefix of an error response. */
   private void assertRefused(String begin, String command) {
     channel.writeInbound(
         Unpooled.wrappedBuffer(CommandReaderTest.array(List.of(command.split(" ", -1)))));
@@ -120,22 +120,21 @@ final class ConnectionHandlerTest {
               channel.runPendingTasks();
               return !channel.outboundMessages().isEmpty();
             });
-    ByteBuf answer = channel.readOutbound();
-    String text = answer.toString(StandardCharsets.UTF_8);
-    answer.release();
+    ByteBuf response = channel.readOutbound();
+    String text = response.toString(StandardCharsets.UTF_8);
+    response.release();
     assertTrue(text.startsWith("-" + begin) && text.indexOf("\r\n") == text.length() - 2, text);
   }
 
   @Test
-  void aNewKeyBeginsAtOneAndRisesOverTheWholeCluster() {
-    assertAnswers(":1\r\n:2\r\n", "INCR Order:Id", "incr order.id");
+  void aNewKeyStartsAtOneAndIsMonotonicAcrossTheCluster() {
+    assertResponses(":1\r\n:2\r\n", "INCR Order:Id", "incr order.id");
 
-    assertEquals(
-        SequenceMode.MONOTONIC, node.rule("order.id").sequence().mode(), "whatever node is asked");
-    assertAnswers("$1\r\n2\r\n$-1\r\n", "GET order:id", "GET other");
-    assertAnswers(":1\r\n:0\r\n+string\r\n", "EXISTS order:id", "EXISTS other", "TYPE order:id");
+    assertEquals(SequenceMode.MONOTONIC, node.rule("order.id").sequence().mode(), "on every node");
+    assertResponses("$1\r\n2\r\n$-1\r\n", "GET order:id", "GET other");
+    assertResponses(":1\r\n:0\r\n+string\r\n", "EXISTS order:id", "EXISTS other", "TYPE order:id");
     node.delete("order.id");
-    assertAnswers(":3\r\n", "INCR order:id");
+    assertResponses(":3\r\n", "INCR order:id");
     node.delete("order.id");
     assertRefused(
         "ERR precondition_failed: namespace order.id exists now, but continues at 4",
@@ -143,14 +142,14 @@ final class ConnectionHandlerTest {
   }
 
   @Test
-  void commandsInARowAreAnsweredInTheirOrderWithOneFlush() {
+  void pipelinedCommandsGetResponsesInOrderWithOneFlush() {
     node.put("n", FROM_MEMORY);
-    assertAnswers(":1\r\n", "INCR n"); // That freezes its rule,
-    assertAnswers(":2\r\n", "INCR n"); // and this remembers it.
+    assertResponses(":1\r\n", "INCR n"); // This freezes the rule,
+    assertResponses(":2\r\n", "INCR n"); // and this caches it.
     flushes.count = 0;
     node.requests = 0;
 
-    assertAnswers(
+    assertResponses(
         ":3\r\n:4\r\n:5\r\n+PONG\r\n:6\r\n", "INCR n", "INCR n", "INCR n", "PING", "INCR n");
 
     assertEquals(1, flushes.count);
@@ -160,8 +159,8 @@ final class ConnectionHandlerTest {
   }
 
   @Test
-  void whatMustBeWaitedForHoldsUpWhatComesBehindIt() {
-    assertAnswers(
+  void aWaitingCommandDelaysLaterOnes() {
+    assertResponses(
         ":1\r\n+PONG\r\n:2\r\n$1\r\n2\r\n:12\r\n",
         "INCR a",
         "PING",
@@ -172,28 +171,28 @@ final class ConnectionHandlerTest {
   }
 
   @Test
-  void numbersWithAGapAreNeverToldAsARun() {
+  void numbersWithAGapAreNeverReturnedAsConsecutive() {
     node.put("n", FROM_MEMORY);
-    assertAnswers(":1\r\n", "INCR n");
+    assertResponses(":1\r\n", "INCR n");
     node.gaps.addAll(List.of(5, 1));
 
     // 2 and 8 to 16, then 17 and 19 to 27 are burned.
-    assertAnswers(":37\r\n", "INCRBY n 10");
+    assertResponses(":37\r\n", "INCRBY n 10");
     assertRefused("ERR increment must be 1 to 10000", "INCRBY n 10001");
     assertRefused("ERR increment must be 1 to 10000", "INCRBY n -1");
   }
 
   @Test
-  void theLastNumbersGoToThoseWhoComeFirst() {
+  void theLastNumbersGoToTheEarliestCommands() {
     node.put("n", NamespaceRule.of(new SequenceRule(SequenceMode.RANGE, 1, 1, 3, 1, 1)));
-    assertAnswers(":1\r\n", "INCR n");
+    assertResponses(":1\r\n", "INCR n");
 
     String none = "-ERR sequence_exhausted: no more\r\n";
-    assertAnswers(":2\r\n:3\r\n" + none + none, "INCR n", "INCR n", "INCR n", "INCR n");
+    assertResponses(":2\r\n:3\r\n" + none + none, "INCR n", "INCR n", "INCR n", "INCR n");
   }
 
   @Test
-  void nothingIsIssuedByARuleThatPrintsOtherThanPlainNumbers() {
+  void rejectsRulesThatDoNotYieldPlainNumbers() {
     SequenceRule plain = SequenceRule.DEFAULT;
     node.put("uuids", NamespaceRule.of(Kind.UUID7));
     node.put("invoices", NamespaceRule.of(plain.withTemplate("R-{seq}", Reset.NONE, "UTC")));
@@ -208,7 +207,7 @@ final class ConnectionHandlerTest {
   }
 
   @Test
-  void aRuleThatMayStillChangeIsLookedAtEachTime() {
+  void anUnfrozenRuleIsCheckedEveryTime() {
     node.put("n", NamespaceRule.of(new SequenceRule(SequenceMode.RANGE, 1, 1, 3, 1, 1)));
     assertRefused("ERR sequence_exhausted", "INCRBY n 5");
     int before = node.requests;
@@ -222,29 +221,29 @@ final class ConnectionHandlerTest {
   }
 
   @Test
-  void nobodyIsToldANumberThatTheClusterDoesNotKnow() {
+  void neverReturnsANumberThatTheClusterDoesNotKnow() {
     node.put("n", FROM_MEMORY);
     node.put("zero", PlainRule.startingAt(0));
 
     assertRefused("WRONGTYPE wrong_kind: the last number of n is unknown", "GET n");
-    assertAnswers("$-1\r\n:0\r\n$1\r\n0\r\n", "GET zero", "INCR zero", "GET zero");
-    assertAnswers(":1\r\n", "INCR n");
+    assertResponses("$-1\r\n:0\r\n$1\r\n0\r\n", "GET zero", "INCR zero", "GET zero");
+    assertResponses(":1\r\n", "INCR n");
     assertRefused("ERR namespace n exists", "SET n 1"); // Another node may have lower ones.
   }
 
   @Test
-  void aKeyIsGivenAStartOnceAndNeverSetBack() {
-    assertAnswers("+OK\r\n$3\r\n100\r\n", "SET a 100 NX", "GET a");
-    assertAnswers(":101\r\n$-1\r\n", "INCR a", "SET a 0 NX");
-    assertAnswers(":1\r\n:0\r\n", "SETNX b 0", "SETNX b 0");
-    assertAnswers("+OK\r\n+OK\r\n:8\r\n", "SET c 7", "SET c 7", "INCR c");
+  void aKeysStartIsSetOnceAndNeverLowered() {
+    assertResponses("+OK\r\n$3\r\n100\r\n", "SET a 100 NX", "GET a");
+    assertResponses(":101\r\n$-1\r\n", "INCR a", "SET a 0 NX");
+    assertResponses(":1\r\n:0\r\n", "SETNX b 0", "SETNX b 0");
+    assertResponses("+OK\r\n+OK\r\n:8\r\n", "SET c 7", "SET c 7", "INCR c");
     assertRefused("ERR namespace c exists", "SET c 7");
     assertRefused("ERR syntax error", "SET d 7 XX");
     assertRefused("ERR value is not an integer", "SET d seven NX");
   }
 
   @Test
-  void onceAccessIsEnforcedAKeyIsNeededAndCountsAsOverHttp() {
+  void enforcedAccessRequiresAnApiKeyAsOverHttp() {
     node.admission.make("issuer", TenantId.DEFAULT, grants(Role.ISSUER));
     node.admission.make("admin", TenantId.DEFAULT, grants(Role.ADMIN));
 
@@ -263,23 +262,24 @@ final class ConnectionHandlerTest {
             .latest(request -> request.method().equals("AUTH") && request.status() == 401, 1)
             .isEmpty(),
         "it is told of as over HTTP");
-    assertAnswers("+OK\r\n+PONG\r\n", "AUTH issuer", "PING");
+    assertResponses("+OK\r\n+PONG\r\n", "AUTH issuer", "PING");
     assertRefused("NOPERM not_allowed: namespace a does not exist", "INCR a");
     assertRefused("NOPERM", "GET a");
-    assertAnswers("+OK\r\n:1\r\n+OK\r\n:2\r\n", "AUTH x admin", "INCR a", "AUTH issuer", "INCR a");
+    assertResponses(
+        "+OK\r\n:1\r\n+OK\r\n:2\r\n", "AUTH x admin", "INCR a", "AUTH issuer", "INCR a");
     assertRefused("NOPERM", "GET a");
     node.admission.end("issuer");
     assertRefused("WRONGPASS", "INCR a");
-    assertAnswers("+RESET\r\n", "RESET");
+    assertResponses("+RESET\r\n", "RESET");
     assertRefused("NOAUTH", "INCR a");
   }
 
-  /** What has to do with keys needs a permission, whatever it is. */
+  /** Every command on a key requires a permission. */
   @Test
-  void whoeverMayDoNothingWithNamespacesMayDoNothingWithKeys() {
+  void keyCommandsRequireANamespacePermission() {
     node.put("1", FROM_MEMORY);
     node.admission.make("monitor", TenantId.DEFAULT, grants(Role.MONITOR));
-    assertAnswers("+OK\r\n", "AUTH monitor");
+    assertResponses("+OK\r\n", "AUTH monitor");
 
     for (Verb verb : Verb.values()) {
       if (verb.isKeyCommand()) {
@@ -289,7 +289,7 @@ final class ConnectionHandlerTest {
     assertEquals(0, node.requests);
   }
 
-  /** With the number 1 for every argument. */
+  /** Uses the number 1 for every argument. */
   private static String shortest(Verb verb) {
     int words = 1;
     while (!verb.takes(words)) {
@@ -302,37 +302,37 @@ final class ConnectionHandlerTest {
     return new Grants(List.of(new Grant(role)));
   }
 
-  /** As they were seen to do with Redis 7. */
+  /** The handshakes were recorded against Redis 7. */
   @Test
-  void clientsGetTheAnswersThatTheyWaitForWhenTheyConnect() {
+  void supportsTheHandshakesOfCommonClients() {
     String modules = "$7\r\nmodules\r\n*0\r\n";
     String greeting =
         "$6\r\nserver\r\n$5\r\nredis\r\n$7\r\nversion\r\n$5\r\n7.2.0\r\n$5\r\nproto\r\n:%d\r\n"
             + "$2\r\nid\r\n:5\r\n$4\r\nmode\r\n$10\r\nstandalone\r\n$4\r\nrole\r\n$6\r\nmaster\r\n"
             + modules;
 
-    assertAnswers("*14\r\n" + greeting.formatted(2), "HELLO 2");
-    assertAnswers(
+    assertResponses("*14\r\n" + greeting.formatted(2), "HELLO 2");
+    assertResponses(
         "%7\r\n" + greeting.formatted(3) + "+OK\r\n+OK\r\n+OK\r\n",
         "HELLO 3 AUTH default secret SETNAME app",
         "CLIENT SETINFO lib-name Lettuce",
         "CLIENT SETINFO lib-ver 6.5",
         "SELECT 0");
-    assertAnswers(
+    assertResponses(
         "$3\r\napp\r\n:5\r\n_\r\n%0\r\n%0\r\n",
         "CLIENT GETNAME", "CLIENT ID", "GET missing", "COMMAND DOCS", "CONFIG GET save");
     assertRefused("NOPROTO", "HELLO 4");
     assertRefused("ERR unknown command 'DECR'; numbers only rise", "decr a");
     assertRefused("ERR unknown command 'LPUSH'; Tidemark only gives out numbers", "LPUSH a 10");
     assertRefused("ERR wrong number of arguments for 'incr' command", "INCR");
-    assertAnswers("+OK\r\n", "QUIT");
+    assertResponses("+OK\r\n", "QUIT");
     assertFalse(channel.isActive());
   }
 
   @Test
-  void aNodeThatStopsSendsItsClientsToAnotherOne() {
+  void aStoppingNodeSendsItsClientsToAnotherNode() {
     node.put("n", FROM_MEMORY);
-    assertAnswers(":1\r\n", "INCR n");
+    assertResponses(":1\r\n", "INCR n");
     node.closed = Problem.unavailable(Problem.Code.NOT_READY, "it starts");
     assertRefused("LOADING not_ready: it starts", "INCR n");
     assertTrue(channel.isActive());
@@ -344,8 +344,8 @@ final class ConnectionHandlerTest {
   }
 
   @Test
-  void aClientMayBeSilentBetweenCommandsButNotWithinOne() {
-    assertAnswers("+PONG\r\n", "PING");
+  void aClientMayIdleBetweenCommandsButNotWithinOne() {
+    assertResponses("+PONG\r\n", "PING");
     channel.pipeline().fireUserEventTriggered(IdleStateEvent.READER_IDLE_STATE_EVENT);
     assertTrue(channel.isActive());
 
@@ -355,7 +355,7 @@ final class ConnectionHandlerTest {
   }
 
   @Test
-  void whatWasReadIsNotKeptWhileEveryReadEndsWithinACommand() {
+  void discardsConsumedBytesEvenIfEveryReadEndsMidCommand() {
     ByteBuf first = Unpooled.buffer();
     first.writeBytes("PING\r\nPI".getBytes(StandardCharsets.US_ASCII));
     int capacity = first.capacity();
@@ -369,9 +369,9 @@ final class ConnectionHandlerTest {
   }
 
   @Test
-  void nothingIsReadWhileAClientDoesNotReadItsAnswers() {
+  void pausesReadingWhileTheClientDoesNotReadResponses() {
     node.put("n", FROM_MEMORY);
-    assertAnswers(":1\r\n", "INCR n");
+    assertResponses(":1\r\n", "INCR n");
     channel.unsafe().outboundBuffer().setUserDefinedWritability(1, false);
     channel.writeInbound(Unpooled.copiedBuffer("INCR n\r\nPING\r\n", StandardCharsets.US_ASCII));
     assertEquals(1, node.requests);
@@ -383,9 +383,9 @@ final class ConnectionHandlerTest {
     assertTrue(channel.config().isAutoRead());
   }
 
-  /** A web page can have its browser send such a request to a port of this machine. */
+  /** A web page can make a browser send such a request to a local port. */
   @Test
-  void whatIsMeantForAnotherProtocolDoesNothing() {
+  void requestsOfAnotherProtocolHaveNoEffect() {
     channel.writeInbound(
         Unpooled.copiedBuffer("POST / HTTP/1.1\r\n\r\nINCR a\r\n", StandardCharsets.US_ASCII));
     channel.runPendingTasks();

@@ -34,20 +34,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that has namespaces, and counts. Sequences of mode {@code range} are issued from memory,
- * others on another thread.
+ * A fake node with namespaces and counters. Only sequences in mode {@code range} are issued from
+ * memory.
  */
 final class FakeSequences implements NodeServices, Namespaces {
 
   final FakeAdmission admission = new FakeAdmission();
 
-  /** How many numbers others take before each of the next requests; each is for one request. */
+  /** The gaps in the next requests' numbers, one per request, as if other clients took them. */
   final List<Integer> gaps = new ArrayList<>();
 
-  /** If set, why nothing is served. */
+  /** If set, every request fails with this problem. */
   volatile @Nullable Problem closed;
 
-  /** How many numbers others take from a namespace as soon as it is created. */
+  /** How many numbers other clients take from a namespace as soon as it is created. */
   int takenOnCreation;
 
   /** How often IDs were issued. */
@@ -130,7 +130,7 @@ final class FakeSequences implements NodeServices, Namespaces {
     }
     List<String> ids = new ArrayList<>();
     for (int i = 0; i < request.count(); i++) {
-      // Others take theirs behind the first.
+      // The gap follows the first number.
       ids.add(Long.toString(first + i + (i > 0 ? before : 0)));
     }
     marks.put(name, first + before + request.count());
@@ -167,12 +167,12 @@ final class FakeSequences implements NodeServices, Namespaces {
     if (rules.containsKey(name)) {
       return Result.failure(Problem.refused(Problem.Code.PRECONDITION_FAILED, "exists"));
     }
-    NamespaceRecord made = record(context.tenant(), name, rule);
-    rules.put(name, made);
+    NamespaceRecord created = record(context.tenant(), name, rule);
+    rules.put(name, created);
     if (takenOnCreation > 0) {
       var _ = take(new IssueRequest(context, new Source.OfNamespace(name), takenOnCreation));
     }
-    return Result.of(new Change(made, true, List.of(self()), List.of(), 0));
+    return Result.of(new Change(created, true, List.of(self()), List.of(), 0));
   }
 
   @Override
@@ -191,7 +191,8 @@ final class FakeSequences implements NodeServices, Namespaces {
   }
 
   @Override
-  public Result<Change> delete(RequestContext context, NamespaceName name, Precondition asked) {
+  public Result<Change> delete(
+      RequestContext context, NamespaceName name, Precondition precondition) {
     throw new UnsupportedOperationException();
   }
 

@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The port itself. */
+/** Tests the server on a real socket. */
 final class RedisServerTest {
 
   private static final int FIRST_PORT = Integer.getInteger("tidemark.test.ports", 0);
-  private static final int ANSWER_MILLIS_MAX = 20_000;
+  private static final int RESPONSE_MILLIS_MAX = 20_000;
 
   private static HostPort freeAddress() throws IOException {
     try (ServerSocket socket = new ServerSocket(FIRST_PORT, 1, InetAddress.getLoopbackAddress())) {
@@ -53,19 +53,19 @@ final class RedisServerTest {
         tls);
   }
 
-  /** Sends a command, and reads until the server ends the connection. */
-  private static String ask(Socket socket, String command) throws IOException {
-    socket.setSoTimeout(ANSWER_MILLIS_MAX);
+  /** Sends a command, and reads until the server closes the connection. */
+  private static String send(Socket socket, String command) throws IOException {
+    socket.setSoTimeout(RESPONSE_MILLIS_MAX);
     socket.getOutputStream().write((command + "\r\nQUIT\r\n").getBytes(StandardCharsets.US_ASCII));
     return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
   }
 
   @Test
-  void aPortIsServedUntilItIsStoppedAndIsOneServersOnly() throws IOException {
+  void servesItsPortExclusivelyUntilStopped() throws IOException {
     HostPort address = freeAddress();
     RedisServer server = start(address, null);
     try (Socket socket = new Socket(address.host(), address.port())) {
-      assertEquals(":1\r\n+OK\r\n", ask(socket, "INCR a"));
+      assertEquals(":1\r\n+OK\r\n", send(socket, "INCR a"));
       IOException taken = assertThrows(IOException.class, () -> start(address, null));
       assertTrue(String.valueOf(taken.getMessage()).contains("with --redis"), taken::getMessage);
     } finally {
@@ -75,7 +75,7 @@ final class RedisServerTest {
   }
 
   @Test
-  void withACertificateClientsAreServedByTls(@TempDir Path directory) throws Exception {
+  void usesTlsWithACertificate(@TempDir Path directory) throws Exception {
     TlsFiles files = certificate(directory);
     TrustManagerFactory trust =
         TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
@@ -86,18 +86,18 @@ final class RedisServerTest {
     RedisServer server = start(address, files);
     try (Socket socket = trusting.getSocketFactory().createSocket(address.host(), address.port());
         Socket clear = new Socket(address.host(), address.port())) {
-      assertEquals(":1\r\n+OK\r\n", ask(socket, "INCR a"));
-      assertEquals("", answerInClear(clear));
+      assertEquals(":1\r\n+OK\r\n", send(socket, "INCR a"));
+      assertEquals("", plaintextResponse(clear));
     } finally {
       server.stop();
     }
   }
 
-  /** The connection just ends, or breaks; what comes may be an alert of TLS. */
-  private static String answerInClear(Socket socket) {
+  /** The connection is closed or reset, possibly after a TLS alert. */
+  private static String plaintextResponse(Socket socket) {
     try {
-      String answer = ask(socket, "PING");
-      return answer.contains("PONG") ? answer : "";
+      String response = send(socket, "PING");
+      return response.contains("PONG") ? response : "";
     } catch (IOException e) {
       return "";
     }

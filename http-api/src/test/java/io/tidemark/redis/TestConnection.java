@@ -23,12 +23,12 @@ import org.awaitility.Awaitility;
 /** A connection to a fake node that renders each response on one line, such as {@code [:1, :2]}. */
 final class TestConnection implements AutoCloseable {
 
-  private final BlockingExecutor waitingCalls = new BlockingExecutor(new BlockingLimit(8));
+  private final BlockingExecutor executor = new BlockingExecutor(new BlockingLimit(8));
   private final EmbeddedChannel channel;
 
   TestConnection(FakeSequences node) {
     CommandLog journal = new CommandLog(new SimpleMeterRegistry(), System::nanoTime, () -> 1);
-    Sequences sequences = new Sequences(node, waitingCalls);
+    Sequences sequences = new Sequences(node, executor);
     channel =
         new EmbeddedChannel(
             new ConnectionHandler(
@@ -39,7 +39,7 @@ final class TestConnection implements AutoCloseable {
                     1),
                 new IncrementCommands(sequences, journal),
                 new KeyCommands(sequences, journal),
-                new ConnectionCommands(node, waitingCalls, journal)));
+                new ConnectionCommands(node, executor, journal)));
   }
 
   /**
@@ -96,6 +96,6 @@ final class TestConnection implements AutoCloseable {
   @Override
   public void close() {
     channel.finishAndReleaseAll();
-    waitingCalls.interrupt();
+    executor.interrupt();
   }
 }

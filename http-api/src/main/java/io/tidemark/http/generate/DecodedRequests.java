@@ -60,9 +60,9 @@ final class DecodedRequests {
    * @param served ignored unless it is the latest decoded request, which a held one may not be
    */
   @SuppressWarnings("ReferenceEquality") // The same instance, not an equal one.
-  void markRepeatable(HttpRequest served, GenerateRequest ask) {
+  void markRepeatable(HttpRequest served, GenerateRequest request) {
     if (served == head) {
-      repeatable = new Repeatable(served, ask);
+      repeatable = new Repeatable(served, request);
     }
   }
 

@@ -42,14 +42,14 @@ final class GenerateHandler extends ChannelDuplexHandler {
   private final GenerateService service;
   private final ResponseQueue responses;
   private final DecodedRequests decoded;
-  private final RequestEnvelopes calls;
+  private final RequestEnvelopes envelopes;
   private final GenerateRequestReader requestReader = new GenerateRequestReader();
   private final ArrayDeque<Object> held = new ArrayDeque<>(0);
 
   /** What the next inbound message is part of. */
   private Reading reading = Reading.HEAD;
 
-  private @Nullable RequestEnvelope call;
+  private @Nullable RequestEnvelope envelope;
 
   /** The number of requests in flight in Micronaut. */
   private int passed;
@@ -60,7 +60,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
   private boolean continueWanted;
   private boolean readWanted;
   private boolean lastRequestRead;
-  private boolean closesAtOnce;
+  private boolean closesImmediately;
   private @Nullable ChannelPromise closeWanted;
 
   private enum Reading {
@@ -79,7 +79,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
     this.service = service;
     this.responses = responses;
     this.decoded = decoded;
-    this.calls = service.requestFactory(ticker);
+    this.envelopes = service.requestFactory(ticker);
   }
 
   @Override
@@ -152,7 +152,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
 
   @Override
   public void close(ChannelHandlerContext context, ChannelPromise promise) {
-    if (closesAtOnce || responses.hasEnded() || lastRequestRead) {
+    if (closesImmediately || responses.hasEnded() || lastRequestRead) {
       responses.flush(context);
       var _ = context.close(promise);
     } else {
@@ -172,7 +172,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     if (event instanceof IdleStateEvent idle && idle.state() == IdleState.ALL_IDLE) {
-      closesAtOnce = true; // Don't wait for a stalled body.
+      closesImmediately = true; // Don't wait for a stalled body.
     }
     context.fireUserEventTriggered(event);
   }
@@ -208,7 +208,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
     if (reading != Reading.HEAD || lastRequestRead || !(message instanceof HttpRequest head)) {
       return true;
     }
-    return calls.handles(head)
+    return envelopes.handles(head)
         ? passed == 0 && !responses.isFull() && context.channel().isWritable()
         : responses.isEmpty();
   }
@@ -232,7 +232,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
       ReferenceCountUtil.release(message);
     } else if (!(message instanceof HttpRequest head)) {
       pass(context, message);
-    } else if (calls.handles(head)) {
+    } else if (envelopes.handles(head)) {
       begin(context, head);
       if (message instanceof HttpContent whole) {
         take(context, whole);
@@ -252,8 +252,8 @@ final class GenerateHandler extends ChannelDuplexHandler {
   }
 
   private void begin(ChannelHandlerContext context, HttpRequest head) {
-    RequestEnvelope begun = calls.of(context.channel(), head);
-    call = begun;
+    RequestEnvelope begun = envelopes.of(context.channel(), head);
+    envelope = begun;
     lastRequestRead = !begun.keepsConnection();
     boolean continues = HttpUtil.is100ContinueExpected(head);
     HttpReply reply = begun.earlyResponse();
@@ -289,7 +289,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
   }
 
   private RequestEnvelope current() {
-    RequestEnvelope current = call;
+    RequestEnvelope current = envelope;
     if (current == null) {
       throw new IllegalStateException("a body came without its head");
     }
@@ -297,14 +297,14 @@ final class GenerateHandler extends ChannelDuplexHandler {
   }
 
   private void refuse(
-      ChannelHandlerContext context, RequestEnvelope current, ApiError refusal, boolean last) {
+      ChannelHandlerContext context, RequestEnvelope current, ApiError error, boolean last) {
     reading = last ? Reading.HEAD : Reading.UNWANTED_BODY;
     requestReader.clear();
-    respond(context, current, HttpReply.problem(current, refusal));
+    respond(context, current, HttpReply.problem(current, error));
   }
 
   private void respond(ChannelHandlerContext context, RequestEnvelope begun, HttpContent lastPart) {
-    RequestEnvelope current = calls.reauthenticate(context.channel(), begun);
+    RequestEnvelope current = envelopes.reauthenticate(context.channel(), begun);
     GenerateRequest request;
     try {
       request =

@@ -54,15 +54,15 @@ final class GenerateRequestReader {
    *
    * @param part the last part, not yet added
    */
-  GenerateRequest read(ByteBuf part, RequestEnvelope call, ByteBufAllocator allocator)
+  GenerateRequest read(ByteBuf part, RequestEnvelope envelope, ByteBufAllocator allocator)
       throws ApiErrorException {
     ByteBuf body = collected;
     if (body == null) {
-      return read(part, call);
+      return read(part, envelope);
     }
     add(part, allocator);
     try {
-      return read(body, call);
+      return read(body, envelope);
     } finally {
       clear();
     }
@@ -84,22 +84,22 @@ final class GenerateRequestReader {
     }
   }
 
-  private GenerateRequest read(ByteBuf body, RequestEnvelope call) throws ApiErrorException {
-    boolean plain = call.wantsPlain();
-    String query = call.query();
+  private GenerateRequest read(ByteBuf body, RequestEnvelope envelope) throws ApiErrorException {
+    boolean plain = envelope.wantsPlain();
+    String query = envelope.query();
     if (body.isReadable()) {
-      call.requireReadableBody();
+      envelope.requireReadableBody();
     } else if (query.isEmpty()) {
-      return GenerateRequest.empty(call.context(), plain);
+      return GenerateRequest.empty(envelope.context(), plain);
     }
     if (plain == lastRequest.plain()
-        && lastRequest.hasContext(call.context())
+        && lastRequest.hasContext(envelope.context())
         && query.equals(lastQuery)
         && ByteBufUtil.equals(body, lastBody)) {
       return lastRequest;
     }
     byte[] bytes = ByteBufUtil.getBytes(body);
-    GenerateRequest request = GenerateRequest.read(call.context(), query, bytes, plain);
+    GenerateRequest request = GenerateRequest.read(envelope.context(), query, bytes, plain);
     if (query.length() + bytes.length <= CACHED_BYTES_MAX) {
       lastQuery = query;
       lastBody = Unpooled.wrappedBuffer(bytes);

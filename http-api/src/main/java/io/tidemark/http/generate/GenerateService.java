@@ -85,14 +85,17 @@ final class GenerateService {
   }
 
   /** Applies the query's tenant and the idempotency key, if any, to a request. */
-  GenerateRequest resolve(RequestEnvelope call, GenerateRequest parsed) throws ApiErrorException {
-    TenantId tenant = GenerateRequest.tenant(call.query());
+  GenerateRequest resolve(RequestEnvelope envelope, GenerateRequest parsed)
+      throws ApiErrorException {
+    TenantId tenant = GenerateRequest.tenant(envelope.query());
     GenerateRequest addressed =
-        tenant == null ? parsed : parsed.withContext(contexts.forTenant(call.context(), tenant));
+        tenant == null
+            ? parsed
+            : parsed.withContext(contexts.forTenant(envelope.context(), tenant));
     // A document reference already makes the request idempotent.
     Idempotency name =
         parsed.request().idempotency() == null
-            ? IdempotencyKey.of(call.head().headers().getAll(IdempotencyKey.NAME))
+            ? IdempotencyKey.of(envelope.head().headers().getAll(IdempotencyKey.NAME))
             : null;
     return name == null ? addressed : addressed.withIdempotency(name);
   }
@@ -108,7 +111,7 @@ final class GenerateService {
 
   /** Serves a request from memory, or returns null if it has to wait. */
   @Nullable HttpReply tryIssue(
-      RequestEnvelope call, GenerateRequest parsed, ByteBufAllocator allocator) {
+      RequestEnvelope envelope, GenerateRequest parsed, ByteBufAllocator allocator) {
     if (parsed.request().idempotency() != null) {
       return null;
     }
@@ -117,12 +120,12 @@ final class GenerateService {
     try {
       result = issuing.tryIssue(parsed.request(), text);
     } catch (RuntimeException e) {
-      return fault(call, e);
+      return fault(envelope, e);
     }
     return switch (result) {
       case null -> null;
       case Result.Success<IdText> _ -> finishReply(parsed, text, allocator);
-      case Result.Failure<IdText>(var problem) -> HttpReply.problem(call, ApiError.of(problem));
+      case Result.Failure<IdText>(var problem) -> HttpReply.problem(envelope, ApiError.of(problem));
     };
   }
 
@@ -152,21 +155,21 @@ final class GenerateService {
    */
   void issue(
       ChannelHandlerContext context,
-      RequestEnvelope call,
+      RequestEnvelope envelope,
       GenerateRequest parsed,
       Consumer<HttpReply> callback) {
     var _ =
-        start(call, parsed.request().named(call.id()))
+        start(envelope, parsed.request().named(envelope.id()))
             .handleAsync(
                 (result, failure) -> {
                   callback.accept(
                       failure == null
-                          ? reply(call, parsed, result, context.alloc())
-                          : fault(call, causeOf(failure)));
+                          ? reply(envelope, parsed, result, context.alloc())
+                          : fault(envelope, causeOf(failure)));
                   return true;
                 },
                 context.executor())
-            .exceptionally(thrown -> abandon(context, call, thrown));
+            .exceptionally(thrown -> abandon(context, envelope, thrown));
   }
 
   /**
@@ -174,28 +177,29 @@ final class GenerateService {
    * otherwise wait forever for the missing one.
    */
   private static boolean abandon(
-      ChannelHandlerContext context, RequestEnvelope call, Throwable thrown) {
+      ChannelHandlerContext context, RequestEnvelope envelope, Throwable thrown) {
     if (context.channel().isOpen()) {
-      LOG.warn("request {} got no response; closing its connection", call.id(), causeOf(thrown));
+      LOG.warn(
+          "request {} got no response; closing its connection", envelope.id(), causeOf(thrown));
       var _ = context.close();
     }
     return false;
   }
 
   /** Issues asynchronously, and uses a virtual thread only if the node has to block. */
-  private CompletionStage<Result<IssuedIds>> start(RequestEnvelope call, IssueRequest request) {
+  private CompletionStage<Result<IssuedIds>> start(RequestEnvelope envelope, IssueRequest request) {
     try {
-      return issuing.issue(request, task -> runBlocking(call, task).toCompletableFuture());
+      return issuing.issue(request, task -> runBlocking(envelope, task).toCompletableFuture());
     } catch (RuntimeException e) {
       return CompletableFuture.failedStage(e);
     }
   }
 
   private CompletionStage<Result<IssuedIds>> runBlocking(
-      RequestEnvelope call, Supplier<Result<IssuedIds>> task) {
+      RequestEnvelope envelope, Supplier<Result<IssuedIds>> task) {
     return executor.run(
         () -> {
-          try (var _ = call.logScope()) {
+          try (var _ = envelope.logScope()) {
             return task.get();
           }
         },
@@ -209,7 +213,7 @@ final class GenerateService {
   }
 
   private HttpReply reply(
-      RequestEnvelope call,
+      RequestEnvelope envelope,
       GenerateRequest parsed,
       Result<IssuedIds> result,
       ByteBufAllocator allocator) {
@@ -219,12 +223,13 @@ final class GenerateService {
         try {
           ids.writer().accept(text);
         } catch (RuntimeException e) {
-          yield fault(call, e);
+          yield fault(envelope, e);
         }
         HttpReply reply = finishReply(parsed, text, allocator);
         yield parsed.request().idempotency() == null ? reply : reply.with(idempotencyHeaders(ids));
       }
-      case Result.Failure<IssuedIds>(var problem) -> HttpReply.problem(call, ApiError.of(problem));
+      case Result.Failure<IssuedIds>(var problem) ->
+          HttpReply.problem(envelope, ApiError.of(problem));
     };
   }
 
@@ -239,11 +244,11 @@ final class GenerateService {
   }
 
   /** Logs an internal error and returns its response. */
-  private HttpReply fault(RequestEnvelope call, Throwable cause) {
-    try (var _ = call.logScope()) {
-      ErrorHandler.report(call.id(), call.method(), call.path(), cause);
+  private HttpReply fault(RequestEnvelope envelope, Throwable cause) {
+    try (var _ = envelope.logScope()) {
+      ErrorHandler.report(envelope.id(), envelope.method(), envelope.path(), cause);
     }
-    return HttpReply.problem(call, ApiError.internalError(call.id(), false));
+    return HttpReply.problem(envelope, ApiError.internalError(envelope.id(), false));
   }
 
   private IdText beginBody(GenerateRequest parsed) {

@@ -75,16 +75,17 @@ record HttpReply(
   }
 
   /** Logs an error and returns its response. */
-  static HttpReply problem(RequestEnvelope call, ApiError refusal) {
-    ServerErrorLog.write(refusal, call.method(), call.path(), call.id(), call.traceparent());
-    int status = refusal.type().status();
+  static HttpReply problem(RequestEnvelope envelope, ApiError error) {
+    ServerErrorLog.write(
+        error, envelope.method(), envelope.path(), envelope.id(), envelope.traceparent());
+    int status = error.type().status();
     RecentRequests.PROCESS.add(
         new RecentRequests.Request(
             Instant.now().truncatedTo(ChronoUnit.MILLIS),
-            call.id(),
+            envelope.id(),
             "",
-            call.method(),
-            call.path(),
+            envelope.method(),
+            envelope.path(),
             status,
             -1));
     AsciiString extraName = null;
@@ -95,7 +96,7 @@ record HttpReply(
     } else if (status == HttpResponseStatus.SERVICE_UNAVAILABLE.code()
         || status == HttpResponseStatus.TOO_MANY_REQUESTS.code()) {
       extraName = HttpHeaderNames.RETRY_AFTER;
-      extraValue = refusal.retryAfter();
+      extraValue = error.retryAfter();
     } else if (status == HttpResponseStatus.METHOD_NOT_ALLOWED.code()) {
       extraName = HttpHeaderNames.ALLOW;
       extraValue = "POST";
@@ -104,7 +105,7 @@ record HttpReply(
       extraValue = ContentCodings.NONE;
     }
     // Skipped IDs are harmless, so a request with an unknown outcome can be retried.
-    ByteBuf body = Unpooled.wrappedBuffer(refusal.json(call.id(), true));
+    ByteBuf body = Unpooled.wrappedBuffer(error.json(envelope.id(), true));
     return new HttpReply(
         HttpResponseStatus.valueOf(status),
         PROBLEM,
@@ -122,14 +123,14 @@ record HttpReply(
    *
    * @param last whether the connection closes after it
    */
-  FullHttpResponse message(RequestEnvelope call, AsciiString date, boolean last) {
-    boolean usual = extra.isEmpty() && !last && call.crossOrigin().isEmpty();
+  FullHttpResponse message(RequestEnvelope envelope, AsciiString date, boolean last) {
+    boolean usual = extra.isEmpty() && !last && envelope.crossOrigin().isEmpty();
     HttpHeaders headers =
         usual
             ? new ReadOnlyHttpHeaders(
                 false,
                 REQUEST_ID,
-                call.id(),
+                envelope.id(),
                 CONTENT_TYPE,
                 contentType,
                 CONTENT_LENGTH,
@@ -140,9 +141,9 @@ record HttpReply(
                 NO_STORE,
                 DATE,
                 date)
-            : rareHeaders(call, date, last);
-    HttpVersion version = call.head().protocolVersion();
-    ByteBuf sent = usual || !call.wantsHeadOnly() ? body : dropped(body);
+            : rareHeaders(envelope, date, last);
+    HttpVersion version = envelope.head().protocolVersion();
+    ByteBuf sent = usual || !envelope.wantsHeadOnly() ? body : dropped(body);
     return new DefaultFullHttpResponse(version, status, sent, headers, EmptyHttpHeaders.INSTANCE);
   }
 
@@ -155,9 +156,9 @@ record HttpReply(
     return Unpooled.EMPTY_BUFFER;
   }
 
-  private HttpHeaders rareHeaders(RequestEnvelope call, AsciiString date, boolean last) {
+  private HttpHeaders rareHeaders(RequestEnvelope envelope, AsciiString date, boolean last) {
     HttpHeaders headers = TRUSTED_NAMES.newHeaders();
-    headers.set(REQUEST_ID, call.id());
+    headers.set(REQUEST_ID, envelope.id());
     if (!status.equals(HttpResponseStatus.NO_CONTENT)) {
       headers.set(CONTENT_TYPE, contentType);
       headers.set(CONTENT_LENGTH, length(body.readableBytes()));
@@ -166,7 +167,7 @@ record HttpReply(
     headers.set(CACHE_CONTROL, NO_STORE);
     headers.set(DATE, date);
     extra.forEach(headers::set);
-    call.crossOrigin().forEach(headers::set);
+    envelope.crossOrigin().forEach(headers::set);
     if (last) {
       headers.set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
     }

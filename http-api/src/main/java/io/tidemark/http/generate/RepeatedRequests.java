@@ -46,7 +46,7 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
    *
    * @param generation the access generation in which it was authorized
    */
-  private record Cached(RequestPattern pattern, GenerateRequest ask, long generation) {}
+  private record Cached(RequestPattern pattern, GenerateRequest request, long generation) {}
 
   private @Nullable Cached last;
 
@@ -139,7 +139,7 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
         || AccessLog.isEnabled()) {
       return false;
     }
-    IdText text = service.tryIssueRepeat(cached.ask());
+    IdText text = service.tryIssueRepeat(cached.request());
     if (text == null) {
       return false;
     }
@@ -150,7 +150,7 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
       sent = context.alloc().directBuffer(ResponseEncoder.HEAD_BYTES_MAX + text.length());
       responses = sent;
     }
-    encoder.write(sent, cached.ask(), match.requestId(), text);
+    encoder.write(sent, cached.request(), match.requestId(), text);
     if (sent.readableBytes() >= BUFFERED_BYTES_MAX) {
       writeResponses(context);
     }

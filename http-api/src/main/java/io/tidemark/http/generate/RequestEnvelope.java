@@ -87,12 +87,12 @@ record RequestEnvelope(
     HttpHeaders headers = head.headers();
     if (headers.contains(HttpHeaderNames.CONTENT_ENCODING)
         || headers.contains(HttpHeaderNames.TRANSFER_ENCODING)) {
-      ApiError refusal =
+      ApiError error =
           ContentCodings.check(
               headers.getAll(HttpHeaderNames.CONTENT_ENCODING),
               headers.getAll(HttpHeaderNames.TRANSFER_ENCODING));
-      if (refusal != null) {
-        throw refusal.asException();
+      if (error != null) {
+        throw error.asException();
       }
     }
   }

@@ -43,13 +43,13 @@ final class ResponseQueue {
   /** The queue position of a response that is not ready or can't be sent yet. */
   static final class Slot {
 
-    private final RequestEnvelope call;
+    private final RequestEnvelope envelope;
     private final int count;
     private final boolean last;
     private @Nullable HttpReply reply;
 
-    private Slot(RequestEnvelope call, int count, boolean last) {
-      this.call = call;
+    private Slot(RequestEnvelope envelope, int count, boolean last) {
+      this.envelope = envelope;
       this.count = count;
       this.last = last;
     }
@@ -74,12 +74,12 @@ final class ResponseQueue {
    *
    * @param last whether to close the connection after it
    */
-  void add(ChannelHandlerContext context, RequestEnvelope call, HttpReply reply, boolean last) {
+  void add(ChannelHandlerContext context, RequestEnvelope envelope, HttpReply reply, boolean last) {
     if (slots.isEmpty()) {
-      send(context, call, reply, last);
+      send(context, envelope, reply, last);
     } else {
       // The IDs are already encoded, so estimate their count from the body size.
-      reserve(call, Math.max(1, reply.body().readableBytes() / Byte.SIZE), last).reply = reply;
+      reserve(envelope, Math.max(1, reply.body().readableBytes() / Byte.SIZE), last).reply = reply;
     }
   }
 
@@ -89,8 +89,8 @@ final class ResponseQueue {
    * @param count how many IDs it will contain
    * @param last whether to close the connection after it
    */
-  Slot reserve(RequestEnvelope call, int count, boolean last) {
-    Slot slot = new Slot(call, count, last);
+  Slot reserve(RequestEnvelope envelope, int count, boolean last) {
+    Slot slot = new Slot(envelope, count, last);
     slots.add(slot);
     queuedIds += count;
     return slot;
@@ -121,7 +121,7 @@ final class ResponseQueue {
       }
       slots.remove();
       queuedIds -= slot.count;
-      send(context, slot.call, reply, slot.last || (lastIfEmpty && slots.isEmpty()));
+      send(context, slot.envelope, reply, slot.last || (lastIfEmpty && slots.isEmpty()));
       sent = true;
     }
     return sent;
@@ -149,15 +149,15 @@ final class ResponseQueue {
   }
 
   private void send(
-      ChannelHandlerContext context, RequestEnvelope call, HttpReply reply, boolean last) {
+      ChannelHandlerContext context, RequestEnvelope envelope, HttpReply reply, boolean last) {
     if (ended) {
       reply.body().release();
       return;
     }
     if (AccessLog.isEnabled()) {
-      log(call, reply);
+      log(envelope, reply);
     }
-    FullHttpResponse message = reply.message(call, dates.now(), last);
+    FullHttpResponse message = reply.message(envelope, dates.now(), last);
     flushNeeded = true;
     if (last) {
       end();
@@ -167,13 +167,13 @@ final class ResponseQueue {
     }
   }
 
-  private void log(RequestEnvelope call, HttpReply reply) {
+  private void log(RequestEnvelope envelope, HttpReply reply) {
     AccessLog.write(
-        call.method(),
-        call.head().uri(),
+        envelope.method(),
+        envelope.head().uri(),
         reply.status().code(),
-        ticker.nanos() - call.startNanos(),
-        call.id(),
-        call.traceparent());
+        ticker.nanos() - envelope.startNanos(),
+        envelope.id(),
+        envelope.traceparent());
   }
 }

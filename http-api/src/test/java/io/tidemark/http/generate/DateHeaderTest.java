@@ -15,15 +15,15 @@ class DateHeaderTest {
   private static final long YEAR_9999_END = 253_402_300_799_999L;
 
   @Test
-  void theDateIsWrittenAsTheSpecificationWritesIt() {
+  void formatsTheDateAsInTheSpecification() {
     Instant example = Instant.parse("1994-11-06T08:49:37Z");
 
     assertEquals("Sun, 06 Nov 1994 08:49:37 GMT", dateAt(example.toEpochMilli()));
   }
 
   @Property
-  @SuppressWarnings("JavaUtilDate") // What Netty's formatter takes.
-  void everyDateIsWhatNettyWrites(@ForAll @LongRange(max = YEAR_9999_END) long millis) {
+  @SuppressWarnings("JavaUtilDate") // The range that Netty's formatter supports.
+  void matchesNettysDateFormatter(@ForAll @LongRange(max = YEAR_9999_END) long millis) {
     assertEquals(DateFormatter.format(new Date(millis)), dateAt(millis));
   }
 

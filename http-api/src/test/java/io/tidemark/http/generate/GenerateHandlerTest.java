@@ -55,7 +55,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the handler does with a connection, step by step. */
+/** Tests the handler on an embedded channel. */
 final class GenerateHandlerTest {
 
   private final Socket socket = new Socket();
@@ -76,7 +76,7 @@ final class GenerateHandlerTest {
               () -> 0),
           router);
 
-  /** Counts what the handlers want of the socket. */
+  /** Counts the reads and flushes that reach the socket. */
   private static final class Socket extends ChannelDuplexHandler {
 
     int reads;
@@ -93,7 +93,7 @@ final class GenerateHandlerTest {
       }
     }
 
-    void takeWhatWasKept(EmbeddedChannel channel) {
+    void drain(EmbeddedChannel channel) {
       isFull = false;
       kept.forEach(Runnable::run);
       channel.flush();
@@ -112,7 +112,9 @@ final class GenerateHandlerTest {
     }
   }
 
-  /** Stands for the framework: wants more after every read, and answers when told. */
+  /**
+   * Stands in for Micronaut: requests another read after each one, and never responds by itself.
+   */
   private static final class Router extends ChannelInboundHandlerAdapter {
 
     int requests;
@@ -136,7 +138,7 @@ final class GenerateHandlerTest {
 
     int issued;
 
-    /** What is not issued from memory, if anything. */
+    /** The results of the next requests, which are then not served from memory. */
     final Queue<CompletableFuture<Result<IssuedIds>>> later = new ArrayDeque<>();
 
     @Override
@@ -158,7 +160,7 @@ final class GenerateHandlerTest {
   }
 
   @BeforeEach
-  void letTheRouterDecideWhatIsRead() {
+  void disableAutoRead() {
     channel.config().setAutoRead(false);
     socket.reads = 0;
   }
@@ -169,7 +171,7 @@ final class GenerateHandlerTest {
   }
 
   @Test
-  void itsPlaceIsBeforeTheRouterAndWhatItSendsIsGatheredBehindTheCodec() {
+  void isInstalledBeforeTheRouterWithWritesCoalescedAfterTheCodec() {
     EmbeddedChannel connection = new EmbeddedChannel();
     connection
         .pipeline()
@@ -203,7 +205,7 @@ final class GenerateHandlerTest {
   }
 
   @Test
-  void theConnectionEndsIfALateAnswerCannotBeWritten() {
+  void closesTheConnectionIfAnAsyncResponseCannotBeWritten() {
     CompletableFuture<Result<IssuedIds>> late = new CompletableFuture<>();
     issuing.later.add(late);
     channel.writeInbound(post(), last(""), post(), last(""));
@@ -221,27 +223,27 @@ final class GenerateHandlerTest {
   }
 
   @Test
-  void whatOneReadBringsIsAnsweredWithOneFlush() {
+  void respondsToOneReadWithOneFlush() {
     channel.writeInbound(post(), last(""), post(), last("{\"count\":2}"), post(), last(""));
     assertEquals(1, socket.flushes);
-    assertEquals("{\"id\":\"1\"}", answer());
-    assertEquals("{\"ids\":[\"2\",\"3\"]}", answer());
-    assertEquals("{\"id\":\"4\"}", answer());
+    assertEquals("{\"id\":\"1\"}", response());
+    assertEquals("{\"ids\":[\"2\",\"3\"]}", response());
+    assertEquals("{\"id\":\"4\"}", response());
     assertEquals(0, router.requests);
   }
 
   @Test
-  void aRequestIsHeldAndNothingIsReadUntilTheFrameworkHasAnsweredTheOneBefore() {
+  void holdsARequestAndPausesReadingUntilTheRouterHasResponded() {
     channel.writeInbound(get("/version"), last(""), post(), last(""));
     assertEquals(1, router.requests);
     assertEquals(0, issuing.issued);
     assertEquals(0, socket.reads);
 
-    channel.writeOutbound(answerOfTheRouter());
+    channel.writeOutbound(routerResponse());
     channel.runPendingTasks();
 
-    assertEquals("of the router", answer());
-    assertEquals("{\"id\":\"1\"}", answer());
+    assertEquals("from the router", response());
+    assertEquals("{\"id\":\"1\"}", response());
     assertEquals(1, socket.reads);
   }
 
@@ -256,13 +258,13 @@ final class GenerateHandlerTest {
     channel.unsafe().outboundBuffer().setUserDefinedWritability(1, true);
     channel.runPendingTasks();
 
-    assertEquals("{\"id\":\"1\"}", answer());
+    assertEquals("{\"id\":\"1\"}", response());
     assertEquals(1, router.requests);
     assertTrue(socket.reads > 0);
   }
 
   @Test
-  void whatIsIssuedLaterIsToldInTheOrderOfTheRequests() {
+  void sendsAsyncResponsesInRequestOrder() {
     CompletableFuture<Result<IssuedIds>> first = new CompletableFuture<>();
     CompletableFuture<Result<IssuedIds>> second = new CompletableFuture<>();
     issuing.later.addAll(List.of(first, second));
@@ -273,13 +275,13 @@ final class GenerateHandlerTest {
     first.complete(Result.of(IssuedIds.of(text -> text.add("first"))));
     assertNull(channel.readOutbound(), "only the connection's own thread writes");
     channel.runPendingTasks();
-    assertEquals("{\"id\":\"first\"}", answer());
-    assertEquals("{\"id\":\"second\"}", answer());
-    assertEquals("{\"id\":\"1\"}", answer());
+    assertEquals("{\"id\":\"first\"}", response());
+    assertEquals("{\"id\":\"second\"}", response());
+    assertEquals("{\"id\":\"1\"}", response());
   }
 
   @Test
-  void whateverFailsInWhatIsIssuedLaterIsAnsweredAsAFault() {
+  void reportsAsyncFailuresAsInternalErrors() {
     issuing.later.add(
         CompletableFuture.failedFuture(new IllegalStateException("while it was reserved")));
     issuing.later.add(
@@ -291,53 +293,53 @@ final class GenerateHandlerTest {
                     }))));
     channel.writeInbound(post(), last(""), post(), last(""), post(), last(""));
     channel.runPendingTasks();
-    assertTrue(answer().contains("internal"));
-    assertTrue(answer().contains("internal"));
-    assertEquals("{\"id\":\"1\"}", answer());
+    assertTrue(response().contains("internal"));
+    assertTrue(response().contains("internal"));
+    assertEquals("{\"id\":\"1\"}", response());
   }
 
   @Test
-  void aCloseComesAfterTheAnswerToWhatIsBeingRead() {
+  void closeWaitsForTheResponseToAPartlyReadRequest() {
     channel.writeInbound(post(), new DefaultHttpContent(buffer("{\"count\"")));
     var closed = channel.pipeline().lastContext().close();
     assertFalse(closed.isDone());
     channel.writeInbound(last(":1}"));
-    FullHttpResponse answer = channel.readOutbound();
-    assertEquals("close", answer.headers().get("Connection"));
-    assertEquals("{\"ids\":[\"1\"]}", text(answer));
+    FullHttpResponse response = channel.readOutbound();
+    assertEquals("close", response.headers().get("Connection"));
+    assertEquals("{\"ids\":[\"1\"]}", text(response));
     assertTrue(closed.isDone());
     assertFalse(channel.isActive());
   }
 
   @Test
-  void aCloseAtRestComesAtOnce() {
+  void closesAnIdleConnectionImmediately() {
     channel.writeInbound(post(), last(""));
-    assertEquals("{\"id\":\"1\"}", answer());
+    assertEquals("{\"id\":\"1\"}", response());
     assertTrue(channel.pipeline().lastContext().close().isDone());
   }
 
   @Test
-  void aCloseComesBehindAnswersThatTheSocketHasNotTakenYet() {
+  void closeWaitsForPendingWrites() {
     socket.isFull = true;
     channel.writeInbound(post(), last(""));
     var closed = channel.pipeline().lastContext().close();
     assertFalse(closed.isDone());
     assertTrue(channel.isActive());
-    socket.takeWhatWasKept(channel);
-    assertEquals("{\"id\":\"1\"}", answer());
+    socket.drain(channel);
+    assertEquals("{\"id\":\"1\"}", response());
     assertTrue(closed.isDone());
     assertFalse(channel.isActive());
   }
 
   @Test
-  void whoBeginsABodyAndFallsSilentIsNotWaitedFor() {
+  void closeDoesNotWaitForAStalledBody() {
     channel.writeInbound(post(), new DefaultHttpContent(buffer("{")));
     channel.pipeline().fireUserEventTriggered(IdleStateEvent.ALL_IDLE_STATE_EVENT);
     assertTrue(channel.pipeline().lastContext().close().isDone());
   }
 
   @Test
-  void aConnectionThatBreaksFreesWhatItHeld() {
+  void aBrokenConnectionReleasesItsBuffers() {
     ByteBuf begun = buffer("{\"count\"");
     channel.writeInbound(post(), new DefaultHttpContent(begun));
     assertEquals(0, begun.refCnt(), "copied");
@@ -351,37 +353,37 @@ final class GenerateHandlerTest {
   }
 
   @Test
-  void theSameBodyAgainMeansTheSame() {
+  void aRepeatedBodyIsParsedTheSameWay() {
     for (int i = 1; i <= 3; i++) {
       channel.writeInbound(post(), last("{\"count\":1}"));
-      assertEquals("{\"ids\":[\"%d\"]}".formatted(i), answer());
+      assertEquals("{\"ids\":[\"%d\"]}".formatted(i), response());
     }
     channel.writeInbound(post(), last("{\"count\":0}"));
-    assertTrue(answer().contains("request_invalid"));
+    assertTrue(response().contains("request_invalid"));
     channel.writeInbound(post(), last("{\"count\":1}"));
-    assertEquals("{\"ids\":[\"4\"]}", answer());
+    assertEquals("{\"ids\":[\"4\"]}", response());
     HttpRequest plain = post();
     plain.headers().set("Accept", "text/plain");
     channel.writeInbound(plain, last("{\"count\":1}"));
-    assertEquals("5\n", answer());
+    assertEquals("5\n", response());
   }
 
-  private String answer() {
-    FullHttpResponse answer = channel.readOutbound();
-    return text(answer);
+  private String response() {
+    FullHttpResponse response = channel.readOutbound();
+    return text(response);
   }
 
-  private static String text(FullHttpResponse answer) {
+  private static String text(FullHttpResponse response) {
     try {
-      return answer.content().toString(StandardCharsets.UTF_8);
+      return response.content().toString(StandardCharsets.UTF_8);
     } finally {
-      answer.release();
+      response.release();
     }
   }
 
-  private static FullHttpResponse answerOfTheRouter() {
+  private static FullHttpResponse routerResponse() {
     return new DefaultFullHttpResponse(
-        HttpVersion.HTTP_1_1, HttpResponseStatus.OK, buffer("of the router"));
+        HttpVersion.HTTP_1_1, HttpResponseStatus.OK, buffer("from the router"));
   }
 
   private static HttpRequest post() {

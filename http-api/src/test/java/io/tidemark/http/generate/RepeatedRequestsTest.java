@@ -44,7 +44,7 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What is answered without being decoded again is answered alike. */
+/** Requests that skip decoding get the same responses as decoded ones. */
 final class RepeatedRequestsTest {
 
   private static final String SINGLE = "POST /generate HTTP/1.1\r\nHost: a\r\n\r\n";
@@ -54,7 +54,7 @@ final class RepeatedRequestsTest {
   private static final String CHUNKED =
       "POST /generate HTTP/1.1|Transfer-Encoding: chunked||2|{}|0||".replace("|", "\r\n");
 
-  private static final Pattern ANSWER =
+  private static final Pattern RESPONSE =
       Pattern.compile("HTTP/1\\.1 (\\d+) (?s:.*?)\r\n\r\n([^H]*)");
 
   private final Connection connection = new Connection(true);
@@ -64,11 +64,11 @@ final class RepeatedRequestsTest {
 
     int issued;
 
-    boolean isOut;
+    boolean exhausted;
 
     @Override
     public Result<IdText> tryIssue(IssueRequest request, IdText text) {
-      if (isOut) {
+      if (exhausted) {
         return Result.failure(Problem.unavailable(Problem.Code.NO_QUORUM, "no leader"));
       }
       for (int i = 0; i < request.count(); i++) {
@@ -84,21 +84,22 @@ final class RepeatedRequestsTest {
     }
   }
 
-  /** Stands for the framework, and answers at once. */
+  /** Stands in for Micronaut, and responds immediately. */
   private static final class Router extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
       if (message instanceof HttpRequest) {
-        var answer = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.ACCEPTED);
-        answer.headers().set(HttpHeaderNames.CONTENT_LENGTH, 0);
-        var _ = context.writeAndFlush(answer);
+        var response =
+            new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.ACCEPTED);
+        response.headers().set(HttpHeaderNames.CONTENT_LENGTH, 0);
+        var _ = context.writeAndFlush(response);
       }
       ReferenceCountUtil.release(message);
     }
   }
 
-  /** What a client sees of a connection, with the handler under test or without it. */
+  /** The client's view of a connection, with or without the handler under test. */
   private static final class Connection {
 
     final CountingIssuing issuing = new CountingIssuing();
@@ -108,10 +109,10 @@ final class RepeatedRequestsTest {
     final List<ByteBuf> sent = new ArrayList<>();
     final EmbeddedChannel channel;
 
-    Connection(boolean recognises) {
+    Connection(boolean caching) {
       InstantSource wall = InstantSource.fixed(Instant.parse("2026-12-17T12:00:00Z"));
       DateHeader dates = new DateHeader(wall);
-      GenerateService desk =
+      GenerateService service =
           new GenerateService(
               issuing,
               contexts,
@@ -119,14 +120,14 @@ final class RepeatedRequestsTest {
               new BlockingExecutor(new BlockingLimit(1)),
               CorsPolicy.NONE);
       GenerateHandler handler =
-          new GenerateHandler(desk, new ResponseQueue(dates, () -> 0), decoded, () -> 0);
+          new GenerateHandler(service, new ResponseQueue(dates, () -> 0), decoded, () -> 0);
       channel = new EmbeddedChannel(new WriteCoalescer());
-      if (recognises) {
+      if (caching) {
         channel
             .pipeline()
             .addLast(
                 new RepeatedRequests(
-                    handler, decoded, desk, new ResponseEncoder(desk.requestIds(), dates)));
+                    handler, decoded, service, new ResponseEncoder(service.requestIds(), dates)));
       }
       channel.pipeline().addLast(new HttpServerCodec(), handler, new Router());
     }
@@ -139,7 +140,7 @@ final class RepeatedRequestsTest {
       channel.runPendingTasks();
     }
 
-    /** What came back since the last call. */
+    /** Returns the bytes received since the last call. */
     String received() {
       StringBuilder text = new StringBuilder();
       for (ByteBuf part = channel.readOutbound(); part != null; part = channel.readOutbound()) {
@@ -149,17 +150,19 @@ final class RepeatedRequestsTest {
       return text.toString();
     }
 
-    /** Statuses and bodies. */
-    List<String> answers() {
-      List<String> answers = new ArrayList<>();
-      for (MatchResult answer : ANSWER.matcher(received()).results().toList()) {
-        answers.add(
-            answer.group(1) + " " + answer.group(2).replaceFirst("\"request_id\":\"[^\"]*\"", ""));
+    /** Returns the status and body of each response. */
+    List<String> responses() {
+      List<String> responses = new ArrayList<>();
+      for (MatchResult response : RESPONSE.matcher(received()).results().toList()) {
+        responses.add(
+            response.group(1)
+                + " "
+                + response.group(2).replaceFirst("\"request_id\":\"[^\"]*\"", ""));
       }
-      return answers;
+      return responses;
     }
 
-    boolean recognises() {
+    boolean caching() {
       return channel.pipeline().get(RepeatedRequests.class) != null;
     }
 
@@ -175,7 +178,7 @@ final class RepeatedRequestsTest {
   }
 
   @Test
-  void theSameBytesAgainAreNotDecodedAgain() {
+  void aRepeatedRequestIsNotDecoded() {
     connection.send(SINGLE + SINGLE);
     connection.decoded.begin();
     connection.send(SINGLE.repeat(3));
@@ -187,11 +190,11 @@ final class RepeatedRequestsTest {
             "200 {\"id\":\"3\"}",
             "200 {\"id\":\"4\"}",
             "200 {\"id\":\"5\"}"),
-        connection.answers());
+        connection.responses());
   }
 
   @Test
-  void aRememberedRequestEndsWithTheGenerationThatItWasJudgedUnder() {
+  void aCachedRequestExpiresWhenAccessRulesChange() {
     connection.send(SINGLE + SINGLE);
     connection.admission.renew();
     connection.decoded.begin();
@@ -200,11 +203,11 @@ final class RepeatedRequestsTest {
     connection.decoded.begin();
     connection.send(SINGLE);
     assertEquals(DecodedRequests.End.UNKNOWN, connection.decoded.end(), "nothing was decoded");
-    assertEquals(4, connection.answers().size());
+    assertEquals(4, connection.responses().size());
   }
 
   @Test
-  void whatIsAnsweredWithoutDecodingHasTheSameHeaders() {
+  void aResponseToACachedRequestHasTheSameHeaders() {
     for (String request : List.of(SINGLE, BATCH, withBody("{}", "Accept: text/plain\r\n"))) {
       connection.send(request);
       String decoded = connection.received();
@@ -213,37 +216,37 @@ final class RepeatedRequestsTest {
     }
   }
 
-  private static String withoutIds(String answer) {
-    assertTrue(answer.contains("\r\nX-Request-Id: "), answer);
-    return answer.replaceAll("X-Request-Id: \\S+", "").replaceAll("\\d+(?=[\"\n])", "N");
+  private static String withoutIds(String response) {
+    assertTrue(response.contains("\r\nX-Request-Id: "), response);
+    return response.replaceAll("X-Request-Id: \\S+", "").replaceAll("\\d+(?=[\"\n])", "N");
   }
 
   @Test
-  void whatCannotBeAnsweredFromMemoryIsAskedTheUsualWay() {
+  void aRequestThatCannotBeServedFromMemoryIsDecoded() {
     connection.send(SINGLE + SINGLE);
-    connection.issuing.isOut = true;
+    connection.issuing.exhausted = true;
     connection.send(SINGLE);
-    connection.issuing.isOut = false;
+    connection.issuing.exhausted = false;
     connection.send(SINGLE);
-    List<String> answers = connection.answers();
-    assertTrue(answers.get(2).startsWith("503 "), answers::toString);
-    assertEquals("200 {\"id\":\"3\"}", answers.get(3));
+    List<String> responses = connection.responses();
+    assertTrue(responses.get(2).startsWith("503 "), responses::toString);
+    assertEquals("200 {\"id\":\"3\"}", responses.get(3));
   }
 
   @Test
   void nothingIsIssuedForAPeerThatDoesNotRead() {
     connection.send(SINGLE + SINGLE);
-    assertEquals(2, connection.answers().size());
+    assertEquals(2, connection.responses().size());
     connection.channel.unsafe().outboundBuffer().setUserDefinedWritability(1, false);
     connection.send(SINGLE + SINGLE);
     assertEquals(2, connection.issuing.issued);
     connection.channel.unsafe().outboundBuffer().setUserDefinedWritability(1, true);
     connection.channel.runPendingTasks();
-    assertEquals(List.of("200 {\"id\":\"3\"}", "200 {\"id\":\"4\"}"), connection.answers());
+    assertEquals(List.of("200 {\"id\":\"3\"}", "200 {\"id\":\"4\"}"), connection.responses());
   }
 
   @Test
-  void requestsThatDifferOnlyInTheirLabelsAreNotDecodedAgain() {
+  void requestsThatDifferOnlyInCorrelationHeadersAreNotDecoded() {
     connection.send(withBody("{}", "traceparent: 00-a\r\nx-request-id: first\r\n"));
     connection.decoded.begin();
 
@@ -260,7 +263,7 @@ final class RepeatedRequestsTest {
   }
 
   @Test
-  void aRequestWithAnotherKeyIsDecodedAndJudged() {
+  void aRequestWithAnotherKeyIsDecodedAndAuthorized() {
     connection.send(withBody("{}", "X-Request-Id: a\r\nX-API-Key: one\r\n"));
     connection.decoded.begin();
 
@@ -270,7 +273,7 @@ final class RepeatedRequestsTest {
   }
 
   @Property(tries = 500)
-  void whateverStandsInALabelTheAnswersAreThoseOfTheCodec(@ForAll long seed) {
+  void responsesMatchTheCodecsForAnyCorrelationHeaderValue(@ForAll long seed) {
     Random random = new Random(seed);
     List<String> forms =
         List.of(
@@ -319,35 +322,35 @@ final class RepeatedRequestsTest {
   }
 
   @Test
-  void whereAChunkedBodyEndsIsLeftToTheCodec() {
+  void chunkedBodiesAreLeftToTheCodec() {
     connection.send(SINGLE + SINGLE + CHUNKED + SINGLE);
-    assertEquals(4, connection.answers().size());
-    assertTrue(!connection.recognises());
+    assertEquals(4, connection.responses().size());
+    assertTrue(!connection.caching());
     connection.send(SINGLE);
-    assertEquals(List.of("200 {\"id\":\"5\"}"), connection.answers());
+    assertEquals(List.of("200 {\"id\":\"5\"}"), connection.responses());
   }
 
   @Test
-  void whoNeverRepeatsHimselfIsNoLongerWatched() {
+  void removesItselfIfRequestsNeverRepeat() {
     for (int i = 0; i < 2_000; i++) {
       connection.send("POST /generate HTTP/1.1\r\nHost: a\r\nN: %d\r\n\r\n".formatted(i));
     }
-    assertEquals(2_000, connection.answers().size());
+    assertEquals(2_000, connection.responses().size());
     assertNull(connection.channel.pipeline().get(RepeatedRequests.class));
   }
 
   @Test
-  void whoRepeatsHimselfIsWatchedForAsLongAsHeLikes() {
+  void staysInstalledWhileRequestsRepeat() {
     for (int i = 0; i < 2_000; i++) {
       connection.send(i % 2 == 0 ? SINGLE + SINGLE : BATCH);
     }
-    assertEquals(3_000, connection.answers().size());
+    assertEquals(3_000, connection.responses().size());
     assertNotNull(connection.channel.pipeline().get(RepeatedRequests.class));
   }
 
-  /** However a line of requests is cut into reads, answers are those of a connection without. */
+  /** However requests are split into reads, the handler does not change the responses. */
   @Property(tries = 200)
-  void answersAreThoseOfAConnectionThatDecodesEverything(@ForAll long seed) {
+  void responsesMatchThoseOfAConnectionThatDecodesEverything(@ForAll long seed) {
     Random random = new Random(seed);
     List<String> kinds =
         List.of(
@@ -379,7 +382,7 @@ final class RepeatedRequestsTest {
       without.send(requests.substring(at, end));
       at = end;
     }
-    assertEquals(without.answers(), with.answers());
+    assertEquals(without.responses(), with.responses());
     assertEquals(without.issuing.issued, with.issuing.issued);
     with.close();
     without.close();

@@ -26,7 +26,7 @@ final class WriteCoalescerTest {
   private final List<ByteBuf> given = new ArrayList<>();
 
   @Test
-  void whatIsWrittenBetweenTwoFlushesLeavesAsOne() {
+  void coalescesTheWritesBetweenTwoFlushes() {
     write("one ");
     write("two ");
     write("three");
@@ -40,7 +40,7 @@ final class WriteCoalescerTest {
   }
 
   @Test
-  void whatSomebodyWaitsForOrIsLargeLeavesByItselfInItsOrder() {
+  void sendsLargeMessagesAndThoseWithAPromiseSeparatelyAndInOrder() {
     write("one ");
     write("two");
     ChannelFuture awaited = channel.write(bytes("awaited"), channel.newPromise());
@@ -55,7 +55,7 @@ final class WriteCoalescerTest {
   }
 
   @Test
-  void noMoreThanTheBoundIsKeptBack() {
+  void buffersNoMoreThanTheLimit() {
     String small = "y".repeat(WriteCoalescer.SMALL_BYTES_MAX);
     int fit = WriteCoalescer.GATHERED_BYTES_MAX / WriteCoalescer.SMALL_BYTES_MAX;
     for (int i = 0; i <= fit; i++) {
@@ -67,7 +67,7 @@ final class WriteCoalescerTest {
   }
 
   @Test
-  void twoSmallOnesTakeLittleMemoryAndManyGrowIt() {
+  void theBufferStartsSmallAndGrows() {
     write("one ");
     write("two");
     channel.flush();
@@ -84,12 +84,12 @@ final class WriteCoalescerTest {
   }
 
   @Test
-  void withoutMemoryTheyLeaveInTheirOrderAndNoneIsLost() {
+  void withoutMemoryMessagesAreSentSeparatelyAndInOrder() {
     AtomicInteger allowed = new AtomicInteger();
     channel.config().setAllocator(new Poor(allowed));
     write("one ");
     write("two ");
-    allowed.set(1); // Enough for what follows, but not to grow.
+    allowed.set(1); // Enough for the next writes, but not for growing the buffer.
     write("three");
     write("four");
     write("f".repeat(1_024));
@@ -98,7 +98,7 @@ final class WriteCoalescerTest {
     assertAllReleased();
   }
 
-  /** Has memory for so many buffers only. */
+  /** An allocator that fails after a given number of buffers. */
   private static final class Poor extends AbstractByteBufAllocator {
     private final AtomicInteger allowed;
 
@@ -131,7 +131,7 @@ final class WriteCoalescerTest {
   }
 
   @Test
-  void whatIsKeptBackLeavesBeforeTheConnectionEnds() {
+  void sendsBufferedBytesBeforeClosing() {
     write("one ");
     write("two");
     channel.pipeline().addFirst(new FlushAtClose());
@@ -141,7 +141,7 @@ final class WriteCoalescerTest {
   }
 
   @Test
-  void whatIsKeptBackIsReleasedWhenThePeerHasGone() {
+  void releasesBufferedBytesWhenThePeerDisconnects() {
     write("one ");
     write("two");
     channel.unsafe().closeForcibly();
@@ -150,7 +150,7 @@ final class WriteCoalescerTest {
     assertAllReleased();
   }
 
-  /** As a socket, which tries to send what it has before it closes. */
+  /** Flushes before closing, as a socket does. */
   private static final class FlushAtClose extends ChannelOutboundHandlerAdapter {
     @Override
     public void close(ChannelHandlerContext context, ChannelPromise promise) {

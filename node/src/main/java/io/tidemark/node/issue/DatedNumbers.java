@@ -65,11 +65,11 @@ public final class DatedNumbers {
   /**
    * Issues numbers of the period that contains the date. Blocks.
    *
-   * @param usual issues as if no date was given
+   * @param undated issues as if no date was given
    * @return null if this node doesn't know the namespace or its latest rule
    */
   public @Nullable Result<List<String>> issue(
-      NamespaceKey key, DocumentDate date, int count, Supplier<Result<List<String>>> usual) {
+      NamespaceKey key, DocumentDate date, int count, Supplier<Result<List<String>>> undated) {
     NamespaceRecord namespace = rules.apply(key);
     if (namespace == null) {
       return null;
@@ -87,11 +87,11 @@ public final class DatedNumbers {
     }
     Optional<PeriodCalendar> calendar = PeriodCalendar.of(rule);
     if (calendar.isEmpty()) {
-      return usual.get(); // That path fails with the reason.
+      return undated.get(); // That path fails with the reason.
     }
     Period period = rule.recurrence().periodOf(date.day(), date.hour().orElse(0));
     if (period.equals(calendar.get().at(presentMillis(rule)).period())) {
-      Result<List<String>> present = usual.get();
+      Result<List<String>> present = undated.get();
       if (!(present instanceof Result.Success<List<String>>(List<String> ids))
           || isOf(period, rule, ids.getFirst())) {
         return present;

@@ -123,7 +123,7 @@ public final class Issuers {
     InUse known = ofNamespace.get(key);
     while (known == null) {
       long before = replacements.get();
-      known = ofNamespace.computeIfAbsent(key, this::make);
+      known = ofNamespace.computeIfAbsent(key, this::create);
       if (dropped) {
         dropHeld(key); // A concurrent drop() may have missed this entry.
         return null;
@@ -275,7 +275,7 @@ public final class Issuers {
     return ofNamespace.size();
   }
 
-  private @Nullable InUse make(NamespaceKey key) {
+  private @Nullable InUse create(NamespaceKey key) {
     NamespaceRecord namespace = dropped ? null : rules.apply(key);
     return namespace == null ? null : new InUse(issuerOf(namespace), namespace.generation());
   }

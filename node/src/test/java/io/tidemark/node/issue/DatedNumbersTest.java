@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three nodes number documents of a month that is over, and of the present one. */
+/** Three nodes number documents of a past month and of the current one. */
 class DatedNumbersTest {
 
   private static final long DAY = 86_400_000;
@@ -56,14 +56,14 @@ class DatedNumbersTest {
     nowMillis = millis;
   }
 
-  private @Nullable Result<List<String>> ask(int node, String date) {
-    Issuers asked = issuers.get(node - 1);
+  private @Nullable Result<List<String>> issueDated(int node, String date) {
+    Issuers target = issuers.get(node - 1);
     DocumentDate day = DocumentDate.parse(date).orElseThrow();
     return TestingNode.get(
-        TestingNode.later(() -> asked.dated().issue(INVOICES, day, 1, () -> usual(node))));
+        TestingNode.later(() -> target.dated().issue(INVOICES, day, 1, () -> issueUndated(node))));
   }
 
-  private Result<List<String>> usual(int node) {
+  private Result<List<String>> issueUndated(int node) {
     Issuer issuer = issuers.get(node - 1).ofNamespace(INVOICES);
     if (issuer == null) {
       throw new AssertionError("no such namespace");
@@ -72,22 +72,22 @@ class DatedNumbersTest {
   }
 
   private String issued(int node, String date) {
-    return TestingNode.id(ask(node, date));
+    return TestingNode.id(issueDated(node, date));
   }
 
   private Problem refused(int node, String date) {
-    return TestingNode.problem(ask(node, date));
+    return TestingNode.problem(issueDated(node, date));
   }
 
   @ParameterizedTest
   @EnumSource(names = {"RANGE", "MONOTONIC"})
-  void aMonthGoesOnFromEveryNodeUntilItIsKeptOpenNoLonger(SequenceMode mode) {
+  void aPastMonthContinuesOnEveryNodeUntilItCloses(SequenceMode mode) {
     cluster.node(1).put("invoices", monthly(mode));
     passUntil(DECEMBER - DAY);
-    assertEquals("2026-11/1", TestingNode.id(usual(1)));
+    assertEquals("2026-11/1", TestingNode.id(issueUndated(1)));
     passUntil(DECEMBER + 1_000);
     long before = value(issued(1, "2026-11-30"));
-    assertTrue(before > 1, "nothing comes twice");
+    assertTrue(before > 1, "no ID repeats");
     assertEquals("2026-11/" + (before + 1), issued(2, "2026-11-01"));
     assertEquals("2026-11/" + (before + 2), issued(3, "2026-11-30"));
     assertTrue(issued(1, "2026-12-01").startsWith("2026-12/"));
@@ -120,16 +120,16 @@ class DatedNumbersTest {
 
   @ParameterizedTest
   @EnumSource(names = {"RANGE", "MONOTONIC"})
-  void aFullPeriodBlamesTheWidthOfTheTemplate(SequenceMode mode) {
+  void anExhaustedPeriodReportsTheTemplatesWidth(SequenceMode mode) {
     cluster
         .node(1)
         .put(
             "invoices", monthly(mode).withTemplate("{date:yyyy-MM}/{seq:1}", Reset.MONTHLY, "UTC"));
     passUntil(DECEMBER - DAY);
     for (int i = 0; i < 9; i++) {
-      TestingNode.id(usual(1));
+      TestingNode.id(issueUndated(1));
     }
-    String present = TestingNode.problem(usual(1)).detail();
+    String present = TestingNode.problem(issueUndated(1)).detail();
     passUntil(DECEMBER + DAY);
     for (String detail : List.of(present, refused(2, "2026-11-30").detail())) {
       assertTrue(detail.contains("up to 9, the most that fits the width in its template"), detail);
@@ -142,11 +142,11 @@ class DatedNumbersTest {
   }
 
   @Test
-  void aDateOfThePresentMonthIsServedFromWhatIsHeld() {
+  void aDateInTheCurrentMonthIsServedFromMemory() {
     cluster.node(1).put("invoices", monthly(SequenceMode.RANGE));
     passUntil(DECEMBER + DAY);
     for (int value = 1; value <= Demand.BUSY_REQUESTS; value++) {
-      assertEquals("2026-12/" + value, TestingNode.id(usual(1)));
+      assertEquals("2026-12/" + value, TestingNode.id(issueUndated(1)));
     }
     int reserved = cluster.node(1).log.submitted(LineCommand.ReserveRange.class).size();
     assertEquals("2026-12/6", issued(1, "2026-12-31"));
@@ -163,7 +163,7 @@ class DatedNumbersTest {
   }
 
   @Test
-  void aRuleThatKeepsNothingOpenSaysHowItCould() {
+  void theErrorForAClosedPeriodExplainsHowToKeepItOpen() {
     cluster.node(1).put("invoices", monthly(SequenceMode.RANGE).withLate(0));
     passUntil(DECEMBER + DAY);
     Problem closed = refused(1, "2026-11-30");
@@ -189,7 +189,7 @@ class DatedNumbersTest {
   }
 
   @Test
-  void anHourNeedsAnHourAndALineWithoutPeriodsNoDate() {
+  void anHourlyRuleNeedsAnHourAndARuleWithoutPeriodsRejectsDates() {
     cluster
         .node(1)
         .put(
@@ -205,13 +205,17 @@ class DatedNumbersTest {
     assertEquals(
         Problem.Code.WRONG_KIND,
         TestingNode.problem(
-                issuers.getFirst().dated().issue(TestingNode.key("plain"), day, 1, () -> usual(1)))
+                issuers
+                    .getFirst()
+                    .dated()
+                    .issue(TestingNode.key("plain"), day, 1, () -> issueUndated(1)))
             .code());
-    assertNull(issuers.getFirst().dated().issue(TestingNode.key("nobody"), day, 1, () -> usual(1)));
+    assertNull(
+        issuers.getFirst().dated().issue(TestingNode.key("nobody"), day, 1, () -> issueUndated(1)));
   }
 
   @Test
-  void whatIsLostOnItsWayIsBurned() {
+  void theNumbersOfALostReplyAreBurned() {
     cluster.node(1).put("invoices", monthly(SequenceMode.RANGE));
     passUntil(DECEMBER + DAY);
     cluster.node(1).log.next(FakeLog.Fate.LOSE_REPLY);

@@ -10,7 +10,7 @@ import io.tidemark.node.service.IssueRequest.Source;
 import io.tidemark.node.service.request.RequestContext;
 import org.junit.jupiter.api.Test;
 
-/** With other hashes, a request that is repeated across an upgrade would not get its IDs again. */
+/** If the hashes changed, a request retried across an upgrade would not be replayed. */
 final class FingerprintsTest {
 
   private final Fingerprints fingerprints = new Fingerprints();
@@ -22,7 +22,7 @@ final class FingerprintsTest {
   }
 
   @Test
-  void theHashOfWhatIsAskedNeverChangesWhateverWasAskedBefore() {
+  void theHashOfTheParametersIsStableAndIndependentOfEarlierRequests() {
     Source invoices = new Source.OfNamespace(new NamespaceName("invoices"));
 
     assertEquals(

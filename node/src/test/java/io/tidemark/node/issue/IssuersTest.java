@@ -59,7 +59,7 @@ final class IssuersTest {
     node.clock.stepMillis(millis);
   }
 
-  /** Asked for often enough that values are held ahead of requests. */
+  /** Requested often enough that values are reserved in advance. */
   private Issuer busy(String name) {
     Issuer sequence = of(name);
     for (int request = 0; request < Demand.BUSY_REQUESTS; request++) {
@@ -68,7 +68,7 @@ final class IssuersTest {
     return sequence;
   }
 
-  /** Of the namespace {@code range}, all used up; nothing gets to the log after that. */
+  /** Exhausts the held values of the namespace {@code range}, and makes the log unavailable. */
   private Issuer thatFailedToReserve() {
     node.put("range", SequenceRule.DEFAULT);
     Issuer sequence = busy("range");
@@ -96,13 +96,13 @@ final class IssuersTest {
     assertInstanceOf(MonotonicIssuer.class, of("monotonic"));
   }
 
-  /** As when a snapshot is installed just then, in which the namespace is deleted. */
+  /** Happens when a snapshot without the namespace is installed at that moment. */
   @Test
-  void aRuleThatWasReadBeforeTheStateWasReplacedIsNotIssuedBy() {
+  void aRuleReadBeforeTheStateWasReplacedIsNotUsed() {
     node.put("typed", NamespaceRule.of(Kind.UUID7));
     AtomicBoolean replaced = new AtomicBoolean();
-    AtomicReference<Issuers> made = new AtomicReference<>();
-    made.set(
+    AtomicReference<Issuers> created = new AtomicReference<>();
+    created.set(
         new Issuers(
             node.context,
             key -> {
@@ -110,11 +110,11 @@ final class IssuersTest {
                 return null;
               }
               NamespaceRecord before = node.live(key);
-              made.get().allChanged();
+              created.get().allChanged();
               return before;
             },
             TestingClock.START_MILLIS));
-    assertNull(made.get().ofNamespace(key("typed")));
+    assertNull(created.get().ofNamespace(key("typed")));
   }
 
   /** A node may lose the leader as soon as it has started. */
@@ -122,14 +122,14 @@ final class IssuersTest {
   @EnumSource(
       names = {"SEQUENCE", "TYPEID"},
       mode = EnumSource.Mode.EXCLUDE)
-  void builtInKindsAreAtHandBeforeAnybodyAsked(Kind kind) {
+  void builtInKindsAreReadyBeforeTheFirstRequest(Kind kind) {
     issuers.replenish();
     node.log.always(Fate.REFUSE);
     assertNotNull(Objects.requireNonNull(issuers.ofKind(kind)).tryIssue(10_000));
   }
 
   @Test
-  void aWorkerNumberThatCouldNotBeClaimedAtTheStartIsClaimedLaterThoughNobodyAsks() {
+  void aFailedWorkerClaimAtStartupIsRetriedInTheBackground() {
     node.log.next(Fate.COMMIT, Fate.REFUSE, Fate.LOSE_REPLY);
     issuers.replenish();
     assertEquals(2, node.context.failed().count());
@@ -146,7 +146,7 @@ final class IssuersTest {
   @EnumSource(
       names = {"SEQUENCE", "TYPEID"},
       mode = EnumSource.Mode.EXCLUDE)
-  void whatWasAskedForOfLateIsKeptAtHandThoughNobodyAsksAgain(Kind kind) {
+  void aRecentlyUsedKindIsKeptReadyInTheBackground(Kind kind) {
     Issuer issuer = Objects.requireNonNull(issuers.ofKind(kind));
     assertNotNull(id(node.issue(issuer, 1)));
     long step = node.limits.windowAheadMillis() / 4;
@@ -160,7 +160,7 @@ final class IssuersTest {
   }
 
   @Test
-  void whatNobodyHasAskedForInAWhileIsLeftToLapse() {
+  void anIdleWindowIsLeftToExpire() {
     assertNotNull(id(node.issue(Objects.requireNonNull(issuers.ofKind(Kind.SNOWFLAKE)), 1)));
     issuers.replenish();
     long step = node.limits.windowAheadMillis() / 4;
@@ -177,9 +177,9 @@ final class IssuersTest {
     assertEquals(extended, node.log.submitted(WindowCommand.ExtendWindow.class).size());
   }
 
-  /** A node that was cut off would else stay empty where it is asked seldom. */
+  /** Otherwise a rarely used issuer would stay empty after a partition. */
   @Test
-  void whatCouldNotBeReservedIsReservedOnceALeaderIsInSightThoughNobodyAsks() {
+  void aFailedReservationIsRetriedInTheBackgroundOnceALeaderIsKnown() {
     Issuer sequence = thatFailedToReserve();
     Issuer snowflake = Objects.requireNonNull(issuers.ofKind(Kind.SNOWFLAKE));
     assertNull(snowflake.tryIssue(1));
@@ -201,9 +201,9 @@ final class IssuersTest {
     assertEquals(submitted, node.log.submitted(LineCommand.ReserveRange.class).size());
   }
 
-  /** However long a leader is missed, only what is in use is remembered. */
+  /** However long there is no leader, only issuers in use are tracked. */
   @Test
-  void whatWasDroppedIsNotReservedAgain() {
+  void aDroppedIssuerDoesNotReserveAgain() {
     Issuer sequence = thatFailedToReserve();
     assertEquals(1, node.context.failed().count());
     issuers.dropHeld(key("range"));
@@ -213,9 +213,9 @@ final class IssuersTest {
     assertEquals(0, node.context.failed().count());
   }
 
-  /** One that may not be made again yet is kept for later. */
+  /** A reservation that can't be retried yet is kept for later. */
   @Test
-  void whatHasJustFailedIsLeftAloneForAMoment() {
+  void aFailedReservationIsRetriedOnlyAfterADelay() {
     Issuer sequence = thatFailedToReserve();
     node.log.always(Fate.COMMIT);
     issuers.replenish();
@@ -232,7 +232,7 @@ final class IssuersTest {
   }
 
   @Test
-  void aChangedRuleDropsWhatIsHeldAndTheNextIssuerGoesByTheNewRule() {
+  void aRuleChangeDropsHeldValuesAndTheNextIssuerUsesTheNewRule() {
     node.put("orders", SequenceRule.DEFAULT);
     Issuer before = busy("orders");
     long held = before.remaining();
@@ -246,7 +246,7 @@ final class IssuersTest {
   }
 
   @Test
-  void anIssuerThatIsMadeWhileItsRuleChangesDoesNotStayBehind() throws InterruptedException {
+  void anIssuerCreatedDuringARuleChangeIsDropped() throws InterruptedException {
     NamespaceRecord old = node.put("orders", SequenceRule.DEFAULT);
     CountDownLatch reading = new CountDownLatch(1);
     CountDownLatch goOn = new CountDownLatch(1);
@@ -259,7 +259,7 @@ final class IssuersTest {
               return old;
             },
             0);
-    CompletableFuture<@Nullable Issuer> made =
+    CompletableFuture<@Nullable Issuer> created =
         TestingNode.later(() -> slow.ofNamespace(key("orders")));
     reading.await();
     CompletableFuture<Boolean> changed =
@@ -270,14 +270,14 @@ final class IssuersTest {
             });
     goOn.countDown();
     assertTrue(TestingNode.get(changed));
-    Issuer issuer = TestingNode.get(made);
+    Issuer issuer = TestingNode.get(created);
     assertNotNull(issuer);
     assertTrue(issuer.isDropped(), "the rule was read before the change, so the change drops it");
     assertNotSame(issuer, slow.ofNamespace(key("orders")));
   }
 
   @Test
-  void aRuleThatIsPutAgainAsItWasKeepsWhatIsHeld() {
+  void puttingAnUnchangedRuleKeepsHeldValues() {
     node.put("orders", SequenceRule.DEFAULT);
     Issuer before = busy("orders");
     long generation = node.put("orders", SequenceRule.DEFAULT).generation();
@@ -298,13 +298,13 @@ final class IssuersTest {
   }
 
   @Test
-  void aSweepForgetsWhatHoldsNothingAndWasNotAskedForSinceTheLast() {
+  void aSweepEvictsEmptyIssuersUnusedSinceTheLastSweep() {
     node.put("orders", SequenceRule.DEFAULT);
     node.put("events", NamespaceRule.of(Kind.UUID7));
     busy("orders");
     assertNotNull(id(node.issue(of("events"), 1)));
     issuers.sweep();
-    assertEquals(2, issuers.inUse(), "both were asked for");
+    assertEquals(2, issuers.inUse(), "both were used");
     issuers.sweep();
     assertEquals(1, issuers.inUse(), "a range is held");
     Issuer kept = of("orders");
@@ -315,9 +315,9 @@ final class IssuersTest {
     assertSame(kept, of("orders"), "a value is held");
   }
 
-  /** The very read that confirms the rules may bring the news that one is gone. */
+  /** The read that confirms the rules may also reveal that one was deleted. */
   @Test
-  void afterALongCutNothingIsIssuedByARuleThatEndedMeanwhile() {
+  void afterALongPartitionADeletedRuleIssuesNothing() {
     node.put("tokens", NamespaceRule.of(Kind.UUID4));
     Issuer before = of("tokens");
     node.ticker.advanceMillis(2 * node.limits.holdMillisMax());
@@ -331,9 +331,9 @@ final class IssuersTest {
     assertTrue(before.isDropped());
   }
 
-  /** Their memory is bounded; beyond, values are lost rather than the node. */
+  /** Memory is bounded: beyond the limit, values are burned so that the node survives. */
   @Test
-  void ofVeryManyQuietNamespacesSomeAreForgottenThoughValuesAreHeld() {
+  void tooManyIdleIssuersAreEvictedEvenIfTheyHoldValues() {
     for (String name : List.of("one", "two", "three")) {
       node.put(name, SequenceRule.DEFAULT);
       busy(name);
@@ -367,7 +367,7 @@ final class IssuersTest {
   }
 
   @Test
-  void anIssuerThatIsMadeWhileAllAreDroppedIsDroppedToo() throws InterruptedException {
+  void anIssuerCreatedWhileAllAreDroppedIsDroppedToo() throws InterruptedException {
     NamespaceRecord orders = node.put("orders", SequenceRule.DEFAULT);
     CountDownLatch reading = new CountDownLatch(1);
     CountDownLatch goOn = new CountDownLatch(1);
@@ -380,7 +380,7 @@ final class IssuersTest {
               return orders;
             },
             0);
-    CompletableFuture<@Nullable Issuer> made =
+    CompletableFuture<@Nullable Issuer> created =
         TestingNode.later(() -> late.ofNamespace(key("orders")));
     reading.await();
     CompletableFuture<Boolean> dropped =
@@ -391,7 +391,7 @@ final class IssuersTest {
             });
     await().until(late::isDropped);
     goOn.countDown();
-    assertNull(TestingNode.get(made));
+    assertNull(TestingNode.get(created));
     assertTrue(TestingNode.get(dropped));
     assertEquals(0, late.inUse());
   }

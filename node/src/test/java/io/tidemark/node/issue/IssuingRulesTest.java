@@ -50,7 +50,7 @@ final class IssuingRulesTest {
           node.context,
           key -> node.log.store().read(view -> IssuingRules.find(view, key)).orElse(null),
           TestingClock.START_MILLIS);
-  private final IssuingService desk = new IssuingService(node.limits, node.sight, node.log);
+  private final IssuingService service = new IssuingService(node.limits, node.sight, node.log);
 
   @BeforeEach
   void createTenant() {
@@ -59,7 +59,7 @@ final class IssuingRulesTest {
         Principal.ofDisk("n1"),
         new AccessCommand.ResetRootKey(ROOT, SecretHash.of("secret")));
     byRoot(new AccessCommand.PutTenant(ACME, TenantLimits.NONE));
-    desk.open(issuers);
+    service.open(issuers);
   }
 
   private Outcome propose(TenantId tenant, Principal principal, Command command) {
@@ -77,7 +77,7 @@ final class IssuingRulesTest {
   }
 
   private Result<IssuedIds> resultOf(IssueRequest request) {
-    return get(later(() -> desk.issue(request, BlockingRunner.CALLING_THREAD).join()));
+    return get(later(() -> service.issue(request, BlockingRunner.CALLING_THREAD).join()));
   }
 
   private List<String> idsOf(IssueRequest request) {

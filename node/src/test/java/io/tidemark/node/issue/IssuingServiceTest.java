@@ -58,40 +58,40 @@ final class IssuingServiceTest {
   private static final BlockingRunner WITHOUT_THREAD =
       _ -> CompletableFuture.completedFuture(Result.failure(NO_THREAD));
 
-  /** A bound that a test can reach. */
+  /** A limit that a test can reach. */
   private static final int WAITERS_MAX = 3;
 
   private final TestingNode node = new TestingNode();
 
-  /** What this node has applied: what is committed reaches it only by {@link #catchUp}. */
+  /** This node's applied rules. Committed changes reach it only through {@link #catchUp}. */
   private final Map<NamespaceKey, NamespaceRecord> applied = new HashMap<>();
 
   private final Issuers issuers =
       new Issuers(node.context, applied::get, TestingClock.START_MILLIS);
-  private final IssuingService desk = new IssuingService(limits(), node.sight, node.log);
+  private final IssuingService service = new IssuingService(limits(), node.sight, node.log);
 
   private static NodeLimits limits() {
-    NodeLimits usual = NodeLimits.DEFAULT;
+    NodeLimits defaults = NodeLimits.DEFAULT;
     return new NodeLimits(
-        usual.requestMillisMax(),
-        usual.changeMillisMax(),
-        usual.leaderlessMillisMax(),
-        usual.holdMillisMax(),
-        usual.demandMillis(),
-        usual.windowAheadMillis(),
-        usual.clockReportMillis(),
-        usual.proposalMillisMax(),
-        usual.entryCommandsMax(),
-        usual.entriesInFlightMax(),
-        usual.queuedCommandsMax(),
+        defaults.requestMillisMax(),
+        defaults.changeMillisMax(),
+        defaults.leaderlessMillisMax(),
+        defaults.holdMillisMax(),
+        defaults.demandMillis(),
+        defaults.windowAheadMillis(),
+        defaults.clockReportMillis(),
+        defaults.proposalMillisMax(),
+        defaults.entryCommandsMax(),
+        defaults.entriesInFlightMax(),
+        defaults.queuedCommandsMax(),
         WAITERS_MAX,
-        usual.electionMillisMin(),
-        usual.electionMillisMax(),
-        usual.snapshotEntries(),
-        usual.snapshotBytes(),
-        usual.logKeptEntries(),
-        usual.logSegmentBytes(),
-        usual.drainMillisMax());
+        defaults.electionMillisMin(),
+        defaults.electionMillisMax(),
+        defaults.snapshotEntries(),
+        defaults.snapshotBytes(),
+        defaults.logKeptEntries(),
+        defaults.logSegmentBytes(),
+        defaults.drainMillisMax());
   }
 
   private static IssueRequest of(String namespace) {
@@ -108,7 +108,7 @@ final class IssuingServiceTest {
   }
 
   private Result<List<String>> issueBlocking(IssueRequest request) {
-    return listed(desk.issue(request, BlockingRunner.CALLING_THREAD).join());
+    return listed(service.issue(request, BlockingRunner.CALLING_THREAD).join());
   }
 
   private static Result<List<String>> listed(Result<IssuedIds> result) {
@@ -140,14 +140,14 @@ final class IssuingServiceTest {
   }
 
   @Test
-  void beforeItOpensEveryRequestIsTold() {
+  void rejectsRequestsBeforeItOpens() {
     assertEquals(Problem.Code.NOT_READY, problem(tryIssue(of(Kind.UUID7))).code());
     assertEquals(Problem.Code.NOT_READY, problem(issue(of(Kind.UUID7))).code());
   }
 
   @Test
-  void whatIsHeldIsIssuedWithoutAReadAndTheRestWaitsForItsReservation() {
-    desk.open(issuers);
+  void issuesHeldValuesWithoutAReadAndOtherwiseWaitsForAReservation() {
+    service.open(issuers);
     assertNull(tryIssue(of(Kind.ULID)));
     assertNotNull(id(issue(of(Kind.ULID))));
     assertNotNull(id(tryIssue(of(Kind.ULID))));
@@ -155,8 +155,8 @@ final class IssuingServiceTest {
   }
 
   @Test
-  void anUnknownNamespaceIsDeniedOnlyAfterALinearizableRead() {
-    desk.open(issuers);
+  void anUnknownNamespaceIsReportedOnlyAfterALinearizableRead() {
+    service.open(issuers);
     assertNull(tryIssue(of("nobody")));
     assertEquals(0, node.log.readCount());
     Problem problem = problem(issue(of("nobody")));
@@ -165,8 +165,8 @@ final class IssuingServiceTest {
   }
 
   @Test
-  void withoutAQuorumAnUnknownNamespaceIsNotDeniedButUnavailable() {
-    desk.open(issuers);
+  void withoutAQuorumAnUnknownNamespaceIsUnavailable() {
+    service.open(issuers);
     node.log.reads(
         () -> {
           node.ticker.advanceMillis(500);
@@ -185,7 +185,7 @@ final class IssuingServiceTest {
 
   @Test
   void aNamespaceThatWasPutThroughAnotherNodeIsServedAtOnce() {
-    desk.open(issuers);
+    service.open(issuers);
     node.put("orders", SequenceRule.DEFAULT);
     readsCatchUp("orders");
     assertEquals("1", id(issue(of("orders"))));
@@ -193,8 +193,8 @@ final class IssuingServiceTest {
   }
 
   @Test
-  void aRuleThatWasChangedThroughAnotherNodeIsResolvedAnew() {
-    desk.open(issuers);
+  void aRuleChangedThroughAnotherNodeIsReloaded() {
+    service.open(issuers);
     node.put("orders", SequenceRule.DEFAULT);
     catchUp("orders");
     node.put("orders", new SequenceRule(SequenceMode.RANGE, 1, 1, 400, 200, 300));
@@ -210,7 +210,7 @@ final class IssuingServiceTest {
 
   @Test
   void aNamespaceThatWasDeletedThroughAnotherNodeIsGoneOnceNothingIsHeld() {
-    desk.open(issuers);
+    service.open(issuers);
     node.put("orders", SequenceRule.DEFAULT);
     catchUp("orders");
     var _ =
@@ -222,7 +222,7 @@ final class IssuingServiceTest {
 
   @Test
   void aRequestThatWaitsWhileItsIssuerIsDroppedIsServedByTheNext() {
-    desk.open(issuers);
+    service.open(issuers);
     node.put("orders", SequenceRule.DEFAULT);
     catchUp("orders");
     node.log.next(Fate.HOLD);
@@ -235,8 +235,8 @@ final class IssuingServiceTest {
     assertEquals(0, node.log.readCount());
   }
 
-  private CompletableFuture<Result<IssuedIds>> issuedLater(String name) {
-    return desk.issue(of(name), WITHOUT_THREAD);
+  private CompletableFuture<Result<IssuedIds>> issueAsync(String name) {
+    return service.issue(of(name), WITHOUT_THREAD);
   }
 
   private static String written(CompletableFuture<Result<IssuedIds>> issued) {
@@ -249,101 +249,101 @@ final class IssuingServiceTest {
   }
 
   @Test
-  void aNumberThatIsReservedFirstNeedsNoThreadThatWaits() throws InterruptedException {
-    assertEquals(Problem.Code.NOT_READY, problem(get(issuedLater("orders"))).code());
-    desk.open(issuers);
-    assertEquals(NO_THREAD, problem(get(issuedLater("orders"))), "unknown namespace");
+  void aMonotonicRequestNeedsNoThread() throws InterruptedException {
+    assertEquals(Problem.Code.NOT_READY, problem(get(issueAsync("orders"))).code());
+    service.open(issuers);
+    assertEquals(NO_THREAD, problem(get(issueAsync("orders"))), "unknown namespace");
     putMonotonic();
     node.log.next(Fate.HOLD);
-    var issued = issuedLater("orders");
+    var issued = issueAsync("orders");
     await().until(() -> node.log.held() == 1);
-    assertFalse(desk.awaitIdle(0));
+    assertFalse(service.awaitIdle(0));
     node.log.release(0);
     assertEquals("1", written(issued));
-    assertTrue(desk.awaitIdle(0));
-    assertEquals(NO_THREAD, problem(get(desk.issue(of(Kind.UUID7), WITHOUT_THREAD))));
-    assertTrue(desk.awaitIdle(0), "a rejected request releases its permit");
+    assertTrue(service.awaitIdle(0));
+    assertEquals(NO_THREAD, problem(get(service.issue(of(Kind.UUID7), WITHOUT_THREAD))));
+    assertTrue(service.awaitIdle(0), "a rejected request releases its permit");
   }
 
   @Test
-  void whatWaitsWithoutAThreadGoesOnWithOneIfTheRuleWasChanged() {
-    desk.open(issuers);
+  void anAsyncRequestContinuesOnAThreadAfterARuleChange() {
+    service.open(issuers);
     putMonotonic();
     node.put("orders", SequenceRule.DEFAULT);
     readsCatchUp("orders");
-    assertEquals("1", written(issuedLater("orders")));
+    assertEquals("1", written(issueAsync("orders")));
     assertEquals(1, node.log.readCount());
   }
 
   @Test
-  void whatWaitsWithoutAThreadIsDeniedAtTheDeadline() throws InterruptedException {
-    desk.open(issuers);
+  void anAsyncRequestTimesOutAtTheDeadline() throws InterruptedException {
+    service.open(issuers);
     putMonotonic();
     node.log.next(Fate.HOLD);
-    var issued = issuedLater("orders");
+    var issued = issueAsync("orders");
     await().until(() -> node.log.held() == 1);
     node.ticker.advanceMillis(node.limits.requestMillisMax() - 1);
-    desk.expireWaits();
+    service.expireWaits();
     assertFalse(issued.isDone());
     node.ticker.advanceMillis(1);
-    desk.expireWaits();
+    service.expireWaits();
     assertEquals(Problem.Code.RANGE_EXHAUSTED, problem(get(issued)).code());
-    assertTrue(desk.awaitIdle(0));
+    assertTrue(service.awaitIdle(0));
     node.log.release(0);
-    assertEquals("2", written(issuedLater("orders")), "the first one's is burned");
+    assertEquals("2", written(issueAsync("orders")), "the first number is burned");
   }
 
   @Test
-  void moreRequestsThanMayWaitAreTurnedAwayWithoutAThreadToo() {
-    desk.open(issuers);
+  void asyncRequestsBeyondTheLimitAreRejected() {
+    service.open(issuers);
     putMonotonic();
     node.log.next(Fate.HOLD);
-    var first = issuedLater("orders");
+    var first = issueAsync("orders");
     await().until(() -> node.log.held() == 1);
-    IntStream.range(1, WAITERS_MAX).forEach(i -> assertFalse(issuedLater("orders").isDone()));
+    IntStream.range(1, WAITERS_MAX).forEach(i -> assertFalse(issueAsync("orders").isDone()));
     assertEquals(Problem.Code.OVERLOADED, problem(issue(of("orders"))).code());
     node.log.release(0);
     assertEquals("1", written(first));
-    await().until(() -> desk.waiting() == 0);
-    assertEquals("4", written(issuedLater("orders")));
+    await().until(() -> service.waiting() == 0);
+    assertEquals("4", written(issueAsync("orders")));
   }
 
   private String numberOf(String key) {
-    return numberOf(new Idempotency.ByKey(key), desk);
+    return numberOf(new Idempotency.ByKey(key), service);
   }
 
-  private static String numberOf(Idempotency name, IssuingService desk) {
+  private static String numberOf(Idempotency name, IssuingService service) {
     IssueRequest request = of("orders").withIdempotency(name);
-    return written(desk.issue(request, WITHOUT_THREAD));
+    return written(service.issue(request, WITHOUT_THREAD));
   }
 
   @Test
-  void aRequestWithAKeyGetsItsNumberWithoutAThreadThatWaits() throws InterruptedException {
-    desk.open(issuers);
+  void aRequestWithAKeyNeedsNoThread() throws InterruptedException {
+    service.open(issuers);
     putMonotonic();
     assertEquals("1", numberOf("a"));
     assertEquals("2", numberOf("b"));
     catchUp("orders");
     assertEquals("1", numberOf("a"));
     assertEquals(0, node.log.readCount());
-    assertTrue(desk.awaitIdle(0));
+    assertTrue(service.awaitIdle(0));
   }
 
   @Test
-  void aRequestWithAKeyIsAskedAgainIfNobodyKnowsWhatBecameOfIt() throws InterruptedException {
-    desk.open(issuers);
+  void aRequestWithAKeyIsRetriedIfItsOutcomeIsUnknown() throws InterruptedException {
+    service.open(issuers);
     putMonotonic();
     readsCatchUp("orders");
     node.log.next(Fate.LOSE_REPLY);
     assertEquals("1", numberOf("a"));
     node.log.next(Fate.REFUSE);
     assertEquals("2", numberOf("b"));
-    assertTrue(desk.awaitIdle(0));
+    assertTrue(service.awaitIdle(0));
   }
 
-  /** Another node prints by the last rule, and this one has heard of the one before alone. */
+  /** Returns a node with the latest rule, while this node has only the previous one. */
   private IssuingService nodeAhead() {
-    desk.open(issuers);
+    service.open(issuers);
     putPrinting("A-{seq}");
     catchUp("orders");
     putPrinting("B-{seq}");
@@ -354,15 +354,15 @@ final class IssuingServiceTest {
 
   @ParameterizedTest
   @MethodSource("names")
-  void aNodeThatIsBehindTellsANumberAgainAsItWasPrinted(Idempotency name) {
+  void aLaggingNodeReplaysANumberInItsOriginalFormat(Idempotency name) {
     assertEquals("B-1", numberOf(name, nodeAhead()));
     readsCatchUp("orders");
-    assertEquals("B-1", numberOf(name, desk));
+    assertEquals("B-1", numberOf(name, service));
   }
 
   @ParameterizedTest
   @MethodSource("names")
-  void aNodeThatCanNotCatchUpDoesNotDenyThatThereIsANumber(Idempotency name) {
+  void aNodeThatCannotCatchUpReportsAnUnknownOutcome(Idempotency name) {
     assertEquals("B-1", numberOf(name, nodeAhead()));
     node.log.loseLeader();
     node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
@@ -379,52 +379,52 @@ final class IssuingServiceTest {
   }
 
   @Test
-  void moreRequestsThanMayWaitAreTurnedAway() throws InterruptedException {
-    desk.open(issuers);
+  void blockingRequestsBeyondTheLimitAreRejected() throws InterruptedException {
+    service.open(issuers);
     node.log.always(Fate.HOLD);
     List<CompletableFuture<Result<List<String>>>> waiting = new ArrayList<>();
     IntStream.range(0, WAITERS_MAX)
         .forEach(i -> waiting.add(later(() -> issueBlocking(of(Kind.UUID7)))));
-    await().until(() -> desk.waiting() == WAITERS_MAX);
+    await().until(() -> service.waiting() == WAITERS_MAX);
     assertEquals(Problem.Code.OVERLOADED, problem(issue(of(Kind.UUID4))).code());
-    assertFalse(desk.awaitIdle(0));
+    assertFalse(service.awaitIdle(0));
     node.log.releaseAll();
     waiting.forEach(w -> assertNotNull(id(get(w))));
   }
 
   @Test
-  void aClosedDeskDeniesWhatComesAndIsQuietOnceWhatWaitsIsServed() throws InterruptedException {
-    desk.open(issuers);
+  void aClosedServiceRejectsNewRequestsAndFinishesWaitingOnes() throws InterruptedException {
+    service.open(issuers);
     node.log.next(Fate.HOLD);
     CompletableFuture<Result<List<String>>> waiting = later(() -> issueBlocking(of(Kind.UUID7)));
     await().until(() -> node.log.held() == 1);
-    desk.close(DRAINING);
+    service.close(DRAINING);
     assertEquals(DRAINING, problem(tryIssue(of(Kind.UUID7))));
     assertEquals(DRAINING, problem(issue(of(Kind.UUID7))));
-    assertFalse(desk.awaitIdle(1));
+    assertFalse(service.awaitIdle(1));
 
     node.log.release(0);
     assertNotNull(id(get(waiting)));
-    assertTrue(desk.awaitIdle(5_000));
+    assertTrue(service.awaitIdle(5_000));
     assertEquals(DRAINING, problem(issue(of(Kind.UUID7))), "not overloaded");
   }
 
   @Test
-  void aRequestWhoseIssuerIsDroppedByTheEndOfTheNodeIsToldThatItStops() {
-    desk.open(issuers);
+  void aRequestWaitingDuringShutdownFailsWithDraining() {
+    service.open(issuers);
     node.put("orders", SequenceRule.DEFAULT);
     catchUp("orders");
     node.log.always(Fate.HOLD);
     CompletableFuture<Result<List<String>>> waiting = later(() -> issueBlocking(of("orders")));
     await().until(() -> node.log.held() == 1);
-    desk.close(DRAINING);
+    service.close(DRAINING);
     issuers.drop();
     assertEquals(DRAINING, problem(get(waiting)));
   }
 
   private @Nullable Result<List<String>> tryIssue(IssueRequest request) {
     IdText text = new IdText();
-    return switch (desk.tryIssue(request, text)) {
+    return switch (service.tryIssue(request, text)) {
       case null -> null;
       case Result.Success<IdText> _ -> Result.of(text.ids());
       case Result.Failure<IdText>(var problem) -> Result.failure(problem);

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures, with real clocks and a log that commits at once, what it costs to issue each kind from
- * memory: processor time, so that other work on the machine counts less, and bytes allocated. No
- * part of the gate, because its name is not a test's: run it with {@code -Dtest=IssuingSpeed}.
+ * Measures the CPU time and allocation of issuing each kind from memory, with real clocks and a log
+ * that commits immediately. Its name keeps it out of the regular build; run it with {@code
+ * -Dtest=IssuingSpeed}.
  */
 final class IssuingSpeed {
 
@@ -39,26 +39,26 @@ final class IssuingSpeed {
     TestingNode node =
         new TestingNode(
             "n1", new FakeLog(new TestingTicker(), "n1"), new TestingTicker(), new TestingClock());
-    IssuingContext usual = node.context;
+    IssuingContext base = node.context;
     IssuingContext real =
         new IssuingContext(
-            usual.incarnation(),
-            usual.instanceField(),
-            usual.proposer(),
-            usual.sight(),
-            usual.faults(),
-            usual.limits(),
-            usual.applied(),
-            usual.shares(),
-            new Confirmation(deadline -> null, System::nanoTime, usual.limits().holdMillisMax()),
+            base.incarnation(),
+            base.instanceField(),
+            base.proposer(),
+            base.sight(),
+            base.faults(),
+            base.limits(),
+            base.applied(),
+            base.shares(),
+            new Confirmation(deadline -> null, System::nanoTime, base.limits().holdMillisMax()),
             System::nanoTime,
             InstantSource.system(),
-            usual.printing(),
-            usual.periodClock(),
+            base.printing(),
+            base.periodClock(),
             () -> ThreadLocalRandom.current().nextLong(),
             new SecureRandomBits(),
-            usual.failed(),
-            usual.metrics());
+            base.failed(),
+            base.metrics());
     node.clock.stepMillis(System.currentTimeMillis() - node.clock.millis());
     Issuers issuers = new Issuers(real, node::live, TestingClock.START_MILLIS);
     node.put(

@@ -38,8 +38,8 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Two nodes issue from many threads, while the log delays, reorders, loses and refuses entries,
- * clocks jump, holdings expire, and rules change. Interleavings are the machine's own; everything
- * else follows from the seed, which {@code -Dtidemark.stress.seed} sets.
+ * clocks jump, holdings expire, and rules change. Everything except thread scheduling follows from
+ * the seed, which {@code -Dtidemark.stress.seed} sets.
  */
 @Timeout(120)
 @Tag("slow")
@@ -47,7 +47,7 @@ final class IssuingStressTest {
 
   private static final int IDS_PER_CLIENT = 140_000;
 
-  /** Fewer, because every reservation that fails costs its requests a real wait. */
+  /** Fewer, because every failed reservation delays its requests in real time. */
   private static final int MONOTONIC_IDS_PER_CLIENT = 30_000;
 
   private static final int BATCH_MAX = 100;
@@ -59,7 +59,7 @@ final class IssuingStressTest {
   private final TestingCluster cluster = new TestingCluster();
   private final AtomicBoolean done = new AtomicBoolean();
 
-  /** A thread that issues one kind of ID on one node, and keeps what it got as numbers. */
+  /** A thread that issues one kind of ID on one node, and records the IDs as numbers. */
   private final class Client {
     final TestingNode node;
     final Supplier<@Nullable Issuer> issuer;
@@ -80,21 +80,21 @@ final class IssuingStressTest {
       this.number = number;
     }
 
-    /** Issues until it has enough. The IDs of one client rise. */
+    /** Issues until it has enough IDs, which must be increasing. */
     long[] run() {
       int have = 0;
       long last = -1;
       while (have < got.length) {
         int count = 1 + random.nextInt(Math.min(BATCH_MAX, got.length - have));
-        Issuer asked = issuer.get();
-        if (asked == null) {
+        Issuer target = issuer.get();
+        if (target == null) {
           throw new AssertionError("no issuer");
         }
-        Result<List<String>> answer = asked.tryIssue(count);
-        if (answer == null) {
-          answer = asked.issue(count, node.sight.deadlineNanos());
+        Result<List<String>> result = target.tryIssue(count);
+        if (result == null) {
+          result = target.issue(count, node.sight.deadlineNanos());
         }
-        if (answer instanceof Result.Success<List<String>>(List<String> ids)) {
+        if (result instanceof Result.Success<List<String>>(List<String> ids)) {
           assertEquals(count, ids.size());
           for (String id : ids) {
             long value = number.applyAsLong(id);
@@ -176,15 +176,15 @@ final class IssuingStressTest {
 
   private static Supplier<Fate> fates(SplittableRandom random) {
     return () -> {
-      int draw = random.nextInt(100);
-      if (draw < 60) {
+      int roll = random.nextInt(100);
+      if (roll < 60) {
         return Fate.COMMIT;
-      } else if (draw < 80) {
+      } else if (roll < 80) {
         return Fate.HOLD;
-      } else if (draw < 88) {
+      } else if (roll < 88) {
         return Fate.LOSE_REPLY;
       }
-      return draw < 96 ? Fate.LOSE_ENTRY : Fate.REFUSE;
+      return roll < 96 ? Fate.LOSE_ENTRY : Fate.REFUSE;
     };
   }
 
@@ -194,7 +194,7 @@ final class IssuingStressTest {
     return List.of(TestingNode.later(client::run));
   }
 
-  /** Of a uuid7, the number that the process must not repeat; random bits would hide that. */
+  /** For a uuid7, returns the part that must not repeat; the random bits would hide a duplicate. */
   private List<CompletableFuture<long[]>> startStamps(
       TestingNode node, SplittableRandom random, Issuers issuers) {
     ToLongFunction<String> stamp =
@@ -212,7 +212,7 @@ final class IssuingStressTest {
     return Stream.concat(some.stream(), others.stream()).toList();
   }
 
-  /** Lets time pass, moves held entries on in any order, and makes trouble now and then. */
+  /** Advances time, releases held entries in random order, and injects occasional faults. */
   private boolean drive(SplittableRandom random, List<Issuers> issuers) {
     AtomicLong rules = new AtomicLong();
     while (!done.get()) {

@@ -91,10 +91,10 @@ final class KindsTest {
       }
       Fate fate = random.nextInt(4) == 0 ? Fate.LOSE_REPLY : Fate.COMMIT;
       cluster.nodes.forEach(each -> each.log.always(() -> fate));
-      Result<List<String>> answer =
+      Result<List<String>> result =
           all.get(random.nextInt(all.size())).tryIssue(1 + random.nextInt(40));
-      if (answer != null) {
-        ids(answer).forEach(id -> assertTrue(seen.add(id), () -> id + " twice, seed " + SEED));
+      if (result != null) {
+        ids(result).forEach(id -> assertTrue(seen.add(id), () -> id + " twice, seed " + SEED));
       }
       cluster.nodes.forEach(each -> each.log.always(() -> Fate.COMMIT));
       cluster.ticker.advanceMillis(25);
@@ -104,7 +104,7 @@ final class KindsTest {
 
   @ParameterizedTest
   @EnumSource(names = {"SNOWFLAKE53", "TYPEID", "KSUID", "OBJECTID"})
-  void manyThreadsGetDifferentIdsThatRiseInEachBatch(Kind kind) {
+  void concurrentBatchesAreUniqueAndIncreasing(Kind kind) {
     cluster.node(1).put("a", NamespaceRule.of(kind));
     Issuer issuer = known(issuers.getFirst().ofNamespace(key("a")));
     id(cluster.node(1).issue(issuer, 1));
@@ -122,7 +122,7 @@ final class KindsTest {
   }
 
   @Test
-  void theIdsOfANodeRiseThroughMillisecondsSecondsAndAClockSteppedBack() {
+  void theIdsOfANodeIncreaseEvenIfItsClockStepsBack() {
     for (Kind kind : List.of(Kind.KSUID, Kind.OBJECTID)) {
       String last = "";
       for (int i = 0; i < 200; i++) {
@@ -138,7 +138,7 @@ final class KindsTest {
   }
 
   @Test
-  void aTypeidIsAUuid7BehindItsPrefix() {
+  void aTypeidIsAPrefixedUuid7() {
     cluster.node(1).put("lines", NamespaceRule.of(Kind.TYPEID, new Form.Prefixed("order_line")));
     TypeIdText.Parts parts =
         TypeIdText.parse(
@@ -151,7 +151,7 @@ final class KindsTest {
 
   @ParameterizedTest
   @EnumSource
-  void aNamespaceOfUuidsWritesThemAsItsRuleSays(UuidRendering rendering) {
+  void aUuidNamespaceUsesTheFormatOfItsRule(UuidRendering rendering) {
     String name = rendering.name().toLowerCase(Locale.ROOT);
     for (Kind kind : List.of(Kind.UUID7, Kind.UUID4)) {
       cluster.node(1).put(name, NamespaceRule.of(kind, new Form.Rendered(rendering)));
@@ -182,7 +182,7 @@ final class KindsTest {
   }
 
   @Test
-  void aSecondHasSixteenMillionObjectidsAndRunsOnIntoTheNext() {
+  void objectidsOverflowIntoTheNextSecondAfterSixteenMillion() {
     TestingNode node = cluster.node(1);
     Issuer issuer = known(issuers.getFirst().ofKind(Kind.OBJECTID));
     id(node.issue(issuer, 1));
@@ -199,7 +199,7 @@ final class KindsTest {
 
   @ParameterizedTest
   @EnumSource(names = {"KSUID", "OBJECTID"})
-  void aKindWhoseSecondsRunOutEndsAtOnceAndForEver(Kind kind) {
+  void aKindWhoseTimestampOverflowsFailsPermanently(Kind kind) {
     long end = kind == Kind.KSUID ? KsuidLayout.END_MILLIS : ObjectIdLayout.END_MILLIS;
     TestingNode node = cluster.node(1);
     cluster.passMillis(end - 1 - TestingClock.START_MILLIS);
@@ -212,11 +212,11 @@ final class KindsTest {
     Problem ended = problem(node.issue(issuer, 1));
     assertEquals(Problem.Code.LAYOUT_EXHAUSTED, ended.code());
     assertEquals(false, ended.retryable());
-    assertNotNull(id(node.issue(known(late.ofKind(Kind.UUID7)), 1)), "others go on");
+    assertNotNull(id(node.issue(known(late.ofKind(Kind.UUID7)), 1)), "other layouts continue");
   }
 
   @Test
-  void whatNeedsANamespaceIsNotBuiltIn() {
+  void kindsThatNeedANamespaceAreNotBuiltIn() {
     for (Kind kind : Kind.values()) {
       assertEquals(kind.isBuiltIn(), issuers.getFirst().ofKind(kind) != null, kind.name());
     }

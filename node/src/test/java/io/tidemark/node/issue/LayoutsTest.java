@@ -102,7 +102,7 @@ final class LayoutsTest {
   }
 
   @Test
-  void namespacesOfOneLayoutNeverPrintTheSame() {
+  void namespacesWithTheSameLayoutNeverIssueTheSameId() {
     Issuer a = put("a", SnowflakePreset.TWITTER.layout());
     Issuer b = put("b", SnowflakePreset.TWITTER.layout());
     Set<Long> seen = new HashSet<>();
@@ -112,7 +112,7 @@ final class LayoutsTest {
     }
   }
 
-  /** The sequence of the class is shared, so that each namespace has numbers of its own. */
+  /** The namespaces share the worker class's counter, so their IDs differ. */
   @Test
   void namespacesThatDifferInTheEpochShareTheirTicks() {
     SnowflakeLayout twitter = SnowflakePreset.TWITTER.layout();
@@ -162,7 +162,7 @@ final class LayoutsTest {
   }
 
   @Test
-  void aLayoutEndsWithItsLastTickWhateverTheClockSaysAndOthersGoOn() {
+  void aLayoutEndsAtItsLastTickWithoutAffectingOthers() {
     SnowflakeLayout brief = new SnowflakeLayout(START, 1, 32, 10, 1);
     Issuer ending = put("ending", brief);
     Issuer other = put("other", SnowflakeLayout.DEFAULT);
@@ -173,7 +173,7 @@ final class LayoutsTest {
 
     List<Long> got = issue(ending, 1);
     for (long last = got.getLast(); brief.tick(last) < brief.tickEnd() - 1; last = got.getLast()) {
-      got = issue(ending, 1); // Two a millisecond, while the clock stands still.
+      got = issue(ending, 1); // Two per millisecond, while the clock is stopped.
     }
     assertEquals(0, brief.sequence(got.getLast()));
     assertEquals((brief.tickEnd() - 1) << 11 | 1, issue(ending, 1).getFirst());
@@ -195,9 +195,9 @@ final class LayoutsTest {
     assertEquals(0, later.tick(id), "the window begins at replicated time, which is the epoch");
   }
 
-  /** What was stamped ahead lies before the window that comes with another number. */
+  /** Timestamps issued ahead of the clock precede the window of the next worker number. */
   @Test
-  void aNumberLostAfterTheClockWasAheadHoldsUpNothing() {
+  void losingAWorkerNumberAfterTheClockWasAheadDoesNotBlockIssuing() {
     SnowflakeLayout layout = new SnowflakeLayout(0, 1, 46, 1, 3);
     Issuer issuer = put("orders", layout);
     node.clock.stepMillis(15_000);

@@ -31,21 +31,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Three nodes issue one sequence through the end of a period, the clock of one of them stepped. No
- * string comes twice, values start again once, and the printed label is the true one.
+ * Three nodes issue one sequence across the end of a period, while one node's clock is stepped. No
+ * ID repeats, values reset once, and every ID has the correct label.
  */
 class PeriodResetTest {
 
   private static final long SECOND = 1_000;
   private static final long STEP_MILLIS = 3_600_000;
 
-  /** As far as a node's clock is believed without the majority's. */
+  /** How far a node's clock is trusted without confirmation by the majority. */
   private static final long TRUST_MILLIS = 4_000;
 
   private final TestingCluster cluster = new TestingCluster();
   private long trueMillis = TestingClock.START_MILLIS;
 
-  /** A sequence on three nodes, and what they printed. */
+  /** A sequence on three nodes, and the IDs that they issued. */
   private final class Driven {
     final PeriodCalendar calendar;
     final List<Issuer> issuers = new ArrayList<>();
@@ -84,7 +84,7 @@ class PeriodResetTest {
       }
     }
 
-    /** Whichever node it is asked of, and whatever its clock says. */
+    /** Holds on every node, whatever its clock reads. */
     private void assertRises(String label, long value) {
       int order = label.compareTo(lastLabel);
       assertTrue(
@@ -94,7 +94,7 @@ class PeriodResetTest {
       lastValue = value;
     }
 
-    /** The labels that may be printed now, near an end two. */
+    /** The labels that are valid now; there are two near the end of a period. */
     private Set<String> present() {
       return Set.copyOf(
           new HashSet<>(
@@ -104,7 +104,7 @@ class PeriodResetTest {
     }
   }
 
-  /** Often enough that values are held ahead of requests. */
+  /** Often enough that values are reserved in advance. */
   private static void keepBusy(Driven driven) {
     for (int request = 0; request < Demand.BUSY_REQUESTS; request++) {
       driven.issueOnAll();
@@ -148,7 +148,7 @@ class PeriodResetTest {
     "RANGE, QUARTERLY, Europe/Berlin, 2026-09-30T22:00:00Z, 2026-Q3, 2026-Q4",
     "RANGE, YEARLY, America/New_York, 2027-01-01T05:00:00Z, 2026, 2027"
   })
-  void valuesStartAgainOnceAndNoStringComesTwice(
+  void valuesResetOnceAndNoIdRepeats(
       SequenceMode mode, Reset reset, String zone, String end, String before, String after) {
     Driven driven = new Driven(mode, reset, zone);
     passMillis(Instant.parse(end).toEpochMilli() - 30 * SECOND - trueMillis);
@@ -167,7 +167,7 @@ class PeriodResetTest {
   }
 
   @Test
-  void theRepeatedHourOfAutumnGoesOnWhereItWas() {
+  void theRepeatedHourInAutumnContinuesItsSequence() {
     Driven driven = new Driven(SequenceMode.RANGE, Reset.HOURLY, "Europe/Berlin");
     passMillis(Instant.parse("2026-10-25T00:59:50Z").toEpochMilli() - trueMillis);
     for (int second = 0; second < 20; second++) {
@@ -179,7 +179,7 @@ class PeriodResetTest {
   }
 
   @Test
-  void nobodyWaitsAtMidnightBecauseTheNextDayWasPrepared() {
+  void noRequestWaitsAtMidnightBecauseTheNextDayIsPrepared() {
     Driven driven = new Driven(SequenceMode.RANGE, Reset.DAILY, "UTC");
     passMillis(Instant.parse("2026-11-22T00:00:00Z").toEpochMilli() - 10 * SECOND - trueMillis);
     keepBusy(driven);
@@ -191,7 +191,7 @@ class PeriodResetTest {
   }
 
   @Test
-  void aDayWhoseValuesAreAllGoneDoesNotKeepTheNextFromBeingPrepared() {
+  void anExhaustedDayDoesNotPreventPreparingTheNext() {
     SequenceRule rule =
         new SequenceRule(SequenceMode.RANGE, 1, 1, 20, 5, 20)
             .withTemplate(template(Reset.DAILY), Reset.DAILY, "UTC");
@@ -208,9 +208,9 @@ class PeriodResetTest {
     assertEquals("2026-11-22/1", TestingNode.id(node.issue(issuer, 1)));
   }
 
-  /** As in a nearly full state in which nothing may be forgotten. */
+  /** Happens when the state is nearly full and nothing can be deleted. */
   @Test
-  void aNextDayThatCannotBePreparedDoesNotDisturbThePresentOne() {
+  void failingToPrepareTheNextDayDoesNotAffectTheCurrentOne() {
     Driven driven = new Driven(SequenceMode.RANGE, Reset.DAILY, "UTC");
     passMillis(Instant.parse("2026-11-22T00:00:00Z").toEpochMilli() - 60 * SECOND - trueMillis);
     keepBusy(driven);
@@ -243,9 +243,9 @@ class PeriodResetTest {
             now.floor()));
   }
 
-  /** What was refused of the old day is no answer about the new one. */
+  /** A rejection for the previous day does not apply to the new one. */
   @Test
-  void aDayThatOthersUsedUpIsNotTakenForTheNextOne() {
+  void aDayExhaustedByOtherNodesDoesNotExhaustTheNext() {
     SequenceRule rule =
         new SequenceRule(SequenceMode.RANGE, 1, 1, 40, 20, 20)
             .withTemplate(template(Reset.DAILY), Reset.DAILY, "UTC");
@@ -263,7 +263,7 @@ class PeriodResetTest {
   }
 
   @Test
-  void whatIsHeldOfADayThatIsOverIsSealedAndNeverPrinted() {
+  void heldValuesOfAPastDayAreSealedAndNeverIssued() {
     Driven driven = new Driven(SequenceMode.RANGE, Reset.DAILY, "UTC");
     passMillis(Instant.parse("2026-11-22T00:00:00Z").toEpochMilli() - 30 * SECOND - trueMillis);
     keepBusy(driven);

@@ -25,7 +25,7 @@ public final class TestingCluster {
     return nodes.get(number - 1);
   }
 
-  /** Lets time pass on every clock, and makes it known as idle nodes do. */
+  /** Advances every clock, and reports the readings as idle nodes do. */
   public void passMillis(long millis) {
     ticker.advanceMillis(millis);
     nodes.forEach(node -> node.clock.stepMillis(millis));

@@ -76,7 +76,7 @@ public final class TestingNode {
   public final Proposer proposer;
   public final IssuingContext context;
 
-  /** A node of a cluster of its own, of which it is the one voter. */
+  /** Creates the only voter of a new cluster. */
   public TestingNode() {
     this(new TestingTicker());
   }
@@ -104,7 +104,7 @@ public final class TestingNode {
     AppliedState applied = new StoredState(log);
     Confirmation confirmation = new Confirmation(this::readUntil, ticker, limits.holdMillisMax());
     if (confirmation.await(sight.deadlineNanos()) != null) {
-      throw new AssertionError("a node starts in reach of a majority");
+      throw new AssertionError("a starting node must reach a majority");
     }
     this.context =
         new IssuingContext(
@@ -145,7 +145,7 @@ public final class TestingNode {
         : Problem.unavailable(Problem.Code.NO_QUORUM, "no majority confirmed the read");
   }
 
-  /** What the log's members have applied. */
+  /** Returns the state that the log's members have applied. */
   private record StoredState(FakeLog log) implements AppliedState {
 
     @Override
@@ -234,7 +234,7 @@ public final class TestingNode {
     return new LineKey(namespace.tenant(), namespace.number(), PeriodLabel.NONE);
   }
 
-  /** Issues, with the node's own deadline; what is never answered fails the test. */
+  /** Issues with the node's deadline. Fails the test if the request never completes. */
   public Result<List<String>> issue(Issuer issuer, int count) {
     return get(issueLater(issuer, count));
   }
@@ -245,15 +245,15 @@ public final class TestingNode {
     return later(() -> issuer.issue(count, deadline));
   }
 
-  /** Runs something that blocks on a thread of its own. */
-  public static <T extends @Nullable Object> CompletableFuture<T> later(Supplier<T> call) {
+  /** Runs a blocking task on a new thread. */
+  public static <T extends @Nullable Object> CompletableFuture<T> later(Supplier<T> task) {
     CompletableFuture<T> result = new CompletableFuture<>();
     var _ =
         Thread.ofVirtual()
             .start(
                 () -> {
                   try {
-                    result.complete(call.get());
+                    result.complete(task.get());
                   } catch (RuntimeException | AssertionError e) {
                     result.completeExceptionally(e);
                   }
@@ -261,7 +261,7 @@ public final class TestingNode {
     return result;
   }
 
-  /** Waits on a thread of a test for another one. */
+  /** Waits for another thread of the test. */
   public static void await(CountDownLatch latch) {
     try {
       if (!latch.await(WAIT_SECONDS_MAX, TimeUnit.SECONDS)) {
@@ -273,33 +273,33 @@ public final class TestingNode {
     }
   }
 
-  /** What another thread came to. */
+  /** Waits for the result of another thread. */
   public static <T extends @Nullable Object> T get(CompletableFuture<T> later) {
     return later.orTimeout(WAIT_SECONDS_MAX, TimeUnit.SECONDS).join();
   }
 
-  /** The IDs of a granted answer. */
-  public static List<String> ids(@Nullable Result<List<String>> answer) {
-    if (answer instanceof Result.Success<List<String>>(List<String> ids)) {
+  /** Returns the IDs of a successful result. */
+  public static List<String> ids(@Nullable Result<List<String>> result) {
+    if (result instanceof Result.Success<List<String>>(List<String> ids)) {
       return ids;
     }
-    throw new AssertionError("not granted: " + answer);
+    throw new AssertionError("expected a success: " + result);
   }
 
-  /** The one ID of a granted answer. */
-  public static String id(@Nullable Result<List<String>> answer) {
-    List<String> ids = ids(answer);
+  /** Returns the only ID of a successful result. */
+  public static String id(@Nullable Result<List<String>> result) {
+    List<String> ids = ids(result);
     if (ids.size() != 1) {
       throw new AssertionError("not one ID: " + ids);
     }
     return ids.getFirst();
   }
 
-  /** The problem of a denied answer. */
-  public static Problem problem(@Nullable Result<?> answer) {
-    if (answer instanceof Result.Failure<?>(Problem problem)) {
+  /** Returns the problem of a failed result. */
+  public static Problem problem(@Nullable Result<?> result) {
+    if (result instanceof Result.Failure<?>(Problem problem)) {
       return problem;
     }
-    throw new AssertionError("not denied: " + answer);
+    throw new AssertionError("expected a failure: " + result);
   }
 }

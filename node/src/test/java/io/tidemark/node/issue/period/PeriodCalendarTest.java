@@ -31,7 +31,7 @@ class PeriodCalendarTest {
 
   @ParameterizedTest
   @CsvSource({
-    // An hour is left out in spring and repeated in autumn: one label, one line of two hours.
+    // An hour is skipped in spring. The one repeated in autumn is a single two-hour period.
     "HOURLY, Europe/Berlin, 2027-03-28T00:59:59Z, 2027-03-28T01, PT1H",
     "HOURLY, Europe/Berlin, 2027-03-28T01:00:00Z, 2027-03-28T03, PT1H",
     "HOURLY, Europe/Berlin, 2027-10-31T00:00:00Z, 2027-10-31T02, PT2H",
@@ -40,20 +40,20 @@ class PeriodCalendarTest {
     "DAILY, Europe/Berlin, 2027-03-28T12:00:00Z, 2027-03-28, PT23H",
     "DAILY, America/New_York, 2027-11-07T12:00:00Z, 2027-11-07, PT25H",
     "DAILY, Asia/Kolkata, 2027-01-01T18:30:00Z, 2027-01-02, PT24H",
-    // Half an hour of summer time.
+    // Daylight saving time of half an hour.
     "HOURLY, Australia/Lord_Howe, 2027-04-03T15:15:00Z, 2027-04-04T01, PT1H30M",
-    // Midnight itself was left out.
+    // Midnight was skipped.
     "DAILY, America/Sao_Paulo, 2017-10-15T12:00:00Z, 2017-10-15, PT23H",
-    // A whole day was left out.
+    // A whole day was skipped.
     "DAILY, Pacific/Apia, 2011-12-30T09:59:59Z, 2011-12-29, PT24H",
     "DAILY, Pacific/Apia, 2011-12-30T10:00:00Z, 2011-12-31, PT24H",
-    // One minute into the new day the clock went back into the old one, which is not entered again.
+    // At 00:01 the clock went back to the previous day, whose period does not reopen.
     "DAILY, America/St_Johns, 2006-10-29T02:31:30Z, 2006-10-29, PT25H",
     "WEEKLY, UTC, 2027-01-03T23:59:59Z, 2026-W53, PT168H",
     "MONTHLY, Europe/Berlin, 2028-02-29T22:59:59Z, 2028-02, PT696H",
     "YEARLY, Asia/Tokyo, 2026-12-31T15:00:00Z, 2027, PT8760H"
   })
-  void aMomentLiesInThePeriodOfItsLocalTime(
+  void anInstantBelongsToThePeriodOfItsLocalTime(
       Reset reset, String zone, String instant, String label, Duration length) {
     PeriodSpan span = calendar(reset, zone).at(at(instant));
     assertEquals(label, span.label().value());
@@ -67,8 +67,7 @@ class PeriodCalendarTest {
     "DAILY, Pacific/Apia, 2011-12-30T09:59:59Z, 2011-12-31",
     "HOURLY, Europe/Berlin, 2027-10-31T01:59:59Z, 2027-10-31T03"
   })
-  void whatLocalTimeLeavesOutFollowsNothing(
-      Reset reset, String zone, String instant, String label) {
+  void aPeriodSkippedByLocalTimeHasNoSpan(Reset reset, String zone, String instant, String label) {
     PeriodCalendar calendar = calendar(reset, zone);
     PeriodSpan span = calendar.at(at(instant));
     PeriodSpan next = calendar.after(span);
@@ -86,7 +85,7 @@ class PeriodCalendarTest {
 
   @ParameterizedTest
   @EnumSource(value = Reset.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
-  void spansFollowEachOtherAndAreWhatReplicatedStateBelieves(Reset reset) {
+  void spansAreContiguousAndMatchTheReplicatedState(Reset reset) {
     List<String> zones = ZoneId.getAvailableZoneIds().stream().sorted().toList();
     SplittableRandom random = new SplittableRandom(20_261_122);
     for (int i = 0; i < 4_000; i++) {

@@ -20,11 +20,11 @@ class PeriodClockTest {
   private final PeriodClock clock =
       new PeriodClock(replicated::get, ticker, wall, NodeLimits.DEFAULT);
 
-  /** What the clocks of all others show. */
+  /** The time on all other nodes' clocks. */
   private long trueMillis = wall.millis();
 
   @Test
-  void aClockThatAgreesWithTheMajorityIsBelieved() {
+  void aClockThatAgreesWithTheMajorityIsUsed() {
     for (int i = 0; i < 300; i++) {
       pass(1_000);
       assertEquals(wall.millis(), clock.millis());
@@ -32,7 +32,7 @@ class PeriodClockTest {
   }
 
   @Test
-  void oneThatIsBehindIsOverruled() {
+  void aClockThatIsBehindIsOverruled() {
     pass(10 * INTERVAL);
     wall.stepMillis(-3_600_000);
     for (int i = 0; i < 300; i++) {
@@ -42,7 +42,7 @@ class PeriodClockTest {
   }
 
   @Test
-  void oneThatIsAheadIsBelievedAsFarAsItIsTrusted() {
+  void aClockThatIsAheadIsTrustedUpToALimit() {
     for (int i = 0; i < 60; i++) {
       pass(1_000);
     }
@@ -54,7 +54,7 @@ class PeriodClockTest {
     }
   }
 
-  /** Its first sight of replicated time may be as old as a report. */
+  /** The first replicated time that it sees may be one report interval old. */
   @Test
   void aNewProcessTrustsItsClockALittleMore() {
     replicated.set(trueMillis - INTERVAL);
@@ -64,9 +64,9 @@ class PeriodClockTest {
     assertEquals(trueMillis + TRUST, clock.millis());
   }
 
-  /** A single busy node makes replicated time move to what another one reported long ago. */
+  /** A single busy node advances replicated time to another node's old report. */
   @Test
-  void replicatedTimeThatMovesLateTakesNothingBack() {
+  void aLateUpdateOfReplicatedTimeDoesNotMoveTheClockBack() {
     for (int i = 0; i < 60; i++) {
       pass(1_000);
     }
@@ -94,13 +94,13 @@ class PeriodClockTest {
   }
 
   @Test
-  void withoutAnythingReplicatedTheClockIsAllThereIs() {
+  void withoutReplicatedTimeTheLocalClockIsUsed() {
     wall.stepMillis(-3_600_000);
     assertEquals(wall.millis(), clock.millis());
     assertEquals(0, clock.majorityMillis());
   }
 
-  /** Lets time pass; at full intervals the others report it. */
+  /** Advances time; the other nodes report it at every full interval. */
   private void pass(long millis) {
     long before = trueMillis;
     trueMillis += millis;

@@ -53,7 +53,7 @@ final class MonotonicIssuerTest {
     return node.log.submitted(LineCommand.ReserveRange.class);
   }
 
-  /** Asks one after the other, so that they arrive in this order behind a held reservation. */
+  /** Starts requests one by one, so that they queue in this order behind a held reservation. */
   private List<CompletableFuture<Result<List<String>>>> arriveInOrder(
       MonotonicIssuer issuer, int requests) {
     List<CompletableFuture<Result<List<String>>>> waiting = new ArrayList<>();
@@ -66,7 +66,7 @@ final class MonotonicIssuerTest {
   }
 
   @Test
-  void itReservesExactlyWhatWasAskedForAndHoldsNothing() {
+  void reservesExactlyTheRequestedCountAndHoldsNothing() {
     MonotonicIssuer issuer = issuer(RULE);
     assertNull(issuer.tryIssue(1));
     assertEquals("1", id(node.issue(issuer, 1)));
@@ -76,7 +76,7 @@ final class MonotonicIssuerTest {
   }
 
   @Test
-  void requestsThatGatherShareAReservationAndAreDealtInTheOrderOfArrival() {
+  void queuedRequestsShareAReservationInArrivalOrder() {
     MonotonicIssuer issuer = issuer(RULE);
     node.log.next(Fate.HOLD);
     CompletableFuture<Result<List<String>>> first = node.issueLater(issuer, 1);
@@ -100,7 +100,7 @@ final class MonotonicIssuerTest {
     node.log.next(Fate.HOLD);
     CompletableFuture<Result<List<String>>> early = node.issueLater(here, 1);
     await().until(() -> node.log.held() == 1);
-    // The early reservation commits, but its request has given up meanwhile: its value is free.
+    // The first reservation commits after its request has timed out, so its value is unused.
     node.ticker.advanceMillis(node.limits.requestMillisMax());
     problem(get(early));
     String elsewhere = id(node.issue(there, 1));
@@ -167,7 +167,7 @@ final class MonotonicIssuerTest {
   }
 
   @Test
-  void requestsDeniedForWantOfALeaderLeaveNothingBehind() {
+  void requestsThatFailWithoutALeaderLeaveNothingBehind() {
     MonotonicIssuer issuer = issuer(RULE);
     node.log.always(Fate.REFUSE);
     node.log.loseLeader();
@@ -180,7 +180,7 @@ final class MonotonicIssuerTest {
   }
 
   @Test
-  void anExhaustedSequenceIsDeniedAndEveryLaterRequestAtOnce() {
+  void anExhaustedSequenceRejectsLaterRequestsImmediately() {
     MonotonicIssuer issuer = issuer(endingAt(3));
     assertEquals(List.of("1", "2", "3"), ids(node.issue(issuer, 3)));
     for (int i = 0; i < 5; i++) {
@@ -190,14 +190,14 @@ final class MonotonicIssuerTest {
   }
 
   @Test
-  void aRequestForMoreThanIsLeftTakesNothingAwayFromWhoAsksForLess() {
+  void anOversizedRequestDoesNotAffectSmallerOnes() {
     MonotonicIssuer issuer = issuer(endingAt(5));
     assertEquals(Problem.Code.SEQUENCE_EXHAUSTED, problem(node.issue(issuer, 6)).code());
     assertEquals(List.of("1", "2", "3", "4", "5"), ids(node.issue(issuer, 5)));
   }
 
   @Test
-  void ofAGroupThoseAreServedForWhomThereIsEnoughLeft() {
+  void queuedRequestsAreServedIfEnoughValuesRemain() {
     MonotonicIssuer issuer = issuer(endingAt(4));
     node.log.next(Fate.HOLD);
     CompletableFuture<Result<List<String>>> first = node.issueLater(issuer, 1);
@@ -211,7 +211,7 @@ final class MonotonicIssuerTest {
   }
 
   @Test
-  void aDroppedIssuerLetsItsRequestsGoAtOnce() {
+  void aDroppedIssuerFailsItsRequestsImmediately() {
     MonotonicIssuer issuer = issuer(RULE);
     node.log.always(Fate.HOLD);
     CompletableFuture<Result<List<String>>> waiting = node.issueLater(issuer, 1);
@@ -223,7 +223,7 @@ final class MonotonicIssuerTest {
   }
 
   @Test
-  void requestsWithoutAThreadShareReservationsWithTheOthersInTheOrderOfArrival() {
+  void asyncAndBlockingRequestsShareReservationsInArrivalOrder() {
     MonotonicIssuer issuer = issuer(RULE);
     node.log.next(Fate.HOLD);
     var first = joined(issuer, 1);
@@ -243,7 +243,7 @@ final class MonotonicIssuerTest {
   }
 
   @Test
-  void whoHasNoThreadIsToldOnceItTakesOneToGoOn() {
+  void anAsyncRequestFallsBackWhenItNeedsAThread() {
     MonotonicIssuer issuer = issuer(RULE);
     node.log.next(Fate.HOLD, Fate.REFUSE);
     var first = joined(issuer, 1);
@@ -257,7 +257,7 @@ final class MonotonicIssuerTest {
   }
 
   @Test
-  void whoGivesUpWithoutAThreadIsNotReservedFor() {
+  void nothingIsReservedForACancelledAsyncRequest() {
     MonotonicIssuer issuer = issuer(RULE);
     node.log.next(Fate.HOLD);
     var first = joined(issuer, 1);
@@ -266,26 +266,26 @@ final class MonotonicIssuerTest {
     first.complete(null);
     behind.complete(null);
     node.log.release(0);
-    assertEquals("2", id(node.issue(issuer, 1)), "the first one's is burned");
+    assertEquals("2", id(node.issue(issuer, 1)), "the first number is burned");
     assertEquals(0, issuer.waiting());
   }
 
   @Test
-  void aDroppedIssuerLetsThoseGoWhoHaveNoThread() {
+  void aDroppedIssuerReleasesItsAsyncRequests() {
     MonotonicIssuer issuer = issuer(RULE);
     node.log.next(Fate.HOLD);
-    var onItsWay = joined(issuer, 1);
+    var inFlight = joined(issuer, 1);
     await().until(() -> node.log.held() == 1);
     var behind = joined(issuer, 1);
     issuer.drop();
     assertNull(get(behind));
     assertNull(issuer.join(1));
     node.log.release(0);
-    assertEquals(List.of("1"), written(onItsWay), "committed by the rule that it asked under");
+    assertEquals(List.of("1"), written(inFlight), "committed under its original rule");
   }
 
   @Test
-  void whatFailsBehindOneAnswerKeepsNobodyFromTheNext() {
+  void aFailingCallbackDoesNotAffectOtherRequests() {
     MonotonicIssuer issuer = issuer(RULE);
     node.log.next(Fate.HOLD);
     var first = joined(issuer, 1);
@@ -314,7 +314,7 @@ final class MonotonicIssuerTest {
   }
 
   @Test
-  void anIdAskedForAfterAnotherWasReceivedIsLargerOnAnyOfTwoNodes() {
+  void anIdRequestedAfterAnotherWasReceivedIsLargerOnEitherNode() {
     NamespaceRecord namespace = node.put("invoices", RULE);
     List<TestingNode> nodes = List.of(node, node.sibling("n2"));
     List<MonotonicIssuer> issuers =
@@ -326,16 +326,16 @@ final class MonotonicIssuerTest {
                 client ->
                     TestingNode.later(
                         () -> {
-                          long asked = 0;
-                          for (; asked < 2_000; asked++) {
+                          long requested = 0;
+                          for (; requested < 2_000; requested++) {
                             long before = received.get();
-                            int at = (int) ((client + asked) % 2);
+                            int at = (int) ((client + requested) % 2);
                             long value =
                                 Long.parseLong(id(nodes.get(at).issue(issuers.get(at), 1)));
                             assertTrue(value > before, "%d after %d".formatted(value, before));
                             received.accumulateAndGet(value, Math::max);
                           }
-                          return asked;
+                          return requested;
                         }))
             .toList();
     long total = clients.stream().mapToLong(client -> get(client)).sum();

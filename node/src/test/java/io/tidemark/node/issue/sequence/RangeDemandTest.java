@@ -52,10 +52,10 @@ final class RangeDemandTest {
     return node.log.submitted(LineCommand.ReserveRange.class);
   }
 
-  /** An hour of one request a minute, asked of nodes in turn. */
+  /** One request per minute for an hour, sent to the nodes in turn. */
   @ParameterizedTest
   @EnumSource(names = {"RANGE", "MONOTONIC"})
-  void aQuietSequenceHasNoHolesWhoeverIsAsked(SequenceMode mode) {
+  void aRarelyUsedSequenceHasNoGapsOnAnyNode(SequenceMode mode) {
     for (int nodes = 1; nodes <= 3; nodes++) {
       TestingCluster cluster = new TestingCluster();
       NamespaceRecord namespace =
@@ -65,9 +65,9 @@ final class RangeDemandTest {
               .map(on -> new Issuers(on.context, on::live, TestingClock.START_MILLIS))
               .toList();
       for (int minute = 0; minute < 60; minute++) {
-        int asked = minute % nodes;
-        Issuer issuer = Objects.requireNonNull(issuers.get(asked).ofNamespace(namespace.key()));
-        assertEquals(Integer.toString(minute + 1), id(cluster.nodes.get(asked).issue(issuer, 1)));
+        int target = minute % nodes;
+        Issuer issuer = Objects.requireNonNull(issuers.get(target).ofNamespace(namespace.key()));
+        assertEquals(Integer.toString(minute + 1), id(cluster.nodes.get(target).issue(issuer, 1)));
         for (int tenSeconds = 0; tenSeconds < 6; tenSeconds++) {
           cluster.passMillis(10_000);
           issuers.forEach(Issuers::sweep);
@@ -77,7 +77,7 @@ final class RangeDemandTest {
   }
 
   @Test
-  void everyValueOfASmallLineCanBeHadFromAnyNode() {
+  void everyValueOfASmallSequenceIsAvailableOnAnyNode() {
     TestingCluster cluster = new TestingCluster();
     SequenceRule rule =
         new SequenceRule(SequenceMode.RANGE, 1, 1, 50, 100, SequenceRule.RANGE_SIZE_MAX);
@@ -91,7 +91,7 @@ final class RangeDemandTest {
     assertEquals(Problem.Code.SEQUENCE_EXHAUSTED, problem(cluster.node(1).issue(first, 1)).code());
   }
 
-  /** A busy node takes no more than its share of what is left, however much it is asked for. */
+  /** A busy node takes no more than its share of the remaining values, whatever the demand. */
   @Test
   void aBusyNodeLeavesMostOfALineToTheOthers() {
     RangeIssuer issuer =
@@ -115,12 +115,12 @@ final class RangeDemandTest {
       ids(node.issue(issuer, 500));
     }
     long wanted = reservations().getLast().countWanted();
-    // What came in batches is looked for up to a quarter further back, and the one at hand waits.
+    // Batches are counted up to a quarter further back, and the current one is waiting.
     assertTrue(wanted >= 4_000 && wanted <= 7_000, "500 a second got " + wanted);
   }
 
   @Test
-  void oneLargeBatchIsNotTakenForARate() {
+  void oneLargeBatchIsNotMistakenForARate() {
     RangeIssuer issuer = issuer(SequenceRule.DEFAULT);
     node.ticker.advanceMillis(2);
     assertEquals(10_000, ids(node.issue(issuer, 10_000)).size());
@@ -128,7 +128,7 @@ final class RangeDemandTest {
   }
 
   @Test
-  void whatIsAskedForShrinksAgainOnceDemandIsGone() {
+  void reservationsShrinkWhenDemandDrops() {
     RangeIssuer issuer = issuer(SequenceRule.DEFAULT);
     for (int second = 0; second < 20; second++) {
       node.ticker.advanceMillis(1_000);
@@ -141,11 +141,11 @@ final class RangeDemandTest {
       node.ticker.advanceMillis(1_000);
       ids(node.issue(issuer, 1));
     }
-    assertEquals(reserved, reservations().size(), "what is held is kept, and is enough");
+    assertEquals(reserved, reservations().size(), "the held values are kept, and suffice");
   }
 
   @Property(tries = 200)
-  void theBatchesOfTenSecondsCouldComeOnceMoreWithoutALeader(
+  void holdsEnoughForTenSecondsOfBatchesWithoutALeader(
       @ForAll @Size(min = 1, max = 40) List<@IntRange(min = 2, max = 10_000) Integer> counts,
       @ForAll @IntRange(min = 1, max = 20_000) int millisBetween) {
     TestingNode fresh = new TestingNode();
@@ -156,13 +156,14 @@ final class RangeDemandTest {
       fresh.ticker.advanceMillis(millisBetween);
       ids(fresh.issue(issuer, counts.get(i)));
       List<Integer> recent = counts.subList(Math.max(0, i + 1 - lately), i + 1);
-      int again = recent.size() < Demand.BUSY_REQUESTS ? 0 : recent.stream().mapToInt(c -> c).sum();
-      assertTrue(issuer.remaining() >= again, issuer.remaining() + " held of " + again);
+      int needed =
+          recent.size() < Demand.BUSY_REQUESTS ? 0 : recent.stream().mapToInt(c -> c).sum();
+      assertTrue(issuer.remaining() >= needed, issuer.remaining() + " held of " + needed);
     }
   }
 
   @Property(tries = 200)
-  void whatABusySequenceIssuedInTenSecondsCouldComeOnceMore(
+  void aBusySequenceHoldsAsManyValuesAsItIssuedInTenSeconds(
       @ForAll @Size(60) List<@From("counts") Integer> counts,
       @ForAll @Size(60) List<@IntRange(min = 1, max = 15_000) Integer> gaps) {
     TestingNode fresh = new TestingNode();
@@ -172,19 +173,19 @@ final class RangeDemandTest {
       fresh.ticker.advanceMillis(gaps.get(i));
       ids(fresh.issue(issuer, counts.get(i)));
     }
-    long again = 0;
+    long needed = 0;
     long ago = 0;
     int requests = 0;
     for (int i = counts.size() - 1; i >= 0 && ago <= fresh.limits.demandMillis(); i--) {
-      again += counts.get(i);
+      needed += counts.get(i);
       ago += gaps.get(i);
       requests++;
     }
-    boolean covered = requests < Demand.BUSY_REQUESTS || issuer.remaining() >= again;
-    assertTrue(covered, issuer.remaining() + " held of " + again);
+    boolean covered = requests < Demand.BUSY_REQUESTS || issuer.remaining() >= needed;
+    assertTrue(covered, issuer.remaining() + " held of " + needed);
   }
 
-  /** Mostly one at a time, as most callers ask. */
+  /** Mostly single IDs, like most callers. */
   @Provide
   Arbitrary<Integer> counts() {
     return Arbitraries.frequencyOf(
@@ -222,13 +223,13 @@ final class RangeDemandTest {
       assertTrue(Long.parseLong(ids.getFirst()) > expected, "values rise");
       expected = Long.parseLong(ids.getLast());
     }
-    for (LineCommand.ReserveRange asked : fresh.log.submitted(LineCommand.ReserveRange.class)) {
-      assertTrue(asked.countWanted() <= 1_000, "asked " + asked);
+    for (LineCommand.ReserveRange target : fresh.log.submitted(LineCommand.ReserveRange.class)) {
+      assertTrue(target.countWanted() <= 1_000, "asked " + target);
     }
   }
 
   @Test
-  void batchesThatCameWhileOneReservationWasOnItsWayAreCoveredByAnother() {
+  void batchesThatArriveDuringAReservationAreCoveredByTheNext() {
     RangeIssuer issuer =
         issuer(new SequenceRule(SequenceMode.RANGE, 1, 1, SequenceRule.VALUE_MAX, 100, 4_000));
     for (int request = 0; request < Demand.BUSY_REQUESTS; request++) {

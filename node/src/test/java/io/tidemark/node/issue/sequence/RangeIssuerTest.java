@@ -56,7 +56,7 @@ final class RangeIssuerTest {
     return new SequenceRule(SequenceMode.RANGE, 1, 1, max, 10, 10);
   }
 
-  /** Of a sequence with ranges of ten, values 1 to 5 are issued, and 6 to 15 are held. */
+  /** With ranges of ten, values 1 to 5 are issued, and 6 to 15 are held. */
   private RangeIssuer busy(SequenceRule rule) {
     RangeIssuer issuer = issuer(rule);
     for (int request = 0; request < Demand.BUSY_REQUESTS; request++) {
@@ -113,7 +113,7 @@ final class RangeIssuerTest {
   }
 
   @Test
-  void aLostReplyBurnsTheRangeAndAsksAgain() {
+  void aLostReplyBurnsTheRangeAndReservesAgain() {
     RangeIssuer issuer = issuer(TENS);
     node.log.next(Fate.LOSE_REPLY);
     CompletableFuture<Result<List<String>>> waiting = node.issueLater(issuer, 3);
@@ -155,7 +155,7 @@ final class RangeIssuerTest {
   }
 
   @Test
-  void aFailedReservationIsNotRepeatedAtOnce() {
+  void aFailedReservationIsNotRetriedImmediately() {
     RangeIssuer issuer = issuer(TENS);
     node.log.always(Fate.REFUSE);
     CompletableFuture<Result<List<String>>> first = node.issueLater(issuer, 1);
@@ -169,9 +169,9 @@ final class RangeIssuerTest {
     assertEquals(values(1, 2), List.of(id(get(first)), id(get(second))).stream().sorted().toList());
   }
 
-  /** As long as this node knows that the rule is in force, and not a moment longer. */
+  /** Held values are issued only while the rule's confirmation is valid. */
   @Test
-  void whatIsHeldIsKeptAndIssuedFromOnlyWhileTheRuleIsConfirmed() {
+  void heldValuesAreKeptButIssuedOnlyWhileTheRuleIsConfirmed() {
     NamespaceRecord namespace = node.put("orders", TENS);
     RangeIssuer issuer = busy(TENS);
     node.ticker.advanceMillis(node.limits.holdMillisMax() - 1);
@@ -188,7 +188,7 @@ final class RangeIssuerTest {
   }
 
   @Test
-  void dropPoisonsWhatIsHeldAndSealsItWhereIssuingStopped() {
+  void dropPoisonsHeldRangesAndSealsThemWhereIssuingStopped() {
     NamespaceRecord namespace = node.put("orders", TENS);
     RangeIssuer issuer = busy(TENS);
     assertEquals(values(6, 9), ids(node.issue(issuer, 4)));
@@ -228,20 +228,20 @@ final class RangeIssuerTest {
   }
 
   @Test
-  void anExhaustedSequenceIsDeniedAndEveryLaterRequestAtOnce() {
+  void anExhaustedSequenceRejectsLaterRequestsImmediately() {
     RangeIssuer issuer = issuer(endingAt(15));
     assertEquals(values(1, 15), ids(node.issue(issuer, 15)));
-    int asked = reservations().size();
+    int proposed = reservations().size();
     for (int i = 0; i < 10; i++) {
       Problem problem = problem(node.issue(issuer, 1));
       assertEquals(Problem.Code.SEQUENCE_EXHAUSTED, problem.code());
       assertFalse(problem.retryable());
     }
-    assertEquals(asked, reservations().size());
+    assertEquals(proposed, reservations().size());
   }
 
   @Test
-  void whatIsLeftAfterARequestThatCantBeServedIsThereForOtherNodes() {
+  void anOversizedRequestLeavesTheRemainingValuesToOtherNodes() {
     SequenceRule rule = endingAt(100);
     NamespaceRecord namespace = node.put("orders", rule);
     RangeIssuer here = issuer(node, namespace, rule);
@@ -258,17 +258,17 @@ final class RangeIssuerTest {
     assertEquals(98, ids(node.issue(there, 98)).size());
   }
 
-  /** The values are missing from what is left before they are among what is held. */
+  /** The values leave the sequence's remainder before the node holds them. */
   @Test
-  void aReservationThatIsAppliedButNotAnsweredYetIsWaitedFor() {
+  void waitsForTheReplyOfAnAppliedReservation() {
     RangeIssuer issuer = issuer(endingAt(1));
-    CountDownLatch answer = new CountDownLatch(1);
-    node.log.onApplied((entry, replies) -> TestingNode.await(answer));
+    CountDownLatch replyAllowed = new CountDownLatch(1);
+    node.log.onApplied((entry, replies) -> TestingNode.await(replyAllowed));
     CompletableFuture<Result<List<String>>> first = node.issueLater(issuer, 1);
     await().until(() -> node.context.applied().highWaterMark(line("orders")) > 1);
     CompletableFuture<Result<List<String>>> second = node.issueLater(issuer, 1);
     await().until(() -> issuer.waiting() == 2);
-    answer.countDown();
+    replyAllowed.countDown();
     assertEquals(
         1, Stream.of(get(first), get(second)).filter(Result.Success.class::isInstance).count());
   }
@@ -279,7 +279,7 @@ final class RangeIssuerTest {
   }
 
   @Test
-  void aRequestForMoreThanIsLeftTakesNothingAway() {
+  void anOversizedRequestConsumesNothing() {
     RangeIssuer issuer = issuer(endingAt(15));
     assertEquals("1", id(node.issue(issuer, 1)));
     assertEquals(Problem.Code.SEQUENCE_EXHAUSTED, problem(node.issue(issuer, 15)).code());
@@ -287,7 +287,7 @@ final class RangeIssuerTest {
   }
 
   @Test
-  void theEndOfASequenceReachedByAnotherNodeIsFoundOutOnce() {
+  void exhaustionByAnotherNodeIsDetectedOnce() {
     SequenceRule rule = endingAt(30);
     NamespaceRecord namespace = node.put("orders", rule);
     RangeIssuer here = issuer(node, namespace, rule);
@@ -296,9 +296,9 @@ final class RangeIssuerTest {
     assertEquals(20, ids(node.issue(there, 20)).size());
 
     assertEquals(Problem.Code.SEQUENCE_EXHAUSTED, problem(node.issue(here, 10)).code());
-    int asked = reservations().size();
+    int proposed = reservations().size();
     assertEquals(Problem.Code.SEQUENCE_EXHAUSTED, problem(node.issue(here, 10)).code());
-    assertEquals(asked, reservations().size());
+    assertEquals(proposed, reservations().size());
     assertEquals(values(22, 30), ids(node.issue(here, 9)));
   }
 
@@ -311,7 +311,7 @@ final class RangeIssuerTest {
   }
 
   @Test
-  void aBatchThatIsNotServedLeavesWhatIsHeldToOthers() {
+  void aFailedBatchLeavesHeldValuesToOtherRequests() {
     RangeIssuer issuer = busy(TENS);
     node.log.always(Fate.HOLD);
     CompletableFuture<Result<List<String>>> batch = node.issueLater(issuer, 30);
@@ -334,7 +334,7 @@ final class RangeIssuerTest {
   }
 
   @Test
-  void withoutALeaderItServesWhatItHoldsAndThenFailsAtOnce() {
+  void withoutALeaderItServesHeldValuesAndThenFailsImmediately() {
     RangeIssuer issuer = busy(TENS);
     node.log.always(Fate.LOSE_ENTRY);
     node.log.loseLeader();
@@ -364,7 +364,7 @@ final class RangeIssuerTest {
   }
 
   @Test
-  void aReservationByAnOlderGenerationIsRefusedAndTheIssuerKnowsThatItIsStale() {
+  void aReservationWithAnOldGenerationMarksTheIssuerStale() {
     RangeIssuer issuer = issuer(TENS);
     node.put("orders", endingAt(1_000_000));
     assertFalse(issuer.isStale());

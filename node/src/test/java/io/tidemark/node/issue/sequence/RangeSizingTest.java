@@ -15,12 +15,12 @@ final class RangeSizingTest {
   }
 
   @Test
-  void thoseWhoWaitGetWhatTheyAskedFor() {
+  void coversAllWaitingRequests() {
     assertEquals(100, wanted(100, 1, 100));
   }
 
   @Test
-  void ifNotAllCanBeServedOneIs() {
+  void coversOneRequestIfNotAllFit() {
     assertEquals(1, wanted(100, 1, 99));
   }
 

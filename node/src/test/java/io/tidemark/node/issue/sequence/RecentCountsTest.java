@@ -11,7 +11,7 @@ final class RecentCountsTest {
   /** A monotonic clock may begin anywhere, pass zero, and overflow. */
   @ParameterizedTest
   @ValueSource(longs = {0, 1, -1, -1_130, Long.MAX_VALUE / 2, Long.MAX_VALUE - 600, Long.MAX_VALUE})
-  void whatWasCountedIsKnownForTheTimeLookedBackAndForgottenAQuarterLater(long start) {
+  void countsLastForTheLookBackTimeAndExpireAQuarterLater(long start) {
     for (long after : new long[] {0, 1, 249, 250, 990, 5_130}) {
       RecentCounts counts = new RecentCounts(1_000, start);
       long given = start + after;
@@ -23,7 +23,7 @@ final class RecentCountsTest {
   }
 
   @Test
-  void countsAddUpAndLeaveOneByOne() {
+  void countsAddUpAndExpireOneByOne() {
     RecentCounts counts = new RecentCounts(1_000, 0);
     for (int i = 0; i < 10; i++) {
       counts.add(1L << i, 100L * i);

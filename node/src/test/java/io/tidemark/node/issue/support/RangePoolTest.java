@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 final class RangePoolTest {
 
-  /** What was reported as ended: first value of the range, and the first value not taken. */
+  /** The ranges reported as ended: each one's first value, and its first value not taken. */
   private record Ended(long first, long usedEnd) {}
 
   private final ConcurrentLinkedQueue<Ended> ended = new ConcurrentLinkedQueue<>();
@@ -52,7 +52,7 @@ final class RangePoolTest {
   }
 
   @Test
-  void aRangeThatIsUsedUpStaysSoHoweverOftenItIsAsked() {
+  void anExhaustedRangeStaysExhausted() {
     RangeHolding holding = holding(0, 3);
     assertEquals(0, holding.take(1));
     assertEquals(-1, holding.take(3));
@@ -66,7 +66,7 @@ final class RangePoolTest {
   }
 
   @Test
-  void aPoisonedRangeGivesNothingHoweverOftenItIsAsked() {
+  void aPoisonedRangeNeverYieldsAValue() {
     RangeHolding holding = holding(0, 1_000);
     assertEquals(0, holding.take(1));
     assertEquals(1, holding.poison());
@@ -101,7 +101,7 @@ final class RangePoolTest {
   }
 
   @Test
-  void aRangeInLineIsUsedOnceTheOneBeforeItIsUsedUp() {
+  void aQueuedRangeIsUsedOnceThePreviousOneIsExhausted() {
     pool.add(holding(0, 10));
     pool.add(holding(10, 20));
     assertEquals(List.of(0L, 1L), values(pool.take(2)));
@@ -113,7 +113,7 @@ final class RangePoolTest {
   }
 
   @Test
-  void threadsThatMeetOnOneRangeNeverTakeTheSameValue() {
+  void threadsContendingForOneRangeNeverTakeTheSameValue() {
     pool.add(holding(0, 2_000_000));
     List<CompletableFuture<BitSet>> takers =
         IntStream.range(0, 4)

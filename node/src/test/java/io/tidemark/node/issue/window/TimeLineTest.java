@@ -71,28 +71,28 @@ final class TimeLineTest {
   }
 
   @Test
-  void warmingUpGoesOnUntilReplicatedTimeIsKnown() {
-    TestingNode alone =
+  void warmUpContinuesUntilReplicatedTimeIsKnown() {
+    TestingNode first =
         new TestingNode(
             "n1",
             new FakeLog(cluster.ticker, "n1", "n2", "n3"),
             cluster.ticker,
             new TestingClock());
-    TimeLine early = new TimeLine(alone.context, 0);
+    TimeLine early = new TimeLine(first.context, 0);
     early.warmUp();
     assertFalse(early.hasStarted());
-    alone.sibling("n2");
+    first.sibling("n2");
     cluster.ticker.advanceMillis(200);
     early.warmUp();
     assertTrue(early.hasStarted());
-    int asked = alone.log.submitted().size();
+    int proposed = first.log.submitted().size();
     cluster.ticker.advanceMillis(200);
     early.warmUp();
-    assertEquals(asked, alone.log.submitted().size());
+    assertEquals(proposed, first.log.submitted().size());
   }
 
   @Test
-  void aClockSteppedBackAnHourMakesLogicalTime() {
+  void aClockSteppedBackAnHourContinuesInLogicalTime() {
     String last = id(node.issue(issuer, 1));
     node.clock.stepMillis(-HOUR);
     for (int i = 0; i < 40; i++) {
@@ -106,7 +106,7 @@ final class TimeLineTest {
   }
 
   @Test
-  void clocksThatAllStepBackAnHourStopNobody() {
+  void issuingContinuesIfAllClocksStepBackAnHour() {
     String last = id(node.issue(issuer, 1));
     cluster.nodes.forEach(each -> each.clock.stepMillis(-HOUR));
     for (int i = 0; i < 120; i++) {
@@ -119,18 +119,18 @@ final class TimeLineTest {
   }
 
   @Test
-  void aClockAheadIsRefusedWithAClearProblemAndServesAgainOnceItIsSetRight() {
+  void aClockThatIsAheadIsRejectedUntilItIsCorrected() {
     node.clock.stepMillis(HOUR);
     Problem problem = problem(node.issue(issuer, 1));
     assertEquals(Problem.Code.CLOCK_OUT_OF_BOUNDS, problem.code());
     assertTrue(problem.detail().contains("check its time synchronisation"), problem.detail());
     assertTrue(problem.retryable());
     assertTrue(node.metrics.clockRefusals.get() > 0);
-    int asked = extensions().size();
+    int proposed = extensions().size();
     for (int i = 0; i < 100; i++) {
       problem(node.issue(issuer, 1));
     }
-    assertEquals(asked, extensions().size(), "a refusal is believed for a while");
+    assertEquals(proposed, extensions().size(), "a rejection is cached for a while");
 
     TestingNode other = cluster.node(2);
     TimeLine otherLine = new TimeLine(other.context, TestingClock.START_MILLIS);
@@ -151,7 +151,7 @@ final class TimeLineTest {
   }
 
   @Test
-  void anExtensionWhoseReplyWasLostIsRepeatedWithTheSameNonceAndIsNoConflict() {
+  void anExtensionWhoseReplyWasLostIsRetriedWithTheSameNonce() {
     node.log.next(Fate.LOSE_REPLY, Fate.LOSE_ENTRY);
     assertNull(issuer.tryIssue(1));
     cluster.ticker.advanceMillis(25);
@@ -159,10 +159,10 @@ final class TimeLineTest {
     cluster.ticker.advanceMillis(25);
     assertNotNull(id(node.issue(issuer, 1)));
 
-    List<Envelope> asked = extensions();
-    assertEquals(3, asked.size());
-    assertEquals(1, asked.stream().map(Envelope::nonce).distinct().count());
-    assertEquals(1, asked.stream().map(Envelope::command).distinct().count());
+    List<Envelope> proposed = extensions();
+    assertEquals(3, proposed.size());
+    assertEquals(1, proposed.stream().map(Envelope::nonce).distinct().count());
+    assertEquals(1, proposed.stream().map(Envelope::command).distinct().count());
     node.log.commitLate();
     cluster.passMillis(15_000);
     assertNotNull(id(node.issue(issuer, 1)));
@@ -170,7 +170,7 @@ final class TimeLineTest {
   }
 
   @Test
-  void anExtensionThatStayedUndecidedUntilItsTimePassedGivesWayToANewOneAtOnce() {
+  void anExpiredUndecidedExtensionIsReplacedImmediately() {
     node.log.next(Fate.LOSE_ENTRY);
     assertNull(issuer.tryIssue(1));
     cluster.passMillis(HOUR);
@@ -182,7 +182,7 @@ final class TimeLineTest {
   }
 
   @Test
-  void anExtensionRefusedAsTooFarAheadStaysUndecidedAsItsFirstCopyMayYetBeGranted() {
+  void anExtensionRejectedAsTooFarAheadStaysUndecidedBecauseItsFirstAttemptMayCommit() {
     node.clock.stepMillis(HOUR);
     node.log.next(Fate.LOSE_ENTRY);
     assertNull(issuer.tryIssue(1));
@@ -213,7 +213,7 @@ final class TimeLineTest {
   }
 
   @Test
-  void aTimeLineThatIsNotItsIncarnationsAnyMoreHalts() {
+  void aTimeLineOwnedByAnotherIncarnationHalts() {
     line.lost("the record of the incarnation is gone");
     assertEquals(List.of(Fault.Cause.SUPERSEDED), node.faults.causes());
   }
@@ -277,7 +277,7 @@ final class TimeLineTest {
   }
 
   @Test
-  void afterTheDropNothingIsStampedAndWhoWaitsIsTold() {
+  void afterADropNothingIsStampedAndWaitingRequestsFail() {
     node.log.always(Fate.HOLD);
     CompletableFuture<Result<List<String>>> waiting = node.issueLater(issuer, 1);
     await().until(() -> node.log.held() == 1);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 final class WorkerLineTest {
 
-  /** Two worker numbers only, so that they are soon taken. */
+  /** Only two worker numbers, so that they run out quickly. */
   private static final SnowflakeLayout TWO_WORKERS =
       new SnowflakeLayout(SnowflakeLayout.EPOCH_DEFAULT_MILLIS, 1, 50 - 2, 1, 14);
 
@@ -45,7 +45,7 @@ final class WorkerLineTest {
     return ids(on.issue(issuer, count)).stream().map(Long::parseLong).toList();
   }
 
-  private static Problem denied(TestingNode on, WorkerLine line) {
+  private static Problem failure(TestingNode on, WorkerLine line) {
     return problem(on.issue(new SnowflakeIssuer(Kind.SNOWFLAKE, TWO_WORKERS, line, on.context), 1));
   }
 
@@ -93,7 +93,7 @@ final class WorkerLineTest {
   }
 
   @Test
-  void aClaimWhoseReplyWasLostBringsTheSameNumber() {
+  void aClaimWhoseReplyWasLostReturnsTheSameNumber() {
     TestingNode node = cluster.node(1);
     WorkerLine line = line(node);
     node.log.next(Fate.LOSE_REPLY, Fate.LOSE_ENTRY);
@@ -107,16 +107,16 @@ final class WorkerLineTest {
   }
 
   @Test
-  void noNumberLeftIsAPassingProblem() {
+  void runningOutOfWorkerNumbersIsATemporaryError() {
     issue(cluster.node(1), line(cluster.node(1)), 1);
     issue(cluster.node(2), line(cluster.node(2)), 1);
-    Problem problem = denied(cluster.node(3), line(cluster.node(3)));
+    Problem problem = failure(cluster.node(3), line(cluster.node(3)));
     assertEquals(Problem.Code.WORKERS_EXHAUSTED, problem.code());
     assertTrue(problem.retryable());
   }
 
   @Test
-  void aNumberThatAnotherTookAfterItsWindowIsGivenUpForANewlyClaimedOne() {
+  void aNumberTakenByAnotherNodeIsReplacedByANewClaim() {
     TestingNode cutOff = cluster.node(1);
     WorkerLine first = line(cutOff);
     Set<Long> issued = new HashSet<>(issue(cutOff, first, 100));
@@ -126,7 +126,7 @@ final class WorkerLineTest {
 
     cutOff.log.always(Fate.LOSE_ENTRY);
     cluster.passMillis(10_000);
-    assertNotNull(first.take(TWO_WORKERS, 100), "the window still lasts");
+    assertNotNull(first.take(TWO_WORKERS, 100), "the window is still valid");
     cluster.passMillis(12_000);
     assertNull(first.take(TWO_WORKERS, 1));
 
@@ -146,7 +146,7 @@ final class WorkerLineTest {
   }
 
   @Test
-  void aClockSteppedBackMakesNoSnowflakeOfAnEarlierTime() {
+  void aClockSteppedBackYieldsNoEarlierSnowflake() {
     TestingNode node = cluster.node(1);
     WorkerLine line = line(node);
     long last = issue(node, line, 10).getLast();
@@ -160,7 +160,7 @@ final class WorkerLineTest {
   }
 
   @Test
-  void droppingReleasesTheNumberAtTheEndOfWhatWasStamped() {
+  void droppingReleasesTheNumberAfterTheLastTimestamp() {
     TestingNode node = cluster.node(1);
     WorkerLine line = line(node);
     long last = issue(node, line, 1).getFirst();
@@ -169,7 +169,7 @@ final class WorkerLineTest {
     assertEquals(IncarnationNumber.NONE, released.owner());
     assertEquals(millisOf(last) + 1, released.window().endMillis());
     assertNull(line.take(TWO_WORKERS, 1));
-    assertEquals(Problem.Code.DRAINING, denied(node, line).code());
+    assertEquals(Problem.Code.DRAINING, failure(node, line).code());
   }
 
   @Test
@@ -179,13 +179,14 @@ final class WorkerLineTest {
     issue(node, line, 1);
     Set<Long> issued = new HashSet<>();
     for (int i = 0; i < 20; i++) {
-      issued.addAll(issue(node, line, 10_000)); // 16,384 a millisecond: runs ahead of the clock.
+      issued.addAll(
+          issue(node, line, 10_000)); // 16,384 per millisecond, so it runs ahead of the clock.
     }
     issue(cluster.node(2), line(cluster.node(2)), 1);
     line.drop();
     cluster.passMillis(5);
     TestingNode next = cluster.node(3);
-    assertEquals(Problem.Code.WORKERS_EXHAUSTED, denied(next, line(next)).code());
+    assertEquals(Problem.Code.WORKERS_EXHAUSTED, failure(next, line(next)).code());
     cluster.passMillis(next.limits.clockReportMillis());
     List<Long> after = issue(next, line(next), 10_000);
     assertEquals(0, workerOf(after.getFirst()));
@@ -193,7 +194,7 @@ final class WorkerLineTest {
   }
 
   @Test
-  void aNumberThatNothingWasStampedWithIsReleasedWhole() {
+  void anUnusedNumberIsReleasedWithItsWholeWindow() {
     TestingNode node = cluster.node(1);
     WorkerLine line = line(node);
     node.log.next(Fate.HOLD);
@@ -204,7 +205,7 @@ final class WorkerLineTest {
   }
 
   @Test
-  void manyDropsAtOnceReleaseOnceAndNeverBelowWhatWasStamped() {
+  void concurrentDropsReleaseOnceAndNeverBelowTheLastTimestamp() {
     for (int round = 0; round < 200; round++) {
       TestingCluster fresh = new TestingCluster();
       TestingNode node = fresh.node(1);
