@@ -2,6 +2,8 @@ package io.tidemark.node.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.tidemark.node.access.guard.GuardedCompensations;
+import io.tidemark.node.access.guard.GuardedTransactions;
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;

@@ -1,4 +1,4 @@
-package io.tidemark.node.access;
+package io.tidemark.node.access.guard;
 
 import io.tidemark.access.Permission;
 import io.tidemark.core.transaction.TransactionState;
