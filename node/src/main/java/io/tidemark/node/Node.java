@@ -94,7 +94,7 @@ public final class Node implements NodeServices {
   private volatile @Nullable RaftMember member;
   private volatile @Nullable ClockWatch clock;
   private volatile @Nullable Serving serving;
-  private volatile @Nullable DrainService duty;
+  private volatile @Nullable DrainService drainService;
 
   private final Admission authorizer =
       new StartupAuthorizer(
@@ -173,7 +173,7 @@ public final class Node implements NodeServices {
     serving = begun;
     DrainService service = new DrainService(config, begun, started, started.peers(), drainThread);
     service.start();
-    duty = service;
+    drainService = service;
     Recurring.run(drainThread, "compare the clock", CLOCK_MILLIS, watch::poll);
     Recurring.run(
         drainThread,
@@ -298,7 +298,7 @@ public final class Node implements NodeServices {
 
   /** Returns whether this node is stopping or was drained by an operator. */
   private boolean isDraining() {
-    DrainService service = duty;
+    DrainService service = drainService;
     return draining || (service != null && service.isDrained());
   }
 
@@ -363,7 +363,7 @@ public final class Node implements NodeServices {
 
     private CompletableFuture<DrainResult> delegate(
         Function<DrainControl, CompletableFuture<DrainResult>> change) {
-      DrainService service = duty;
+      DrainService service = drainService;
       String state = draining ? "stopping" : "starting";
       return draining || service == null
           ? CompletableFuture.completedFuture(

@@ -97,7 +97,7 @@ public final class Fenced implements Checker {
               .formatted(
                   operation.index(), holder, token, value.path("lease").asText(), request.token()));
     }
-    keepPromise(operation, lease, holder, token);
+    checkNoEarlyTakeover(operation, lease, holder, token);
     if (token >= lease.token) {
       takenOver += before == null ? 1 : 0;
       lease.token = token;
@@ -107,7 +107,7 @@ public final class Fenced implements Checker {
     }
   }
 
-  private void keepPromise(Operation operation, Lease lease, String holder, long token) {
+  private void checkNoEarlyTakeover(Operation operation, Lease lease, String holder, long token) {
     Promise promise = lease.promise;
     if (promise != null
         && token > promise.token()

@@ -20,7 +20,7 @@ public final class Undone implements Checker {
     final long nanos;
     final Set<Integer> undone = new HashSet<>();
     boolean committed;
-    boolean unsure;
+    boolean markUnknown;
 
     Order(int steps, long nanos) {
       this.steps = steps;
@@ -49,7 +49,7 @@ public final class Undone implements Checker {
               id, new Order(operation.value().path("steps").asInt(), operation.nanos()));
         }
         if (operation.type() != Operation.Type.OK) {
-          unsure(id, operation.type() != Operation.Type.INVOKE);
+          markUnknown(id, operation.type() != Operation.Type.INVOKE);
         }
       }
       case "commit-order" -> {
@@ -58,7 +58,7 @@ public final class Undone implements Checker {
           order.committed = true;
           checkCommitted(id, order);
         }
-        unsure(id, operation.type() == Operation.Type.INFO);
+        markUnknown(id, operation.type() == Operation.Type.INFO);
       }
       case "undo" -> undo(id, operation);
       default -> {}
@@ -66,10 +66,10 @@ public final class Undone implements Checker {
   }
 
   /** Records that the outcome of opening or committing the order is unknown. */
-  private void unsure(String id, boolean now) {
+  private void markUnknown(String id, boolean now) {
     Order order = orders.get(id);
     if (order != null && now) {
-      order.unsure = true;
+      order.markUnknown = true;
     }
   }
 
@@ -104,7 +104,7 @@ public final class Undone implements Checker {
     long checked = 0;
     for (Map.Entry<String, Order> entry : orders.entrySet()) {
       Order order = entry.getValue();
-      if (!order.committed && !order.unsure && lastNanos - order.nanos > PATIENCE_NANOS) {
+      if (!order.committed && !order.markUnknown && lastNanos - order.nanos > PATIENCE_NANOS) {
         checked++;
         if (order.undone.size() < order.steps) {
           findings.violation(

@@ -38,10 +38,10 @@ final class ClockFaults {
 
   private static Injection jump(Node victim, Duration offset) {
     victim.clock().ahead(offset);
-    return Injection.of(victim, LASTS, () -> putRight(victim));
+    return Injection.of(victim, LASTS, () -> resetClock(victim));
   }
 
-  private static void putRight(Node victim) {
+  private static void resetClock(Node victim) {
     victim.clock().ahead(Duration.ZERO);
     Db.pause(NOTICED);
   }
@@ -53,7 +53,7 @@ final class ClockFaults {
       victim.clock().ahead(Duration.ofMillis(random.nextLong(-60_000, 60_000)));
       Db.pause(STROBE);
     }
-    return Injection.of(victim, Duration.ZERO, () -> putRight(victim));
+    return Injection.of(victim, Duration.ZERO, () -> resetClock(victim));
   }
 
   private static Injection drift(Db db, SplittableRandom random) {

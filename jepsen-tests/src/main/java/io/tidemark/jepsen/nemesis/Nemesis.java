@@ -58,17 +58,17 @@ public final class Nemesis {
       Fault.Injection injection = fault.injector().inject(db, random.split());
       ObjectNode event = describe(fault, injection.affected());
       injection.details().forEach(event::put);
-      long woundedNanos = System.nanoTime();
+      long injectedNanos = System.nanoTime();
       note("wounded", event);
       Db.pause(injection.lasts());
       injection.heal().run();
       long healed = history.now();
       note("healed", describe(fault, injection.affected()));
-      boolean started = revive(fault, injection, woundedNanos);
+      boolean started = restartExited(fault, injection, injectedNanos);
       long serving = awaitAllServing(fault, started ? SLOW_START : SLOW);
       if (serving < 0) {
         for (Node node : db.nodes()) {
-          noteExit(fault, node, isDamaged(injection, node), woundedNanos);
+          noteExit(fault, node, isDamaged(injection, node), injectedNanos);
         }
         note("lost", describe(fault, db.nodes().stream().filter(n -> !n.serves()).toList()));
         return false;
@@ -134,12 +134,12 @@ public final class Nemesis {
    *
    * @return whether any was dead
    */
-  private boolean revive(Fault fault, Fault.Injection injection, long woundedNanos) {
+  private boolean restartExited(Fault fault, Fault.Injection injection, long injectedNanos) {
     boolean noticed = false;
     boolean started = false;
     for (Node node : db.nodes()) {
       boolean damaged = isDamaged(injection, node);
-      noticed |= noteExit(fault, node, damaged, woundedNanos) && damaged;
+      noticed |= noteExit(fault, node, damaged, injectedNanos) && damaged;
       if (!node.isAlive()) {
         started = true;
         db.start(node);
@@ -150,7 +150,7 @@ public final class Nemesis {
         Db.await(Db.PATIENCE, () -> !node.isAlive() || node.isReady() || isWaiting(node));
         if (!node.isReady()) {
           noticed = true;
-          noteExit(fault, node, true, woundedNanos);
+          noteExit(fault, node, true, injectedNanos);
           cure(node, injection.damage());
         }
       }
@@ -199,7 +199,7 @@ public final class Nemesis {
   }
 
   /** Records an exit. Returns whether the node exited on its own. */
-  private boolean noteExit(Fault fault, Node node, boolean damaged, long woundedNanos) {
+  private boolean noteExit(Fault fault, Node node, boolean damaged, long injectedNanos) {
     Integer code = node.exitCode();
     boolean byItself = code != null && !node.wasEnded();
     if (byItself) {
@@ -212,7 +212,7 @@ public final class Nemesis {
               .put("code", code)
               .put("damaged", damaged)
               .put("fault", fault.name())
-              .put("after_millis", (node.endedNanos() - woundedNanos) / 1_000_000)
+              .put("after_millis", (node.endedNanos() - injectedNanos) / 1_000_000)
               .put("said", lastLines(node)));
     }
     return byItself;

@@ -43,7 +43,7 @@ final class NetworkFaults {
         new Fault(
             "isolate-leader-inbound",
             Need.NOTHING,
-            (db, random) -> deafen(db, Victims.leader(db, random))),
+            (db, random) -> dropIncoming(db, Victims.leader(db, random))),
         new Fault(
             "isolate-leader-outbound",
             Need.NOTHING,
@@ -62,7 +62,7 @@ final class NetworkFaults {
   }
 
   /** Drops the victim's incoming traffic only. */
-  private static Injection deafen(Db db, Node victim) {
+  private static Injection dropIncoming(Db db, Node victim) {
     db.others(victim).forEach(other -> db.network().drop(other.name(), victim.name()));
     return Injection.of(victim, CUT, db.network()::heal);
   }
@@ -89,7 +89,7 @@ final class NetworkFaults {
   private static Injection stickFollower(Db db, SplittableRandom random) {
     Node leader = Victims.leader(db, random);
     Node follower = Victims.any(db.others(leader), random);
-    int connections = stick(db, leader, follower);
+    int connections = blackHole(db, leader, follower);
     return Injection.of(List.of(), STUCK, db.network()::heal)
         .withDetail("follower", follower.name())
         .withDetail("connections", connections);
@@ -99,12 +99,12 @@ final class NetworkFaults {
    * Kills the leader and black-holes existing connections between the others. New connections work.
    */
   private static Injection stickElection(Db db, SplittableRandom random) {
-    Node leader = passAround(db, Victims.leader(db, random));
+    Node leader = rotateLeadership(db, Victims.leader(db, random));
     int connections = 0;
     for (Node one : db.others(leader)) {
       for (Node other : db.others(leader)) {
         if (one != other) {
-          connections += stick(db, one, other);
+          connections += blackHole(db, one, other);
         }
       }
     }
@@ -117,13 +117,13 @@ final class NetworkFaults {
    *
    * @return the last node, which remains leader
    */
-  private static Node passAround(Db db, Node last) {
-    db.others(last).forEach(node -> lead(db, node));
-    lead(db, last);
+  private static Node rotateLeadership(Db db, Node last) {
+    db.others(last).forEach(node -> makeLeader(db, node));
+    makeLeader(db, last);
     return last;
   }
 
-  private static void lead(Db db, Node node) {
+  private static void makeLeader(Db db, Node node) {
     boolean leads =
         Db.await(
             Db.PATIENCE,
@@ -141,7 +141,7 @@ final class NetworkFaults {
   }
 
   /** Black-holes connections. One carries requests between the nodes; the rest are Raft's. */
-  private static int stick(Db db, Node one, Node other) {
+  private static int blackHole(Db db, Node one, Node other) {
     int connections = db.network().stick(one.name(), other.name(), Node.RAFT_PORT);
     if (connections < 2) {
       db.network().heal();

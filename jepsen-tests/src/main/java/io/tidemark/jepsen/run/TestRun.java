@@ -83,9 +83,9 @@ public final class TestRun {
     TestRun run = new TestRun(plan, directory);
     try (History history = History.begin(directory, System::nanoTime)) {
       try {
-        run.happen(history);
+        run.execute(history);
       } catch (IllegalStateException | UncheckedIOException e) {
-        broke(history, "the run", e);
+        recordHarnessFailure(history, "the run", e);
       }
     }
     List<Verdict> verdicts = Analysis.pass(directory, Analysis.Subject.of(plan));
@@ -97,7 +97,7 @@ public final class TestRun {
   }
 
   /** Records a harness failure, so that an incomplete run cannot pass. */
-  private static void broke(History history, String what, RuntimeException thrown) {
+  private static void recordHarnessFailure(History history, String what, RuntimeException thrown) {
     thrown.printStackTrace();
     history.add(
         Operation.NEMESIS,
@@ -115,12 +115,12 @@ public final class TestRun {
               try {
                 work.run();
               } catch (RuntimeException e) {
-                broke(history, name, e);
+                recordHarnessFailure(history, name, e);
               }
             });
   }
 
-  private void happen(History history) throws IOException {
+  private void execute(History history) throws IOException {
     Workload workload = Workloads.of(plan.workload());
     try (Db db = Db.setUp(dbPlan(), directory)) {
       db.startAll();

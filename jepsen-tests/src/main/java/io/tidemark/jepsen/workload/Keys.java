@@ -51,9 +51,9 @@ final class Keys implements Workload {
     if (key == null || what == 0) {
       keep(session.call("make-key", Calls.object(), c -> c.post(PATH, GRANTS), Keys::historyValue));
     } else if (what == 1) {
-      keep(end(session, "rotate-key", key));
+      keep(invalidate(session, "rotate-key", key));
     } else if (what == 2) {
-      end(session, "revoke-key", key);
+      invalidate(session, "revoke-key", key);
     } else if (what < 40) {
       use(session, key);
     } else {
@@ -80,7 +80,7 @@ final class Keys implements Workload {
   }
 
   /** Invalidates a secret and records which nodes confirmed that. */
-  private static CallResult end(Session session, String f, Held key) {
+  private static CallResult invalidate(Session session, String f, Held key) {
     ObjectNode request = Calls.object().put("key", key.name());
     String path = PATH + "/" + key.id();
     return session.call(

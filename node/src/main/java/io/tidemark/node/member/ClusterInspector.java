@@ -65,7 +65,7 @@ final class ClusterInspector implements ChangePlan.ClusterAccess {
               .join();
     } catch (CompletionException e) {
       if (e.getCause() instanceof WrongPeerException wrong) {
-        return unfit(
+        return ineligible(
             "the node at %s is %s, not %s".formatted(address, wrong.actual().node(), node));
       }
       boolean moves =
@@ -90,13 +90,13 @@ final class ClusterInspector implements ChangePlan.ClusterAccess {
       case JOINING ->
           ours ? checkSkippedEntries(node, address, response) : wrongCluster(node, response);
       case EMPTY ->
-          unfit(
+          ineligible(
               "node %s waits to form a new cluster; start it with --join %s"
                   .formatted(node, division.clusterId()));
       case PREPARED, RESTORED -> wrongCluster(node, response);
       case FORMED ->
           ours
-              ? unfit(
+              ? ineligible(
                   "the data directory of node %s is from an earlier membership; start it with an empty one and --join %s"
                       .formatted(node, division.clusterId()))
               : wrongCluster(node, response);
@@ -112,7 +112,7 @@ final class ClusterInspector implements ChangePlan.ClusterAccess {
     Probe.Skips skips = response.skips();
     return skips != null && skips.agreed().equals(agreed)
         ? new ChangePlan.Joining(node, address, response.membersIndex())
-        : unfit(
+        : ineligible(
             "node %s does not skip the same log entries as the members; empty its directory and start it again"
                 .formatted(node));
   }
@@ -138,19 +138,19 @@ final class ClusterInspector implements ChangePlan.ClusterAccess {
               .join();
       return response.admitted()
           ? new ChangePlan.Joining(node, address, members.index())
-          : unfit(response.detail());
+          : ineligible(response.detail());
     } catch (CompletionException e) {
       return notYet("node %s did not respond: %s".formatted(node, e.getMessage()));
     }
   }
 
   private static ChangePlan.Refused wrongCluster(NodeName node, Probe.Response response) {
-    return unfit(
+    return ineligible(
         "node %s belongs to cluster %s, or is configured to join it; start it with an empty directory"
             .formatted(node, response.clusterId()));
   }
 
-  private static ChangePlan.Refused unfit(String detail) {
+  private static ChangePlan.Refused ineligible(String detail) {
     return new ChangePlan.Refused(Verdict.UNFIT, detail);
   }
 

@@ -91,14 +91,15 @@ final class MemberChanges implements MembershipChanger {
   public CompletableFuture<Result> change(MemberChange change, long timeoutMillis) {
     @Nullable NodeName leader = division.leader();
     if (leader == null) {
-      return not(Verdict.NO_LEADER, "no leader is known");
+      return rejected(Verdict.NO_LEADER, "no leader is known");
     }
     if (leader.equals(division.self())) {
       return changeHere(change, timeoutMillis);
     }
     @Nullable HostPort address = division.voters().get(leader);
     if (address == null) {
-      return not(Verdict.NO_LEADER, "the address of leader %s is not known yet".formatted(leader));
+      return rejected(
+          Verdict.NO_LEADER, "the address of leader %s is not known yet".formatted(leader));
     }
     return client
         .call(
@@ -128,14 +129,14 @@ final class MemberChanges implements MembershipChanger {
   /** Runs the change on this node, if it is the leader. Completes normally within the timeout. */
   CompletableFuture<Result> changeHere(MemberChange change, long timeoutMillis) {
     if (!division.isLeaderReady()) {
-      return not(Verdict.NO_LEADER, "node %s is not the leader".formatted(division.self()));
+      return rejected(Verdict.NO_LEADER, "node %s is not the leader".formatted(division.self()));
     }
     CompletableFuture<Result> result;
     synchronized (this) {
       Running now = running;
       if (now != null && !now.result().isDone()) {
         if (!now.change().isSameAs(change)) {
-          return not(
+          return rejected(
               Verdict.CONFLICT,
               "another change is in progress: %s; wait until it completes"
                   .formatted(now.change().text()));
@@ -315,7 +316,7 @@ final class MemberChanges implements MembershipChanger {
     };
   }
 
-  private static CompletableFuture<Result> not(Verdict verdict, String detail) {
+  private static CompletableFuture<Result> rejected(Verdict verdict, String detail) {
     return CompletableFuture.completedFuture(Result.notDone(verdict, detail));
   }
 }

@@ -72,7 +72,7 @@ final class PeerSurvey implements Peers {
     SortedMap<NodeName, HostPort> voters = division.voters();
     long sentNanos = nanoTicker.getAsLong();
     List<CompletableFuture<MemberStatus>> statuses = new ArrayList<>();
-    everyone()
+    allMembers()
         .forEach(
             (name, address) -> {
               MemberStatus.Role role =
@@ -105,7 +105,7 @@ final class PeerSurvey implements Peers {
     List<CompletableFuture<List<NodeName>>> reached = new ArrayList<>();
     Applied.Request request =
         new Applied.Request(division.clusterId(), position.index(), timeoutMillis);
-    everyone()
+    allMembers()
         .forEach(
             (name, address) -> {
               CompletableFuture<Applied.Response> response =
@@ -174,7 +174,7 @@ final class PeerSurvey implements Peers {
     if (member.equals(division.self())) {
       return here.apply(request).orTimeout(timeoutMillis, TimeUnit.MILLISECONDS);
     }
-    @Nullable HostPort address = everyone().get(member);
+    @Nullable HostPort address = allMembers().get(member);
     return address == null
         ? CompletableFuture.failedFuture(new IllegalArgumentException(member + " is not a member"))
         : client.call(member, address, call, request, timeoutMillis);
@@ -182,7 +182,7 @@ final class PeerSurvey implements Peers {
 
   @Override
   public List<NodeName> members() {
-    return List.copyOf(everyone().keySet());
+    return List.copyOf(allMembers().keySet());
   }
 
   /** Requests the status of every other voter. A future fails if its node is in another cluster. */
@@ -208,10 +208,10 @@ final class PeerSurvey implements Peers {
     return response;
   }
 
-  private SortedMap<NodeName, HostPort> everyone() {
-    SortedMap<NodeName, HostPort> everyone = new TreeMap<>(division.voters());
-    everyone.putAll(division.listeners());
-    return everyone;
+  private SortedMap<NodeName, HostPort> allMembers() {
+    SortedMap<NodeName, HostPort> allMembers = new TreeMap<>(division.voters());
+    allMembers.putAll(division.listeners());
+    return allMembers;
   }
 
   private CompletableFuture<Inquiry.Response> inquire(

@@ -217,7 +217,7 @@ public final class NamespaceService implements Namespaces {
       Optional<NamespaceRule> rule,
       boolean neverIssued) {
     TenantId tenant = context.tenant();
-    Problem stale = freshen(Consistency.LINEARIZABLE);
+    Problem stale = ensureConsistency(Consistency.LINEARIZABLE);
     if (stale != null) {
       return Result.failure(stale);
     }
@@ -241,7 +241,7 @@ public final class NamespaceService implements Namespaces {
   @Override
   public Result<Listed> get(RequestContext context, NamespaceName name, Consistency consistency) {
     TenantId tenant = context.tenant();
-    Problem stale = freshen(consistency);
+    Problem stale = ensureConsistency(consistency);
     if (stale != null) {
       return Result.failure(stale);
     }
@@ -269,7 +269,7 @@ public final class NamespaceService implements Namespaces {
       }
       after = Optional.of(new NamespaceName(pageToken.get()));
     }
-    Problem stale = freshen(consistency);
+    Problem stale = ensureConsistency(consistency);
     if (stale != null) {
       return Result.failure(stale);
     }
@@ -303,7 +303,7 @@ public final class NamespaceService implements Namespaces {
         listed, more ? Optional.of(found.get(limit - 1).name().value()) : Optional.empty());
   }
 
-  private @Nullable Problem freshen(Consistency consistency) {
+  private @Nullable Problem ensureConsistency(Consistency consistency) {
     return switch (consistency) {
       case LOCAL -> null;
       case LINEARIZABLE -> quorumRead.confirm(leaderTracker.deadlineNanos());
@@ -313,7 +313,7 @@ public final class NamespaceService implements Namespaces {
   /** Performs a linearizable read before a change; returns null, or why that failed. */
   private @Nullable Problem readBeforeChange() {
     Problem unready = commands.unready();
-    return unready != null ? unready : freshen(Consistency.LINEARIZABLE);
+    return unready != null ? unready : ensureConsistency(Consistency.LINEARIZABLE);
   }
 
   private Change inForce(NamespaceRecord namespace, boolean created, LogPosition position) {

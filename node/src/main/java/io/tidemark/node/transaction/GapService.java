@@ -160,7 +160,7 @@ public final class GapService implements Gaps {
               return true;
             });
     long start = subject.rule().start();
-    long mark = stored == null ? begins(view, subject) : stored.highWaterMark();
+    long mark = stored == null ? firstValue(view, subject) : stored.highWaterMark();
     if (stored == null && mark > start) {
       EpochFloor floor = view.cluster().floor();
       GapRecord lost =
@@ -185,7 +185,7 @@ public final class GapService implements Gaps {
    * Returns the first value of an unused line, which is above any that a lost cluster may have
    * issued.
    */
-  private static long begins(View view, Subject subject) {
+  private static long firstValue(View view, Subject subject) {
     return subject
         .namespace()
         .firstValueOf(

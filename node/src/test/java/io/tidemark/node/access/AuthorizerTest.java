@@ -93,7 +93,7 @@ final class AuthorizerTest {
 
   @Test
   void aKeyJustCreatedOnAnotherNodeCostsOneLinearizableRead() {
-    KeyText key = state.draw();
+    KeyText key = state.generateKey();
     state.commit(
         () -> {
           state.put(FakeAccessState.record(key, TenantId.DEFAULT, ISSUER, 0, List.of()));
@@ -107,7 +107,7 @@ final class AuthorizerTest {
 
   @Test
   void aKeyIsNotReportedAsInvalidWhileNoQuorumIsAvailable() {
-    KeyText key = state.draw();
+    KeyText key = state.generateKey();
     state.reachable = false;
     Problem problem = problem(authorizer.authenticate(present(key)));
     assertEquals(Problem.Code.NO_QUORUM, problem.code());
@@ -168,7 +168,7 @@ final class AuthorizerTest {
 
   @Test
   void aCachedKeyStillExpires() {
-    KeyText key = state.draw();
+    KeyText key = state.generateKey();
     state.put(
         FakeAccessState.record(key, TenantId.DEFAULT, ISSUER, START_MILLIS + HOUR, List.of()));
     assertNull(refusal(known(key)));
@@ -280,8 +280,8 @@ final class AuthorizerTest {
     state.in(mode);
     state.put(ACME, TenantLimits.NONE);
     authorizer.renew();
-    KeyText revoked = state.draw();
-    KeyText expired = state.draw();
+    KeyText revoked = state.generateKey();
+    KeyText expired = state.generateKey();
     state.put(FakeAccessState.record(expired, ACME, ISSUER, START_MILLIS, List.of()));
     KeyText elsewhere = state.make(ACME, ISSUER, "192.0.2.0/24");
     for (KeyText key : List.of(revoked, expired, elsewhere)) {

@@ -42,7 +42,7 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
   int linearizableReads;
 
   /** A key generated for this cluster that is not stored yet. */
-  KeyText draw() {
+  KeyText generateKey() {
     return new ApiKeyGenerator(SECRET, random).generate();
   }
 
@@ -52,7 +52,7 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
 
   /** A key that this node knows. */
   KeyText make(TenantId tenant, Grants grants, String... networks) {
-    KeyText key = draw();
+    KeyText key = generateKey();
     put(record(key, tenant, grants, 0, List.of(networks)));
     return key;
   }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.node.access.guard.GuardedIssuing;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.KeyText;
@@ -15,6 +14,7 @@ import io.tidemark.access.Role;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.access.guard.GuardedIssuing;
 import io.tidemark.node.access.quota.DailyQuota;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
@@ -47,7 +47,7 @@ final class GuardedIssuingTest {
               Result.failure(Problem.unavailable(Problem.Code.OVERLOADED, "no thread")));
 
   private final FakeAccessState state = new FakeAccessState();
-  private final Authorizer gate =
+  private final Authorizer authorizer =
       new Authorizer(
           state,
           state,
@@ -57,7 +57,7 @@ final class GuardedIssuingTest {
           new TestingTicker(),
           new TestingClock());
   private final FakeIssuing issuing = new FakeIssuing();
-  private final GuardedIssuing guarded = new GuardedIssuing(issuing, gate);
+  private final GuardedIssuing guarded = new GuardedIssuing(issuing, authorizer);
 
   /** Grants everything until it is told to fail, and keeps what it was asked for. */
   private static final class FakeIssuing implements IdIssuing {
@@ -89,7 +89,7 @@ final class GuardedIssuingTest {
     state.put(ACME, new TenantLimits(10, 0, 0));
   }
 
-  private static Credential shown(KeyText key) {
+  private static Credential present(KeyText key) {
     return new Credential(key.reveal(), InetAddress.ofLiteral("10.1.2.3"));
   }
 
@@ -111,7 +111,7 @@ final class GuardedIssuingTest {
   }
 
   private Caller known(KeyText key) {
-    return Objects.requireNonNull(gate.authenticateCached(shown(key)));
+    return Objects.requireNonNull(authorizer.authenticateCached(present(key)));
   }
 
   @Test
@@ -124,9 +124,9 @@ final class GuardedIssuingTest {
 
   @Test
   void whoeverIsNotKnownYetIsAskedForOnAThreadThatMayWait() {
-    KeyText key = state.draw();
+    KeyText key = state.generateKey();
     state.commit(() -> state.put(FakeAccessState.record(key, ACME, ISSUER, 0, List.of())));
-    Caller pending = Caller.pending(shown(key));
+    Caller pending = Caller.pending(present(key));
     assertNull(guarded.tryIssue(request(pending, "orders", 1), new IdText()));
     assertEquals(
         Problem.Code.OVERLOADED,
@@ -139,10 +139,10 @@ final class GuardedIssuingTest {
   void aTenantThatIsNamedTooEarlyIsJudgedAllTheSame() {
     KeyText acme = state.make(ACME, ISSUER);
     KeyText root = state.make(TenantId.DEFAULT, Grants.ROOT);
-    Caller toDefault = Caller.pending(shown(acme)).in(TenantId.DEFAULT);
+    Caller toDefault = Caller.pending(present(acme)).in(TenantId.DEFAULT);
     assertEquals(Problem.Code.NOT_ALLOWED, code(issue(request(toDefault, "orders", 1))));
     assertEquals(List.of(), issuing.asked);
-    assertNull(code(issue(request(Caller.pending(shown(root)).in(ACME), "orders", 1))));
+    assertNull(code(issue(request(Caller.pending(present(root)).in(ACME), "orders", 1))));
     assertEquals(ACME, issuing.asked.getFirst().tenant());
   }
 
@@ -163,7 +163,7 @@ final class GuardedIssuingTest {
   @Test
   void aRequestThatNeedsAThreadIsChargedOnce() {
     KeyText key = state.make(ACME, ISSUER);
-    assertNull(code(issue(request(Caller.pending(shown(key)), "orders", 5))));
+    assertNull(code(issue(request(Caller.pending(present(key)), "orders", 5))));
     assertNull(code(issue(request(known(key), "orders", 5))));
     assertEquals(Problem.Code.LIMIT_REACHED, code(issue(request(known(key), "orders", 1))));
   }
@@ -182,12 +182,12 @@ final class GuardedIssuingTest {
     state.commit(
         () -> {
           state.remove(key);
-          gate.renew();
+          authorizer.renew();
         });
     assertEquals(Problem.Code.NO_QUORUM, code(issue(request)));
     assertEquals(
         Problem.Code.CREDENTIALS_INVALID,
-        code(issue(request(Caller.pending(shown(key)), "orders", 1))));
+        code(issue(request(Caller.pending(present(key)), "orders", 1))));
     assertEquals(List.of(), issuing.asked);
     assertNotNull(
         guarded.tryIssue(request(known(state.make(ACME, ISSUER)), "orders", 1), new IdText()));

@@ -2,8 +2,6 @@ package io.tidemark.node.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.node.access.guard.GuardedCompensations;
-import io.tidemark.node.access.guard.GuardedTransactions;
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
@@ -13,6 +11,8 @@ import io.tidemark.core.compensation.Compensation;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.access.guard.GuardedCompensations;
+import io.tidemark.node.access.guard.GuardedTransactions;
 import io.tidemark.node.access.quota.DailyQuota;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;

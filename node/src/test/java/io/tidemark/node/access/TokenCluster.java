@@ -53,7 +53,7 @@ final class TokenCluster {
     node.outcomeOf(new IncarnationCommand.ReportClock());
     authorizer = authorizer();
     service = service(authorizer);
-    root = draw();
+    root = generateKey();
     propose(Caller.ofDisk("n1"), new AccessCommand.ResetRootKey(root.id(), root.hash()));
     byRoot(new AccessCommand.SetAccessMode(AccessMode.ENFORCE));
   }
@@ -93,13 +93,13 @@ final class TokenCluster {
     return new ClientCommands(node.proposer, node.sight);
   }
 
-  KeyText draw() {
+  KeyText generateKey() {
     return new ApiKeyGenerator(access.secret(), random).generate();
   }
 
   /** Creates a key that may generate IDs. */
   KeyText key(long lifeMillis) {
-    KeyText key = draw();
+    KeyText key = generateKey();
     byRoot(
         new AccessCommand.CreateKey(
             key.id(),

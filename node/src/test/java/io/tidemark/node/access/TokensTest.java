@@ -116,7 +116,9 @@ final class TokensTest {
         problem(cluster.service.create(present(token), Duration.ofHours(1))).code());
     assertEquals(
         Problem.Code.CREDENTIALS_INVALID,
-        problem(cluster.service.create(present(cluster.draw().reveal()), Duration.ofHours(1)))
+        problem(
+                cluster.service.create(
+                    present(cluster.generateKey().reveal()), Duration.ofHours(1)))
             .code());
   }
 

@@ -47,7 +47,7 @@ final class LeaseWaitingTest {
     };
   }
 
-  private Optional<Held> shown() {
+  private Optional<Held> visibleLease() {
     return granted(leases.holder(CONTEXT, JOB));
   }
 
@@ -56,7 +56,7 @@ final class LeaseWaitingTest {
     granted(leases.acquire(CONTEXT, JOB, "a", TTL));
     cluster.passMillis(TTL.toMillis());
 
-    assertEquals(Optional.empty(), shown());
+    assertEquals(Optional.empty(), visibleLease());
 
     // Even by an entry that carries no other clocks.
     assertTrue(
@@ -69,7 +69,7 @@ final class LeaseWaitingTest {
     granted(leases.acquire(CONTEXT, JOB, "a", TTL));
     long index = cluster.index();
     cluster.passMillis(2_950);
-    assertEquals(Duration.ofMillis(50), shown().orElseThrow().left());
+    assertEquals(Duration.ofMillis(50), visibleLease().orElseThrow().left());
     assertEquals(index, cluster.index(), "reading a held lease writes nothing");
 
     cluster.passMillis(49);
@@ -82,7 +82,7 @@ final class LeaseWaitingTest {
   void aNodeWhoseClockIsAheadStillShowsTheHolder() {
     granted(leases.acquire(CONTEXT, JOB, "a", TTL));
     node.clock.stepMillis(3_600_000);
-    assertEquals(TTL, shown().orElseThrow().left());
+    assertEquals(TTL, visibleLease().orElseThrow().left());
   }
 
   @Test

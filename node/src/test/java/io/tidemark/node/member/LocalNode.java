@@ -51,7 +51,7 @@ public final class LocalNode implements AutoCloseable, SelfReport, DrainControl,
   RaftEvents events = RaftEvents.NONE;
   volatile String waitingFor = "";
   private volatile boolean startFailed;
-  volatile boolean offDuty;
+  volatile boolean drained;
   private final RandomGenerator random = new SecureRandom();
   private final AtomicLong nonces = new AtomicLong();
   private volatile @Nullable RaftMember member;
@@ -194,18 +194,18 @@ public final class LocalNode implements AutoCloseable, SelfReport, DrainControl,
 
   @Override
   public Vitals vitals() {
-    return new Vitals(offDuty, 0, 0, -1, 0);
+    return new Vitals(drained, 0, 0, -1, 0);
   }
 
   @Override
   public CompletableFuture<DrainResult> drain(boolean force) {
-    offDuty = true;
+    drained = true;
     return CompletableFuture.completedFuture(DrainResult.done(force ? "forced" : ""));
   }
 
   @Override
   public CompletableFuture<DrainResult> resume() {
-    offDuty = false;
+    drained = false;
     return CompletableFuture.completedFuture(DrainResult.done(""));
   }
 

@@ -209,20 +209,20 @@ class MembershipTest {
     Path old = root.resolve("kept");
     Files.move(root.resolve(lost.name.value()), old);
     // The node only waits. It responds to probes, but runs no Raft while it counts as a voter.
-    LocalNode again = start(lost.name.value(), cluster.leader().member().clusterId());
+    LocalNode restarted = start(lost.name.value(), cluster.leader().member().clusterId());
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
-        .until(() -> again.waitingFor.contains("waits to be added"));
-    Result still = change(add(again));
+        .until(() -> restarted.waitingFor.contains("waits to be added"));
+    Result still = change(add(restarted));
     assertEquals(Verdict.DONE, still.verdict(), "it is a member still: " + still.detail());
-    assertTrue(again.waitingFor.contains("waits to be added"), again.waitingFor);
+    assertTrue(restarted.waitingFor.contains("waits to be added"), restarted.waitingFor);
 
     assertEquals(Verdict.DONE, change(of(Action.REMOVE, lost.name.value(), null)).verdict());
-    assertEquals(Verdict.DONE, change(add(again)).verdict());
-    cluster.awaitRegistered(again);
-    requireCommits(again);
-    requireNoFaults(again);
-    again.close();
+    assertEquals(Verdict.DONE, change(add(restarted)).verdict());
+    cluster.awaitRegistered(restarted);
+    requireCommits(restarted);
+    requireNoFaults(restarted);
+    restarted.close();
 
     LocalNode past = new LocalNode(lost.name, old, cluster.peers);
     others.add(past);

@@ -117,13 +117,13 @@ class MisroutedPeerTest {
     LocalNode lost = cluster.node(3);
     lost.close();
     change(first, MemberChange.Action.REMOVE, lost.name, null);
-    LocalNode again = new LocalNode(lost.name, root.resolve("again"), cluster.peers, clusterId);
-    open.add(again);
-    var _ = again.start();
-    change(first, MemberChange.Action.ADD, again.name, again.config.raft());
-    cluster.awaitRegistered(again);
+    LocalNode restarted = new LocalNode(lost.name, root.resolve("again"), cluster.peers, clusterId);
+    open.add(restarted);
+    var _ = restarted.start();
+    change(first, MemberChange.Action.ADD, restarted.name, restarted.config.raft());
+    cluster.awaitRegistered(restarted);
     await(() -> confirmedBy(first).equals(names("n1", "n2", "n3")));
-    again.close();
+    restarted.close();
 
     PeerIdentity removed = new PeerIdentity(lost.name, () -> {});
     removed.setCluster(clusterId);

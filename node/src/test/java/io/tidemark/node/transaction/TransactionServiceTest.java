@@ -161,11 +161,11 @@ final class TransactionServiceTest {
   void anIdempotencyKeyReturnsTheSameTransaction() {
     Name key = new Name.ByKey("k-1");
     TransactionStatus first = granted(() -> service.reserve(CONTEXT, opening(key, true)));
-    TransactionStatus again = granted(() -> service.reserve(CONTEXT, opening(key, true)));
+    TransactionStatus retried = granted(() -> service.reserve(CONTEXT, opening(key, true)));
     assertFalse(first.replayed());
-    assertTrue(again.replayed());
-    assertEquals(first.id(), again.id());
-    assertEquals(first.numbers(), again.numbers());
+    assertTrue(retried.replayed());
+    assertEquals(first.id(), retried.id());
+    assertEquals(first.numbers(), retried.numbers());
     assertEquals(
         Problem.Code.IDEMPOTENCY_KEY_REUSED,
         code(() -> service.reserve(CONTEXT, opening(key, false))));
