@@ -43,9 +43,11 @@ import org.apache.ratis.util.MD5FileUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A follower that is behind the leader's log is sent a snapshot. */
 @Tag("slow")
+@Isolated("Ratis' code injection applies to every server in the JVM")
 class InstallTest {
 
   /** {@code RaftServerImpl.INSTALL_SNAPSHOT}: where Ratis lets tests in, before each piece. */
