@@ -46,6 +46,10 @@
       "full" and "slow" choose other tiers.
     -->
     <excludedGroups>slow,release</excludedGroups>
+    <!-- Building the AOT cache only pays off for the tiers that start many nodes. -->
+    <aot.skip>true</aot.skip>
+    <!-- Whether the integration tests run at full scale. -->
+    <tidemark.it.full>false</tidemark.it.full>
 
     <!--
       JVM options that Ratis (through its shaded Netty) and LMDB need. The tests use them,
@@ -413,10 +417,12 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.0</version>
           <configuration>
-            <argLine>${jvm.flags}</argLine>
+            <!-- C1 only: this JVM generates load, and shares the cores with the nodes. -->
+            <argLine>${jvm.flags} -XX:TieredStopAtLevel=1</argLine>
             <trimStackTrace>false</trimStackTrace>
             <properties>
               <configurationParameters>
+                junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
                 jqwik.database = target/jqwik-database
               </configurationParameters>
             </properties>
@@ -613,6 +619,8 @@
       <!-- Every test. -->
       <id>full</id>
       <properties>
+        <aot.skip>false</aot.skip>
+        <tidemark.it.full>true</tidemark.it.full>
         <excludedGroups/>
       </properties>
     </profile>
@@ -620,6 +628,7 @@
       <!-- What CI runs after the quick tests. -->
       <id>slow</id>
       <properties>
+        <aot.skip>false</aot.skip>
         <groups>slow</groups>
         <excludedGroups>release</excludedGroups>
         <format.skip>true</format.skip>
@@ -646,6 +655,7 @@
         </property>
       </activation>
       <properties>
+        <aot.skip>false</aot.skip>
         <excludedGroups/>
       </properties>
     </profile>

@@ -172,6 +172,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <skip>${aot.skip}</skip>
               <target>
                 <!-- The tests start what people start. -->
                 <exec executable="${project.build.directory}/tidemark/tidemark" failonerror="true">
@@ -193,6 +194,7 @@
             <configuration>
               <systemPropertyVariables>
                 <tidemark.distribution>${project.build.directory}/tidemark</tidemark.distribution>
+                <tidemark.it.full>${tidemark.it.full}</tidemark.it.full>
               </systemPropertyVariables>
             </configuration>
           </execution>

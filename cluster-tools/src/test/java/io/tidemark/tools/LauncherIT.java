@@ -54,7 +54,7 @@ final class LauncherIT {
   }
 
   @Test
-  void optionsOfTheUserReachTheJavaOfAServerAndOfNothingElse() throws Exception {
+  void userJvmOptionsApplyOnlyToTheServer() throws Exception {
     Consumer<Map<String, String>> options =
         environment ->
             environment.put("TIDEMARK_JAVA_OPTS", "-XX:+UseParallelGC  -Xlog:gc+init:stderr");
@@ -71,7 +71,7 @@ final class LauncherIT {
   void aCopyWhoseFilesHaveNewDatesStartsFromTheCache() throws Exception {
     Path copy = copy(DISTRIBUTION, directory.resolve("a copy"));
 
-    // With this the JVM refuses a cache that does not fit, and notes that it was told.
+    // This makes the JVM reject an incompatible cache, and print a note about the option.
     Finished finished =
         run(
             copy,
@@ -84,7 +84,7 @@ final class LauncherIT {
   }
 
   @Test
-  void aCacheOfOtherJarsIsLeftAloneAndTheWayOutIsNamed() throws Exception {
+  void aStaleCacheIsKeptAndTheFixIsReported() throws Exception {
     Path copy = copy(DISTRIBUTION, directory.resolve("copy"));
     try (Stream<Path> jars = Files.list(copy.resolve("lib"))) {
       Files.write(jars.findAny().orElseThrow(), new byte[] {0}, StandardOpenOption.APPEND);

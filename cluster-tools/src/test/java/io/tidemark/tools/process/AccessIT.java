@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Real nodes that answer only those who show a key. */
+/** Access control on real nodes. */
 @ExtendWith(ClusterLogs.class)
 @Tag("slow")
 final class AccessIT {
@@ -70,7 +70,7 @@ final class AccessIT {
   }
 
   @Test
-  void aKeyCountsOnAllNodesUntilItIsRevokedAndNeverAgain() throws Exception {
+  void aKeyIsValidOnAllNodesUntilRevokedAndStaysRevoked() throws Exception {
     String root = run("", "access", "enable", "-o", "plain").strip();
     for (RealNode node : cluster.nodes()) {
       assertEquals(401, issue(node, ""), node::name);
@@ -92,7 +92,7 @@ final class AccessIT {
 
     JsonNode ended = make(cluster.node(1), root);
     send(cluster.node(2), "DELETE", "/v1/keys/" + ended.path("id").asText(), root, "");
-    // So that the nodes come back from a snapshot, and not from the log alone.
+    // Makes the nodes recover from a snapshot, not only from the log.
     for (RealNode node : cluster.nodes()) {
       HttpResponse<String> taken =
           send(node, "POST", "/v1/cluster/members/%s/snapshot".formatted(node.name()), root, "");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The power goes out, again and again. */
+/** All nodes are killed at once, repeatedly. */
 @ExtendWith(ClusterLogs.class)
 @Tag("release")
 final class AllKilledIT {
@@ -21,7 +21,7 @@ final class AllKilledIT {
   @AutoClose private final RealCluster cluster = RealCluster.started();
 
   @Test
-  void afterEveryOutageItServesAgainAndRepeatsNothing() {
+  void theClusterRecoversFromEveryOutageAndRepeatsNoId() {
     cluster.putNamespaces();
     try (Load load = new Load()) {
       for (int outage = 1; outage <= KILLS; outage++) {

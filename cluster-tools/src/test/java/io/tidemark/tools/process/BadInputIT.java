@@ -6,25 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is asked wrongly is refused with the right problem, on a real node. */
-@ExtendWith(ClusterLogs.class)
+/** A real node rejects invalid requests with the right problem code. */
+@UsesSharedCluster
 @Tag("slow")
 final class BadInputIT {
-  @AutoClose private static final RealCluster CLUSTER = RealCluster.of(1);
-
-  @BeforeAll
-  static void start() {
-    CLUSTER.startAll();
-    CLUSTER.awaitAllReady();
-  }
+  private static final RealCluster CLUSTER = SharedCluster.get();
 
   @ParameterizedTest
   @CsvSource(
@@ -54,7 +45,8 @@ final class BadInputIT {
           GET  | /generate | '' | 405 | method_not_allowed
           DELETE | /v1/namespaces/default | '' | 409 | namespace_protected
           """)
-  void eachMistakeHasItsProblem(String method, String path, String body, int status, String code) {
+  void eachInvalidRequestGetsItsProblemCode(
+      String method, String path, String body, int status, String code) {
     Answer answer = CLUSTER.node(0).call(method, path, Map.of(), body.isEmpty() ? null : body);
 
     assertProblem(answer, status, code);
@@ -68,7 +60,7 @@ final class BadInputIT {
   }
 
   @Test
-  void anAnswerThatCannotBeGivenIsRefused() {
+  void anUnsupportedAcceptHeaderIsRejected() {
     assertProblem(
         CLUSTER.node(0).call("POST", "/generate", Map.of("Accept", "image/png"), "{}"),
         406,
@@ -76,7 +68,7 @@ final class BadInputIT {
   }
 
   @Test
-  void theCallersRequestIdComesBack() {
+  void theRequestIdIsEchoed() {
     Map<String, String> headers = Map.of("X-Request-Id", "it-4711");
 
     Answer well = CLUSTER.node(0).call("POST", "/generate", headers, "{}");

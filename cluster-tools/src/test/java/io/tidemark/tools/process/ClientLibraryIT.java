@@ -28,17 +28,16 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Programs that use the Java client don't notice that nodes die. */
-@ExtendWith(ClusterLogs.class)
+/** The Java client hides node failures from applications. */
+@UsesSharedCluster
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 final class ClientLibraryIT {
   private static final int MORE = 5_000;
   private static final long PAUSE_NANOS = 100_000;
 
-  @AutoClose private final RealCluster cluster = RealCluster.started();
+  private final RealCluster cluster = SharedCluster.get();
 
   @AutoClose
   private final TidemarkClient client =
@@ -50,11 +49,11 @@ final class ClientLibraryIT {
   void putNamespaces() {
     cluster.put("orders", "{\"kind\":\"sequence\"}");
     cluster.put("tickets", "{\"kind\":\"sequence\",\"mode\":\"monotonic\"}");
-    cluster.put("invoices", "{\"kind\":\"sequence\",\"mode\":\"gapless\"}");
+    cluster.put("receipts", "{\"kind\":\"sequence\",\"mode\":\"gapless\"}");
   }
 
   @Test
-  void whileEachNodeIsKilledNoCallFailsAndNoIdComesTwice() throws Exception {
+  void killingEachNodeFailsNoRequestAndRepeatsNoId() throws Exception {
     PrefetchedIds prefetched = client.ids("orders");
     Set<String> ids = ConcurrentHashMap.newKeySet();
     AtomicBoolean enough = new AtomicBoolean();
@@ -82,8 +81,8 @@ final class ClientLibraryIT {
   private static void takeUntil(AtomicBoolean enough, Supplier<String> source, Set<String> ids) {
     while (!enough.get()) {
       String id = source.get();
-      assertTrue(ids.add(id), () -> id + " came twice");
-      LockSupport.parkNanos(PAUSE_NANOS); // Out of memory they come by the million.
+      assertTrue(ids.add(id), () -> id + " was issued twice");
+      LockSupport.parkNanos(PAUSE_NANOS); // Prefetched IDs would otherwise arrive by the million.
     }
   }
 
@@ -93,44 +92,44 @@ final class ClientLibraryIT {
   }
 
   @Test
-  void aDocumentHasOneNumberByWhicheverCall() {
-    String number = client.generateFor("invoices", "order-1 ä/ö");
-    assertEquals(number, client.generateFor("invoices", "order-1 ä/ö"));
-    assertEquals(Optional.of(number), client.find("invoices", "order-1 ä/ö"));
-    assertEquals(Optional.empty(), client.find("invoices", "order-2"));
+  void aRefMapsToTheSameNumberInEveryMethod() {
+    String number = client.generateFor("receipts", "order-1 ä/ö");
+    assertEquals(number, client.generateFor("receipts", "order-1 ä/ö"));
+    assertEquals(Optional.of(number), client.find("receipts", "order-1 ä/ö"));
+    assertEquals(Optional.empty(), client.find("receipts", "order-2"));
     assertEquals(
-        Optional.of("order-1 ä/ö"), client.decode(number, "invoices").readings().get(0).ref());
+        Optional.of("order-1 ä/ö"), client.decode(number, "receipts").readings().get(0).ref());
     IdRequest once = IdRequest.of("orders").count(3).once();
     assertEquals(client.generate(once), client.generate(once));
   }
 
   @Test
-  void aTransactionEndsOnce() {
-    TransactionRequest request = TransactionRequest.unnamed().numbers("invoices", 2);
+  void aTransactionHasOnlyOneOutcome() {
+    TransactionRequest request = TransactionRequest.unnamed().numbers("receipts", 2);
     Transaction open = client.reserve(request);
     assertEquals(open.id(), client.reserve(request).id());
-    assertEquals(List.of(), open.ids("invoices"));
+    assertEquals(List.of(), open.ids("receipts"));
 
     assertEquals(
         "transaction_ended",
         assertThrows(TidemarkException.class, () -> client.commit(open.id(), "1")).code());
     Transaction committed = client.commit(open);
-    assertEquals(2, committed.ids("invoices").size());
-    assertEquals(committed.ids("invoices"), client.commit(open.id()).ids("invoices"));
+    assertEquals(2, committed.ids("receipts").size());
+    assertEquals(committed.ids("receipts"), client.commit(open.id()).ids("receipts"));
     TidemarkException refused =
         assertThrows(TidemarkException.class, () -> client.voidTransaction(open.id(), "too late"));
     assertEquals("transaction_ended", refused.code());
     assertEquals(409, refused.status());
     assertEquals(Transaction.State.CANCELLED, client.cancel(open.id(), "returned").state());
 
-    client.reserve(TransactionRequest.named("order-3").numbersAtOnce("invoices", 1));
+    client.reserve(TransactionRequest.named("order-3").numbersAtOnce("receipts", 1));
     assertEquals(Transaction.State.VOIDED, client.voidTransaction("order-3", "no payment").state());
     assertEquals(Optional.of("no payment"), client.transaction("order-3").map(Transaction::reason));
     assertEquals(Optional.empty(), client.transaction("order-4"));
   }
 
   @Test
-  void whatCannotBeFetchedAheadOrIsNotOrderedIsRefused() {
+  void prefetchingAndOrderingAreRejectedWhereTheNamespaceLacksThem() {
     OrderedIds tickets = client.orderedIds("tickets");
     assertTrue(Long.parseLong(tickets.next()) < Long.parseLong(tickets.next()));
     assertEquals(
@@ -138,6 +137,6 @@ final class ClientLibraryIT {
         assertThrows(TidemarkException.class, () -> client.orderedIds("orders").next()).code());
     assertEquals(
         "idempotency_key_required",
-        assertThrows(TidemarkException.class, () -> client.ids("invoices").next()).code());
+        assertThrows(TidemarkException.class, () -> client.ids("receipts").next()).code());
   }
 }

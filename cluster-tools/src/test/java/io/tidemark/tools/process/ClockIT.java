@@ -34,7 +34,7 @@ final class ClockIT {
   }
 
   @Test
-  void aNodeThatRestartsWithItsClockAnHourBackGoesOnWithoutRepeatsOrBackwardIds() {
+  void idsKeepIncreasingAfterARestartWithTheClockAnHourBack() {
     RealNode node = cluster.others(cluster.awaitLeader()).get(0);
     cluster.nodes().forEach(this::takeSnowflakes);
     node.kill();
@@ -50,7 +50,7 @@ final class ClockIT {
   }
 
   @Test
-  void aLeaderWhoseClockStepsBackAnHourWhileItRunsGoesOn() {
+  void aLeaderKeepsServingWhenItsClockStepsBackAnHour() {
     RealNode leader = cluster.awaitLeader();
     takeSnowflakes(leader);
 
@@ -88,7 +88,7 @@ final class ClockIT {
         .until(() -> leader.generate(IdKind.SNOWFLAKE.one()).ok());
   }
 
-  /** Takes some; none may be known, and none below an earlier one of the same worker. */
+  /** Requests IDs; each must be new and larger than earlier ones from the same worker. */
   private void takeSnowflakes(RealNode node) {
     Answer answer =
         node.call(
@@ -113,7 +113,7 @@ final class ClockIT {
     }
   }
 
-  /** Waits until the node itself tells the wrong time. */
+  /** Waits until the node itself reports the wrong time. */
   private void awaitClockOff(RealNode node) {
     Awaitility.await("the clock of " + node)
         .atMost(RealCluster.PATIENCE)

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The disk of one node fails: the node says so and ends, and the others go on. */
+/** The disk of one node fails: that node reports it and exits, and the others keep serving. */
 @ExtendWith(ClusterLogs.class)
 @Tag("release")
 final class DiskFaultIT {
@@ -47,13 +47,13 @@ final class DiskFaultIT {
   }
 
   @AfterEach
-  void nothingWasIssuedTwice() {
+  void noIdWasIssuedTwice() {
     load.close();
     assertEquals(List.of(), load.violations());
   }
 
   @Test
-  void aFullDiskUnderTheLogEndsTheNodeUntilThereIsSpace() throws IOException {
+  void aFullLogDiskHaltsTheNodeUntilThereIsSpace() throws IOException {
     requireMounts();
     RealNode victim = follower();
     loadOthers(victim);
@@ -75,7 +75,7 @@ final class DiskFaultIT {
   }
 
   @Test
-  void aFullDiskUnderTheLiveStoreEndsTheNodeUntilThereIsSpace() {
+  void aFullStoreDiskHaltsTheNodeUntilThereIsSpace() {
     requireMounts();
     RealNode victim = follower();
     loadOthers(victim);
@@ -84,7 +84,7 @@ final class DiskFaultIT {
       disk.fillUpTo(80 << 10);
       cluster.start(victim);
       assertEquals(STORE_FAILED, victim.process().exitCode(), victim::logText);
-      // LMDB calls a write that the full disk takes in part only an I/O error.
+      // LMDB reports a partial write to a full disk as an I/O error.
       assertHalt(victim, "the live store in");
       othersServe(victim);
 
@@ -97,7 +97,7 @@ final class DiskFaultIT {
   }
 
   @Test
-  void aDiskThatTurnsReadOnlyEndsTheNodeUntilItIsRepaired() {
+  void aReadOnlyDiskHaltsTheNodeUntilItIsRepaired() {
     requireMounts();
     RealNode victim = follower();
     victim.kill();
@@ -125,7 +125,7 @@ final class DiskFaultIT {
   }
 
   @Test
-  void aDamagedFileIsNamedInOneLineAndWithItsExitCode() throws IOException {
+  void aDamagedFileIsReportedInOneLineWithItsExitCode() throws IOException {
     RealNode victim = follower();
     loadOthers(victim);
     Awaitility.await("a snapshot")
@@ -146,7 +146,7 @@ final class DiskFaultIT {
   }
 
   @Test
-  void aLiveStoreThatChangesOnDiskIsNeverBelieved() throws IOException {
+  void aLiveStoreThatIsCorruptedOnDiskIsNeverTrusted() throws IOException {
     System.out.println("DiskFaultIT seed " + SEED);
     RealNode victim = follower();
     load.singles(victim, IdKind.SEQUENCE, 1);
@@ -207,7 +207,7 @@ final class DiskFaultIT {
     Files.write(file, before);
   }
 
-  /** Else the node would take again what it gives back at its start. */
+  /** Otherwise the node would reuse the space that it frees at startup. */
   private static void cutPadding(RealNode victim) throws IOException {
     Path file = files(victim, "raft/[^/]+/current/log_inprogress_\\d+").getLast();
     byte[] bytes = Files.readAllBytes(file);
@@ -215,7 +215,7 @@ final class DiskFaultIT {
     while (live > 0 && bytes[live - 1] == 0) {
       live--;
     }
-    // An entry may end in zeros: a torn end is what the node cuts off itself.
+    // An entry may end in zeros: the node truncates a torn tail itself.
     try (RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw")) {
       opened.setLength(Math.min(bytes.length, live + 16));
     }
@@ -234,7 +234,7 @@ final class DiskFaultIT {
         node::logText);
   }
 
-  /** Of what the node printed, without the stack traces below an event. */
+  /** Uses the node's output, without the stack traces below an event. */
   private static String lastLine(RealNode node) {
     return node.logText()
         .lines()

@@ -3,22 +3,19 @@ package io.tidemark.tools.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** SIGTERM under load. */
-@ExtendWith(ClusterLogs.class)
+@UsesSharedCluster
 @Tag("slow")
 final class DrainIT {
   private static final double DRAIN_MILLIS_MAX = 10_000;
 
-  @AutoClose private final RealCluster cluster = RealCluster.started();
+  private final RealCluster cluster = SharedCluster.get();
 
   @Test
-  void theLeaderDrainsAndNobodyElseNotices() {
-    cluster.putNamespaces();
+  void drainingTheLeaderFailsNoRequestOnOtherNodes() {
     RealNode leader = cluster.awaitLeader();
     try (Load load = new Load()) {
       for (RealNode node : cluster.nodes()) {

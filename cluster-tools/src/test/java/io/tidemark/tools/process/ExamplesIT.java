@@ -17,20 +17,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The programs of the manual number invoices, while they are killed again and again wherever they
- * are, and a node with them.
+ * The manual's example programs number invoices correctly while they and a node are killed at
+ * random points.
  */
-@ExtendWith(ClusterLogs.class)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@UsesSharedCluster
 @Tag("slow")
 final class ExamplesIT {
   private static final Path EXAMPLES = Path.of("..", "examples").toAbsolutePath().normalize();
@@ -38,13 +33,7 @@ final class ExamplesIT {
   private static final int KILLS = 8;
   private static final long RUN_SECONDS_MAX = 120;
 
-  @AutoClose private final RealCluster cluster = RealCluster.of(3);
-
-  @BeforeAll
-  void start() {
-    cluster.startAll();
-    cluster.awaitAllReady();
-  }
+  private final RealCluster cluster = SharedCluster.get();
 
   private String endpoints() {
     return cluster.nodes().stream()
@@ -55,7 +44,7 @@ final class ExamplesIT {
   /**
    * Runs a program on the orders, and kills it if it takes longer.
    *
-   * @return whether it has done all of them
+   * @return whether it processed all of them
    */
   private boolean runs(List<String> command, Path orders, long millisMax)
       throws IOException, InterruptedException {

@@ -33,16 +33,16 @@ final class FormationIT {
 
   @AutoClose private final RealCluster cluster = RealCluster.of(3);
 
-  /** Where the kill hits: right after one node, or all, have taken a step of forming. */
+  /** When the kill happens: right after one node, or all, have completed a formation step. */
   enum Moment {
-    /** One has begun to write. */
+    /** One node has started writing. */
     BEGUN_BY_ONE,
-    /** One has recorded the cluster that it takes part in. */
+    /** One node has recorded its cluster. */
     PREPARED_BY_ONE,
     PREPARED_BY_ALL,
-    /** One has begun its Raft storage. */
+    /** One node has created its Raft storage. */
     RAFT_BY_ONE,
-    /** One is a member, on its disk. */
+    /** One node has recorded its membership. */
     FORMED_BY_ONE,
     FORMED_BY_ALL;
 
@@ -72,8 +72,21 @@ final class FormationIT {
   }
 
   @ParameterizedTest
-  @EnumSource(Moment.class)
-  void formingThatIsKilledIsResumed(Moment moment) {
+  @EnumSource(names = {"PREPARED_BY_ONE", "FORMED_BY_ONE"})
+  void formationResumesAfterAKillBetweenTwoPhases(Moment moment) {
+    killAndResume(moment);
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      names = {"PREPARED_BY_ONE", "FORMED_BY_ONE"},
+      mode = EnumSource.Mode.EXCLUDE)
+  @Tag("release")
+  void formationResumesAfterAKillAtAnyOtherStep(Moment moment) {
+    killAndResume(moment);
+  }
+
+  private void killAndResume(Moment moment) {
     cluster.startAll();
     Awaitility.await(moment.name())
         .atMost(RealCluster.PATIENCE)
@@ -92,7 +105,7 @@ final class FormationIT {
   }
 
   @Test
-  void twoWipedNodesFormNoSecondClusterAndSayWhy() {
+  void twoWipedNodesDoNotFormASecondClusterAndReportWhy() {
     cluster.startAll();
     cluster.awaitAllReady();
     String clusterId = clusterIds(cluster.nodes()).iterator().next();
@@ -101,10 +114,10 @@ final class FormationIT {
     cluster.killAll();
     wiped.forEach(RealNode::wipe);
 
-    Map<RealNode, Integer> saidBefore = new HashMap<>();
-    wiped.forEach(node -> saidBefore.put(node, node.logText().length()));
+    Map<RealNode, Integer> logOffset = new HashMap<>();
+    wiped.forEach(node -> logOffset.put(node, node.logText().length()));
     wiped.forEach(cluster::start);
-    saidBefore.forEach((node, length) -> assertSaysWhy(node, length, keeper.name()));
+    logOffset.forEach((node, length) -> assertReportsMissingPeer(node, length, keeper.name()));
     Awaitility.await("no second cluster")
         .during(UNCHANGED_FOR)
         .atMost(UNCHANGED_FOR.multipliedBy(3))
@@ -117,19 +130,19 @@ final class FormationIT {
         .until(() -> cluster.nodes().stream().noneMatch(node -> node.isAlive() && node.isReady()));
     if (keeper.isAlive()) {
       assertTrue(
-          // While it waits for a majority it names none over HTTP.
+          // It reports no cluster ID while it waits for a majority.
           Set.of(clusterId, "", "null").containsAll(clusterIds(List.of(keeper))),
           "the third is of another cluster");
     }
   }
 
-  /** In its log, and over HTTP while it runs. */
-  private static void assertSaysWhy(RealNode node, int saidBefore, String missing) {
-    Supplier<String> saidSince = () -> node.logText().substring(saidBefore);
+  /** Checks the log, and the HTTP response if the node is still running. */
+  private static void assertReportsMissingPeer(RealNode node, int logOffset, String missing) {
+    Supplier<String> newLog = () -> node.logText().substring(logOffset);
     Awaitility.await(node + " says why")
         .atMost(RealCluster.PATIENCE)
-        .until(() -> saidSince.get().contains(missing) || !node.isAlive());
-    assertTrue(saidSince.get().contains(missing), saidSince);
+        .until(() -> newLog.get().contains(missing) || !node.isAlive());
+    assertTrue(newLog.get().contains(missing), newLog);
     if (node.isAlive()) {
       Answer answer = node.generate("{}");
       assertEquals(503, answer.status(), answer::toString);

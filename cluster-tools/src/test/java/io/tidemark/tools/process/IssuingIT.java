@@ -8,44 +8,32 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What every node issues, to whomever asks in whatever way. */
-@ExtendWith(ClusterLogs.class)
+/** Every node issues valid, unique IDs for every form of request. */
+@UsesSharedCluster
 @Tag("slow")
 final class IssuingIT {
-  private static final int IDS = Integer.getInteger("tidemark.it.ids", 1_000_000);
-  private static final int SINGLES = Integer.getInteger("tidemark.it.singles", 30_000);
+  private static final int IDS =
+      Integer.getInteger("tidemark.it.ids", Scale.of(100_000, 1_000_000));
+  private static final int SINGLES =
+      Integer.getInteger("tidemark.it.singles", Scale.of(5_000, 30_000));
   private static final int BATCH = 5_000;
   private static final double READY_MILLIS_MAX = 20_000;
   private static final String UUID7 = "[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[89ab][0-9a-f]{3}-.*";
 
-  @AutoClose private static final RealCluster CLUSTER = RealCluster.of(3);
-
-  private static double readyMillis;
-
-  @BeforeAll
-  static void start() {
-    long started = System.nanoTime();
-    CLUSTER.startAll();
-    CLUSTER.awaitAllReady();
-    readyMillis = Bounds.millisSince(started);
-    CLUSTER.putNamespaces();
-  }
+  private static final RealCluster CLUSTER = SharedCluster.get();
 
   @Test
   void threeNodesAreReadySoon() {
-    Bounds.check("three_nodes_ready", readyMillis, READY_MILLIS_MAX);
+    Bounds.check("three_nodes_ready", SharedCluster.startMillis(), READY_MILLIS_MAX);
   }
 
   @Test
-  void everyNodeAnswersEveryWayOfAsking() {
+  void everyNodeAcceptsEveryRequestForm() {
     List<Map<String, String>> ways =
         List.of(
             Map.of(),
@@ -72,7 +60,7 @@ final class IssuingIT {
   }
 
   @Test
-  void aCountIsAnsweredWithIdsAlsoIfItIsOne() {
+  void aRequestWithACountReturnsAnArrayEvenForOneId() {
     for (RealNode node : CLUSTER.nodes()) {
       for (int count : new int[] {1, 2, 10_000}) {
         JsonNode ids = node.generate("{\"count\":%d}".formatted(count)).json().path("ids");
@@ -83,7 +71,7 @@ final class IssuingIT {
   }
 
   @Test
-  void plainTextIsOneIdALineAndNothingElse() {
+  void plainTextHasOneIdPerLine() {
     Answer answer =
         CLUSTER
             .node(1)
@@ -99,7 +87,7 @@ final class IssuingIT {
 
   @ParameterizedTest
   @EnumSource(value = IdKind.class, names = "MONOTONIC", mode = EnumSource.Mode.EXCLUDE)
-  void aMillionFromThreeNodesAtOnceAreValidAndDifferent(IdKind kind) {
+  void idsFromThreeConcurrentNodesAreValidAndUnique(IdKind kind) {
     long started = System.nanoTime();
     try (Load load = new Load()) {
       for (RealNode node : CLUSTER.nodes()) {
@@ -122,7 +110,7 @@ final class IssuingIT {
     }
   }
 
-  /** One after another, each on another connection than the last. */
+  /** Sends requests in sequence, each on a different connection than the previous one. */
   @ParameterizedTest
   @EnumSource(
       value = IdKind.class,
@@ -137,7 +125,7 @@ final class IssuingIT {
         IdKind.Bits last = new IdKind.Bits(0, 0);
         byte[] one =
             Connection.request("POST", "/generate", Map.of("Accept", "text/plain"), kind.one());
-        int count = kind == IdKind.MONOTONIC ? 200 : 1_000; // Each of them is forced to disks.
+        int count = kind == IdKind.MONOTONIC ? Scale.of(40, 200) : 1_000; // Each needs an fsync.
         for (int i = 0; i < count; i++) {
           String id = connections.get(i % 4).send(one).body().strip();
           IdKind.Bits bits = kind.bits(id);

@@ -11,19 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * The kinds and forms that a rule can choose, issued by three real nodes, one of which is killed.
  */
-@ExtendWith(ClusterLogs.class)
+@UsesSharedCluster
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 final class KindsIT {
@@ -51,7 +49,7 @@ final class KindsIT {
               + "\"time_unit_millis\":1000,\"time_bits\":32,\"sequence_bits\":20}}",
           "[0-9]{15,19}");
 
-  @AutoClose private static final RealCluster CLUSTER = RealCluster.of(3);
+  private static final RealCluster CLUSTER = SharedCluster.get();
 
   /** What was issued, by rule; the namespaces of a rule share it, because they share no ID. */
   private static final Map<String, Set<String>> ISSUED = new HashMap<>();
@@ -59,11 +57,9 @@ final class KindsIT {
   private static final Map<String, List<String>> NAMESPACES = new HashMap<>();
 
   @BeforeAll
-  static void start() {
-    CLUSTER.startAll();
-    CLUSTER.awaitAllReady();
+  static void putNamespaces() {
     for (String rule : PATTERNS.keySet()) {
-      List<String> names = List.of("a" + NAMESPACES.size(), "b" + NAMESPACES.size());
+      List<String> names = List.of("kinds-a" + NAMESPACES.size(), "kinds-b" + NAMESPACES.size());
       names.forEach(name -> CLUSTER.put(name, rule));
       NAMESPACES.put(rule, names);
       ISSUED.put(rule, new HashSet<>());
@@ -110,7 +106,7 @@ final class KindsIT {
 
   @Test
   @Order(2)
-  void aKilledNodeThatComesBackRepeatsNothing() {
+  void aKilledNodeRepeatsNoIdAfterItsRestart() {
     RealNode node = CLUSTER.node(2);
     node.kill();
     CLUSTER.start(node);
@@ -120,7 +116,7 @@ final class KindsIT {
 
   @Test
   @Order(3)
-  void everyNodeReadsWhatAnotherIssued() {
+  void aNodeDecodesIdsThatAnotherIssued() {
     RealNode maker = CLUSTER.node(0);
     NAMESPACES.forEach(
         (rule, names) -> {

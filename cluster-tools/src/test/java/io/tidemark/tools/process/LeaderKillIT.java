@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The leader dies under load; who asks another node does not notice. */
+/** Killing the leader under load fails no request on the other nodes. */
 @ExtendWith(ClusterLogs.class)
 final class LeaderKillIT {
   private static final double NEW_RESERVATIONS_MILLIS_MAX = 5_000;
@@ -55,7 +55,7 @@ final class LeaderKillIT {
     assertTrue(leader.generate(IdKind.SEQUENCE.one()).ok());
   }
 
-  /** Every ID in mode monotonic is a reservation that was proposed after the ID was asked for. */
+  /** Every ID in mode monotonic is a reservation that was proposed after the request arrived. */
   private static void awaitReservation(RealNode node) {
     Awaitility.await("a new reservation")
         .atMost(RealCluster.PATIENCE)

@@ -29,7 +29,7 @@ final class MembershipIT {
 
   @Test
   @Tag("release")
-  void everyOriginalNodeIsReplacedByWayOfFiveAndNobodyNotices() {
+  void replacingEveryOriginalNodeFailsNoRequest() {
     begin();
     List<RealNode> all = cluster.everyone();
     try (Load load = Load.paced();
@@ -72,7 +72,7 @@ final class MembershipIT {
               .contains(gone.process().exitCode()),
           gone + " ended with " + gone.process().exitCode());
     }
-    // Its directory is whole, and of no use.
+    // Its directory is intact but can no longer be used.
     RealNode first = all.get(0);
     cluster.start(first);
     assertEquals(CONFLICT, first.process().exitCode());
@@ -80,7 +80,7 @@ final class MembershipIT {
   }
 
   @Test
-  void aNodeThatLostItsDiskComesBackByOneCommand() {
+  void aNodeThatLostItsDiskRejoinsWithOneCommand() {
     begin();
     RealNode lost = cluster.others(cluster.awaitLeader()).getFirst();
     List<RealNode> others = cluster.others(lost);
@@ -91,7 +91,7 @@ final class MembershipIT {
       lost.kill();
       lost.wipe();
 
-      // Without being told, it must not begin anew.
+      // It must not start a new cluster on its own.
       cluster.start(lost);
       assertEquals(CONFLICT, lost.process().exitCode());
 
@@ -134,7 +134,7 @@ final class MembershipIT {
     return "127.0.0.1:" + node.raftPort();
   }
 
-  /** Runs a command that asks one node. */
+  /** Runs a command against one node. */
   private RealProcess command(RealNode asked, String... arguments) {
     Map<String, String> variables = new TreeMap<>();
     variables.put("TIDEMARK_ENDPOINTS", "http://127.0.0.1:" + asked.httpPort());

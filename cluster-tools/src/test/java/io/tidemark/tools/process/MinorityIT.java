@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Two of three are gone. */
+/** Two of three nodes are down. */
 @ExtendWith(ClusterLogs.class)
 @Tag("slow")
 final class MinorityIT {
@@ -22,12 +22,12 @@ final class MinorityIT {
   @AutoClose private final RealCluster cluster = RealCluster.started();
 
   @Test
-  void theThirdIssuesWhatItHoldsThenRefusesQuicklyAndRecovers() {
+  void theLastNodeIssuesItsReservedIdsThenFailsFastAndRecovers() {
     cluster.put("small", "{\"kind\":\"sequence\",\"range_size_min\":100,\"range_size_max\":200}");
     RealNode alone = cluster.others(cluster.awaitLeader()).get(0);
     IdSet ids = new IdSet();
     for (int request = 0; request < HELD_MIN; request++) {
-      assertTrue(take(alone, ids)); // As many are held for the next ten seconds.
+      assertTrue(take(alone, ids)); // The node reserves as many for the next ten seconds.
     }
 
     cluster.others(alone).forEach(RealNode::kill);
@@ -65,7 +65,7 @@ final class MinorityIT {
     }
   }
 
-  /** Takes one; returns whether the node issued. */
+  /** Requests one ID; returns whether the node issued. */
   private static boolean take(RealNode node, IdSet ids) {
     Answer answer = node.generate(SMALL);
     if (!answer.ok()) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What was asked for after another ID was received is larger, whoever asked whom. */
+/** An ID requested after another was received is larger, for any client and node. */
 @ExtendWith(ClusterLogs.class)
 @Tag("release")
 final class MonotonicIT {
@@ -36,7 +36,7 @@ final class MonotonicIT {
   private final List<String> violations = new CopyOnWriteArrayList<>();
 
   @Test
-  void idsRiseAcrossAllNodesAlsoWhileTheLeaderDies() {
+  void idsIncreaseAcrossAllNodesEvenWhenTheLeaderIsKilled() {
     cluster.putNamespaces();
     RealNode leader = cluster.awaitLeader();
     List<Thread> clients = new ArrayList<>();
@@ -68,7 +68,7 @@ final class MonotonicIT {
         .until(() -> seen.size() >= values || !violations.isEmpty());
   }
 
-  /** Until enough is seen, or the node is gone. */
+  /** Runs until enough IDs are seen or the node is down. */
   private void ask(RealNode node, String body) {
     byte[] request = Connection.request("POST", "/generate", Map.of("Accept", "text/plain"), body);
     try (Connection connection = Connection.open(node.httpPort())) {
@@ -89,7 +89,7 @@ final class MonotonicIT {
   }
 
   /**
-   * @param before the largest value that anybody had received before these were asked for
+   * @param before the largest value that any client had received before this request
    */
   private void take(RealNode node, long before, long[] values) {
     long last = before;

@@ -8,28 +8,19 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What is done through one node holds on every other. */
-@ExtendWith(ClusterLogs.class)
+/** A namespace change through one node takes effect on all nodes. */
+@UsesSharedCluster
 @Tag("slow")
 final class NamespaceIT {
   private static final int ROUNDS = 20;
 
-  @AutoClose private static final RealCluster CLUSTER = RealCluster.of(3);
-
-  @BeforeAll
-  static void start() {
-    CLUSTER.startAll();
-    CLUSTER.awaitAllReady();
-  }
+  private static final RealCluster CLUSTER = SharedCluster.get();
 
   @Test
-  void aNamespacePutThroughOneNodeServesThroughEveryOtherAtOnce() {
+  void aNewNamespaceIsImmediatelyUsableOnEveryNode() {
     for (int round = 0; round < ROUNDS; round++) {
       RealNode maker = CLUSTER.node(round % 3);
       String name = "fresh-" + round;
@@ -45,7 +36,7 @@ final class NamespaceIT {
   }
 
   @Test
-  void aDeletedNamespaceIsGoneEverywhereAtOnceAndItsNumbersNeverComeBack() {
+  void aDeletedNamespaceIsGoneOnAllNodesAndItsNumbersAreNotReused() {
     String name = "short-lived";
     String rule = "{\"kind\":\"sequence\"}";
     CLUSTER.node(0).put(path(name), rule);
@@ -74,7 +65,7 @@ final class NamespaceIT {
   }
 
   @Test
-  void aFrozenFieldAndALostRaceAreRefusedByName() {
+  void changingAnImmutableFieldOrFailingAPreconditionIsRejected() {
     String name = "guarded";
     Answer made = CLUSTER.node(0).put(path(name), "{\"kind\":\"sequence\",\"start\":\"10\"}");
     assertEquals("10", issue(CLUSTER.node(1), name));
@@ -110,7 +101,7 @@ final class NamespaceIT {
   }
 
   @Test
-  void aRaisedMarkIsPassedByEveryNodeWhateverItHeld() {
+  void everyNodeIssuesAboveARaisedHighWaterMark() {
     String name = "raised";
     CLUSTER.node(0).put(path(name), "{\"kind\":\"sequence\"}");
     for (RealNode node : CLUSTER.nodes()) {

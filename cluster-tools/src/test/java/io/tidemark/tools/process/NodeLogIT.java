@@ -34,7 +34,7 @@ final class NodeLogIT {
   }
 
   @Test
-  void changesAreInTheLogWithTheirRequestAndRequestsOnlyWhereTheyAreAskedFor() {
+  void changesAreAlwaysLoggedAndRequestsOnlyIfEnabled() {
     RealNode asked = cluster.node(0);
     RealNode talkative = cluster.node(1);
     talkative.variables().put("TIDEMARK_LOG_REQUESTS", "true");
@@ -59,14 +59,14 @@ final class NodeLogIT {
   }
 
   @Test
-  void aNodeWhoseClockIsHoursOffSaysSo() {
+  void aNodeReportsThatItsClockIsHoursOff() {
     FakeClocks clocks = FakeClocks.of(cluster);
     RealNode off = cluster.node(2);
     clocks.set(off, Duration.ofHours(5));
     cluster.startAll();
     awaitLine(off, "the clock of this machine says", "5 h 0 min ahead of the other voters'");
     awaitClock(off, true);
-    // At first they may have nobody else to compare with.
+    // At first they may have no other clock to compare with.
     cluster.others(off).forEach(other -> awaitClock(other, false));
   }
 

@@ -25,17 +25,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What operators type, against real nodes. */
+/** Runs the operator's commands against real nodes. */
 @ExtendWith(ClusterLogs.class)
 @Tag("slow")
 final class OperationsToolsIT {
-  /** The disk of the machine that tests run on may be as full as it likes. */
+  /** Thresholds that pass however full the test machine's disk is. */
   private static final String[] ANY_DISK = {"--warning", "99.9", "--critical", "100"};
 
   @AutoClose private final RealCluster cluster = RealCluster.started();
   private int commands;
 
-  /** A command that has ended, and all that it printed. */
+  /** A finished command's exit code and output. */
   private record Ended(int exit, String output) {}
 
   private RealProcess start(List<RealNode> endpoints, String... arguments) {
@@ -80,7 +80,7 @@ final class OperationsToolsIT {
   }
 
   @Test
-  void theLeaderGoesOffDutyUnderLoadAndComesBack() {
+  void theLeaderIsDrainedAndUndrainedUnderLoad() {
     cluster.putNamespaces();
     RealNode leader = cluster.awaitLeader();
     List<RealNode> others = cluster.others(leader);
@@ -95,7 +95,7 @@ final class OperationsToolsIT {
 
       load.expectDeath(leader);
       requireExit(0, run(others, "node", "drain", leader.name()));
-      requireOffDuty(leader, others.getFirst());
+      requireDrained(leader, others.getFirst());
       others.forEach(node -> load.awaitMore(node, 500));
 
       requireExit(0, run(others, "node", "undrain", leader.name()));
@@ -110,10 +110,10 @@ final class OperationsToolsIT {
       }
     }
     assertFalse(member(others.getFirst(), leader).path("draining").asBoolean());
-    requireLastOneStays();
+    requireLastNodeDrainsOnlyIfConfirmed();
   }
 
-  private void requireOffDuty(RealNode drained, RealNode other) {
+  private void requireDrained(RealNode drained, RealNode other) {
     Answer refused = drained.generate("{}");
     assertEquals(503, refused.status());
     assertEquals("draining", refused.code());
@@ -142,7 +142,7 @@ final class OperationsToolsIT {
     assertTrue(status.output().contains("draining"), status.output());
   }
 
-  private void requireLastOneStays() {
+  private void requireLastNodeDrainsOnlyIfConfirmed() {
     List<RealNode> nodes = cluster.nodes();
     requireExit(0, run(nodes, "node", "drain", "n1"));
     requireExit(0, run(nodes, "node", "drain", "n2"));
@@ -160,7 +160,7 @@ final class OperationsToolsIT {
   }
 
   @Test
-  void checksBundleAndBenchTellWhatIsUpAndWhatIsDown() throws IOException {
+  void checksBundleAndBenchReportWhichNodesAreUp() throws IOException {
     List<RealNode> nodes = cluster.nodes();
     for (String check : List.of("liveness", "quorum", "lag", "clock")) {
       requireExit(0, run(nodes, "check", check));
@@ -171,7 +171,7 @@ final class OperationsToolsIT {
     Ended bench = run(nodes, "bench", "--duration", "3", "--warm-up", "1", "-o", "json");
     requireExit(0, bench);
     measure(bench);
-    requireWatchEndsWell();
+    requireWatchExitsCleanly();
 
     RealNode dead = cluster.others(cluster.awaitLeader()).getFirst();
     List<RealNode> alive = cluster.others(dead);
@@ -205,7 +205,7 @@ final class OperationsToolsIT {
     Measured.print("bench_p99_millis", result.path("latency_millis").path("p99").asDouble());
   }
 
-  private void requireWatchEndsWell() {
+  private void requireWatchExitsCleanly() {
     try (RealProcess watch =
         start(cluster.nodes(), "cluster", "status", "--watch", "--interval", "1")) {
       Awaitility.await("two frames")

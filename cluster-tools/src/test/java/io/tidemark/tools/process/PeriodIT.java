@@ -20,9 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Numbers that begin anew every day or hour, on three nodes at once, driven through midnight in
- * three zones and through the clock changes of spring and autumn. One node's clock is wrong by an
- * hour.
+ * Sequences that reset daily or hourly in three zones, issued by three nodes across midnight and
+ * daylight saving changes. One node's clock is wrong by an hour.
  */
 @ExtendWith(ClusterLogs.class)
 @Tag("slow")
@@ -32,16 +31,22 @@ final class PeriodIT {
   private static final List<ZoneId> ZONES =
       List.of(ZoneId.of("Asia/Kolkata"), ZoneId.of("Europe/Berlin"), ZoneId.of("America/New_York"));
 
-  /** In the order of time, because replicated time never goes back. */
+  private static final Instant MIDNIGHT_IN_KOLKATA = Instant.parse("2030-01-01T18:30:00Z");
+  private static final Instant MIDNIGHT_IN_NEW_YORK = Instant.parse("2030-01-02T05:00:00Z");
+  private static final Instant END_OF_23_HOUR_DAY_IN_BERLIN = Instant.parse("2030-03-31T22:00:00Z");
+  private static final Instant START_OF_REPEATED_HOUR = Instant.parse("2030-10-27T01:00:00Z");
+  private static final Instant END_OF_REPEATED_HOUR = Instant.parse("2030-10-27T02:00:00Z");
+
+  /** In chronological order, because replicated time never goes back. */
   private static final List<Instant> TURNS =
-      List.of(
-          // Midnight in Kolkata and New York.
-          Instant.parse("2030-01-01T18:30:00Z"),
-          Instant.parse("2030-01-02T05:00:00Z"),
-          // Berlin: midnight after a day of 23 hours; 03:00 becomes 02:00 again, and is left.
-          Instant.parse("2030-03-31T22:00:00Z"),
-          Instant.parse("2030-10-27T01:00:00Z"),
-          Instant.parse("2030-10-27T02:00:00Z"));
+      Scale.of(
+          List.of(MIDNIGHT_IN_KOLKATA, START_OF_REPEATED_HOUR),
+          List.of(
+              MIDNIGHT_IN_KOLKATA,
+              MIDNIGHT_IN_NEW_YORK,
+              END_OF_23_HOUR_DAY_IN_BERLIN,
+              START_OF_REPEATED_HOUR,
+              END_OF_REPEATED_HOUR));
 
   private record Namespace(String name, ZoneId zone, String reset) {}
 
@@ -52,7 +57,7 @@ final class PeriodIT {
   private final Map<Namespace, Map<String, Set<Long>>> values = new ConcurrentHashMap<>();
 
   @Test
-  void everyPeriodBeginsAtOneOnceAndNoNumberComesTwice() {
+  void everyPeriodStartsAtOneAndNoNumberRepeats() {
     cluster.startAll();
     cluster.awaitAllReady();
     List<Namespace> namespaces =
@@ -71,7 +76,7 @@ final class PeriodIT {
       Instant last = held.plus(RealCluster.PATIENCE);
       while (!printed(namespaces, before)) {
         assertTrue(Instant.now().isBefore(last), () -> missing(namespaces, before));
-        // However long the nodes need for the jump, the turn waits until all have printed.
+        // Hold the clocks before the boundary until every namespace has issued an ID.
         if (Duration.between(held, Instant.now()).compareTo(BEFORE.dividedBy(2)) > 0) {
           held = setClocks(turn.minus(BEFORE));
         }
@@ -137,7 +142,7 @@ final class PeriodIT {
   /**
    * Sets the clocks of all nodes, one of them an hour ahead.
    *
-   * @return when, by the true clock
+   * @return the real time of the change
    */
   private Instant setClocks(Instant to) {
     Instant now = Instant.now();
@@ -149,7 +154,7 @@ final class PeriodIT {
     return now;
   }
 
-  /** Whether every namespace has printed a number of the period that the moment lies in. */
+  /** Whether every namespace has issued a number in the period that contains the moment. */
   private boolean printed(List<Namespace> namespaces, Instant moment) {
     return namespaces.stream().allMatch(namespace -> printed(namespace, moment));
   }

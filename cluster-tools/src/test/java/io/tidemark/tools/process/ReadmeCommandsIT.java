@@ -94,7 +94,7 @@ final class ReadmeCommandsIT {
 
   private void requireDone(String... words) {
     CommandRun run = run(words);
-    // A check that took its time warns, and has worked.
+    // A slow check exits with a warning, which counts as success.
     int most = words[0].equals("check") ? 1 : 0;
     assertTrue(run.exit() <= most, () -> String.join(" ", words) + ": " + run);
   }

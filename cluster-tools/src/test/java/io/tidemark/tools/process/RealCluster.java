@@ -69,7 +69,12 @@ final class RealCluster implements AutoCloseable {
 
   /** Three nodes, ready. */
   static RealCluster started() {
-    RealCluster cluster = of(3);
+    return started(3);
+  }
+
+  /** The given number of nodes, ready. */
+  static RealCluster started(int size) {
+    RealCluster cluster = of(size);
     cluster.startAll();
     cluster.awaitAllReady();
     return cluster;

@@ -113,7 +113,12 @@ final class RealNode {
   void start(String peers) {
     List<String> arguments = serverArguments(peers);
     arguments.add("--exit-on-stdin-close");
-    process = RealProcess.start(launcher, log(), variables, arguments);
+    Map<String, String> environment = new HashMap<>(variables);
+    if (!Scale.FULL && launcher.equals(RealProcess.launcher())) {
+      // A node lives for seconds here, too briefly to recover the CPU time that C2 takes.
+      environment.putIfAbsent("TIDEMARK_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+    }
+    process = RealProcess.start(launcher, log(), environment, arguments);
   }
 
   RealProcess process() {

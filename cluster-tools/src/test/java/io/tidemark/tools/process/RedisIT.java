@@ -9,7 +9,6 @@ import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.tidemark.tools.CommandRun;
-import io.tidemark.tools.FreePorts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -19,13 +18,10 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.ValueOperations;
@@ -35,41 +31,32 @@ import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** Programs that use {@code INCR} on Redis get numbers of the cluster, whatever they use for it. */
-@ExtendWith(ClusterLogs.class)
+/** Redis {@code INCR} returns cluster-wide unique numbers through every client library. */
+@UsesSharedCluster
 @Tag("slow")
 final class RedisIT {
 
   private static final String KEY = "Order:Id";
-  private static final int SINGLE = 200;
+  private static final int SINGLE = Scale.of(40, 200);
   private static final int RUN = 10;
 
-  @AutoClose private final RealCluster cluster = RealCluster.of(3);
-  private final int firstPort = FreePorts.row(3);
+  private final RealCluster cluster = SharedCluster.get();
+  private final int firstPort = SharedCluster.firstRedisPort();
   private final ConcurrentSkipListSet<Long> seen = new ConcurrentSkipListSet<>();
 
-  /** A client that asks {@link #SINGLE} times for one number, and then for a run of them. */
+  /** A client that requests {@link #SINGLE} single numbers and then a range. */
   private interface Client {
 
-    /** What it was told, in that order. */
+    /** Returns the responses in order. */
     List<Long> ask(int port) throws Exception;
   }
 
-  @BeforeEach
-  void start() {
-    for (int i = 0; i < 3; i++) {
-      cluster.node(i).flags().addAll(List.of("--redis", "127.0.0.1:" + (firstPort + i)));
-    }
-    cluster.startAll();
-    cluster.awaitAllReady();
-  }
-
   @TestFactory
-  Stream<DynamicTest> noNumberComesTwiceAndAllRiseOverTheCluster() {
+  Stream<DynamicTest> numbersAreUniqueAndIncreaseAcrossTheCluster() {
     return Stream.of(
-        dynamicTest("Jedis", () -> onAllNodes(RedisIT::askByJedis)),
-        dynamicTest("Lettuce", () -> onAllNodes(RedisIT::askByLettuce)),
-        dynamicTest("Spring Data Redis", () -> onAllNodes(RedisIT::askBySpring)),
+        dynamicTest("Jedis", () -> onAllNodes(RedisIT::incrementWithJedis)),
+        dynamicTest("Lettuce", () -> onAllNodes(RedisIT::incrementWithLettuce)),
+        dynamicTest("Spring Data Redis", () -> onAllNodes(RedisIT::incrementWithSpring)),
         dynamicTest("redis-cli", () -> onAllNodes(RedisPrograms.command(KEY, SINGLE, RUN)::ask)),
         dynamicTest("redis-py", () -> onAllNodes(RedisPrograms.python(KEY, SINGLE, RUN)::ask)),
         dynamicTest("ioredis", () -> onAllNodes(RedisPrograms.node(KEY, SINGLE, RUN)::ask)),
@@ -100,7 +87,7 @@ final class RedisIT {
   }
 
   @Test
-  void aCounterOfSpringGoesOnFromItsStartValue() {
+  void aSpringCounterContinuesFromItsStartValue() {
     String key = "invoice:id";
     List<Long> numbers =
         bySpring(
@@ -137,12 +124,12 @@ final class RedisIT {
       long last = numbers.removeLast();
       LongStream.rangeClosed(last - RUN + 1, last).forEach(numbers::add);
       for (long number : numbers) {
-        assertTrue(seen.add(number), () -> number + " came twice");
+        assertTrue(seen.add(number), () -> number + " was issued twice");
       }
     }
   }
 
-  private static List<Long> askByJedis(int port) {
+  private static List<Long> incrementWithJedis(int port) {
     try (Jedis jedis = new Jedis("127.0.0.1", port)) {
       List<Long> numbers = new ArrayList<>();
       for (int i = 0; i < SINGLE / 2; i++) {
@@ -161,7 +148,7 @@ final class RedisIT {
     }
   }
 
-  private static List<Long> askByLettuce(int port) {
+  private static List<Long> incrementWithLettuce(int port) {
     try (io.lettuce.core.RedisClient client =
             io.lettuce.core.RedisClient.create(RedisURI.create("127.0.0.1", port));
         StatefulRedisConnection<String, String> connection = client.connect()) {
@@ -175,7 +162,7 @@ final class RedisIT {
     }
   }
 
-  private static List<Long> askBySpring(int port) {
+  private static List<Long> incrementWithSpring(int port) {
     return bySpring(
         port,
         redis -> {

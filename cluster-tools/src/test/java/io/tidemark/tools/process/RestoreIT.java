@@ -31,8 +31,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A cluster is backed up, goes on for long, and is restored from the backup: whatever it issued
- * after the backup is not issued again.
+ * A cluster is backed up, keeps issuing, and is restored from the backup: whatever it issued after
+ * the backup is not issued again.
  */
 @ExtendWith(ClusterLogs.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -43,7 +43,7 @@ final class RestoreIT {
   private static final int BATCH = Math.min(IDS, 10_000);
   private static final int CLOCK_ERROR_SECONDS = 5;
 
-  /** More than this machine reserves of a line in a second. */
+  /** More values than this machine can reserve on one line in a second. */
   private static final String RESERVED_PER_SECOND = "20000000";
 
   private static final Map<String, String> BEFORE =
@@ -140,7 +140,7 @@ final class RestoreIT {
     }
   }
 
-  /** FNV-1a on a seed, mixed; two of them tell any two IDs apart. */
+  /** FNV-1a on a seed, mixed; two such hashes distinguish any two IDs. */
   private static long hash(byte[] bytes, long seed) {
     long hash = 0xCBF2_9CE4_8422_2325L ^ seed;
     for (byte b : bytes) {
@@ -169,7 +169,7 @@ final class RestoreIT {
 
   @Test
   @Order(1)
-  void aBackupIsSavedWholeAndTellsWhatItIs() throws Exception {
+  void aSavedBackupIsCompleteAndCanBeInspected() throws Exception {
     Map<String, String> begun = new TreeMap<>(BEFORE);
     begun.remove("daily"); // Its line begins after the backup.
     issueOf(OLD, begun, BATCH);
@@ -194,7 +194,7 @@ final class RestoreIT {
 
   @Test
   @Order(2)
-  void aBrokenBackupIsNotBelieved() throws IOException {
+  void aCorruptBackupIsRejected() throws IOException {
     byte[] bytes = Files.readAllBytes(BACKUP);
     bytes[bytes.length / 2] ^= 1;
     Path broken = BACKUP.resolveSibling("broken.snapshot");
@@ -210,7 +210,7 @@ final class RestoreIT {
 
   @Test
   @Order(3)
-  void theOldClusterGoesOn() throws InterruptedException {
+  void theOldClusterKeepsIssuing() throws InterruptedException {
     AFTER.forEach(OLD::put);
     issueOf(OLD, BEFORE, IDS);
     issueOf(OLD, AFTER, IDS);
@@ -222,7 +222,7 @@ final class RestoreIT {
 
   @Test
   @Order(4)
-  void nothingIsRestoredWithoutTheOperatorsWord() {
+  void aRestoreRequiresConfirmation() {
     for (String missing : List.of("--reserved-at-most", "--old-cluster-stopped")) {
       List<String> arguments = restoring(BACKUP, NEW.node(0));
       int at = arguments.indexOf(missing);
@@ -261,7 +261,7 @@ final class RestoreIT {
 
   @Test
   @Order(5)
-  void threeNodesAreRestoredAlike() throws IOException {
+  void threeNodesAreRestoredIdentically() throws IOException {
     Run one = snapshot(restoring(BACKUP, NEW.node(0)).toArray(new String[0]));
     assertEquals(0, one.exitCode(), one::output);
     first = one.json();
@@ -283,7 +283,7 @@ final class RestoreIT {
 
   @Test
   @Order(6)
-  void theNewClusterIssuesNothingAgain() throws InterruptedException {
+  void theNewClusterRepeatsNoId() throws InterruptedException {
     NEW.startAll();
     NEW.awaitAllReady();
     JsonNode cluster = NEW.node(0).cluster();
@@ -305,7 +305,7 @@ final class RestoreIT {
 
   @Test
   @Order(7)
-  void aTransactionOfTheBackupGetsNoSecondNumberByItself() {
+  void aRestoredTransactionIsNotRenumberedAutomatically() {
     Answer refused = commitOrder(NEW, "{}");
     assertEquals(409, refused.status(), refused::toString);
     assertTrue(refused.body().contains("after_restore"), refused::toString);
@@ -328,7 +328,7 @@ final class RestoreIT {
 
   @Test
   @Order(9)
-  void theNewClusterStartsAgainAndGoesOn() throws InterruptedException {
+  void theNewClusterKeepsIssuingAfterARestart() throws InterruptedException {
     RealNode behind = NEW.node(2);
     behind.kill();
     NEW.others(behind).forEach(node -> node.generate("{\"namespace\":\"range\"}"));
@@ -343,7 +343,7 @@ final class RestoreIT {
 
   @Test
   @Order(10)
-  void snowflakesGoOnWhenNoneOfTheOldClusterCanBeMet() throws InterruptedException {
+  void snowflakesResumeOnceTheyCannotCollideWithTheOldCluster() throws InterruptedException {
     Instant from = Instant.parse(first.path("snowflakes_from").asText());
     if (Instant.now().isBefore(from.minusSeconds(30))) {
       Answer early = NEW.node(0).generate("{\"format\":\"snowflake\"}");

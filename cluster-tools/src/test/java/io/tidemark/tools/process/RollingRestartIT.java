@@ -23,7 +23,7 @@ final class RollingRestartIT {
   @AutoClose private final RealCluster cluster = RealCluster.started();
 
   @Test
-  void whoAsksAnyNodeNoticesNothing() throws Exception {
+  void aRollingRestartFailsNoRequest() throws Exception {
     cluster.putNamespaces();
     try (Supervisor supervisor = new Supervisor(cluster);
         BalancedLoad load =

@@ -19,12 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * An open cluster in use is closed to strangers, and goes from clear text to TLS between its nodes,
- * as the operator's guide says. {@code -Dtidemark.it.previous=DIR} begins with the nodes of another
- * distribution, which are upgraded first.
+ * Enables access control and then peer TLS on a cluster under load, following the operator's guide.
+ * {@code -Dtidemark.it.previous=DIR} begins with the nodes of another distribution, which are
+ * upgraded first.
  */
 @ExtendWith(ClusterLogs.class)
-@Tag("slow")
+@Tag("release")
 final class SecuringIT {
 
   private static final @Nullable String PREVIOUS = System.getProperty("tidemark.it.previous");
@@ -33,7 +33,7 @@ final class SecuringIT {
   private int commands;
 
   @Test
-  void whoAsksAnyNodeNoticesNothingOfTheWay() throws Exception {
+  void enablingAccessControlAndPeerTlsFailsNoRequest() throws Exception {
     if (PREVIOUS != null) {
       Path launcher = Path.of(PREVIOUS, "tidemark").toAbsolutePath();
       cluster.nodes().forEach(node -> node.launchBy(launcher));
@@ -50,7 +50,7 @@ final class SecuringIT {
         supervisor.restartAll();
         System.out.printf("upgraded %s to %s%n", old, version());
       }
-      closeToStrangers(load);
+      enableAccessControl(load);
       encrypt(supervisor);
       load.stop();
       Measured.print("securing_seconds", (System.nanoTime() - begun) / 1e9);
@@ -64,18 +64,18 @@ final class SecuringIT {
     return cluster.node(0).get("/version").body();
   }
 
-  /** From an open cluster to one that wants a key. */
-  private void closeToStrangers(BalancedLoad load) {
+  /** Moves an open cluster to one that requires a key. */
+  private void enableAccessControl(BalancedLoad load) {
     String root = run("access", "report", "-o", "plain").strip();
     cluster.nodes().forEach(node -> node.show(root));
     for (RealNode node : cluster.nodes()) {
-      Awaitility.await("%s tells whom it would refuse".formatted(node))
+      Awaitility.await("%s reports the requests that it would deny".formatted(node))
           .atMost(RealCluster.PATIENCE)
           .until(() -> denials(node) > 0);
     }
     load.show(run("key", "create", "--role", "issuer", "-o", "plain").strip());
     for (RealNode node : cluster.nodes()) {
-      Awaitility.await("%s would refuse nobody any more".formatted(node))
+      Awaitility.await("%s would no longer deny any request".formatted(node))
           .atMost(RealCluster.PATIENCE)
           .until(
               () -> {
@@ -114,7 +114,7 @@ final class SecuringIT {
     Instant later = Instant.now().plus(300, ChronoUnit.DAYS);
     awaitMembers(
         member -> Instant.parse(member.path("peer_certificate_ends").asText()).isAfter(later));
-    // Its new connections are by the new certificates, also with those that did not restart.
+    // A restarted node connects with the new certificates, even to nodes that did not restart.
     long before = cluster.node(0).cluster().path("members").get(1).path("incarnation").asLong();
     cluster.node(1).process().terminate();
     awaitMembers(
@@ -150,7 +150,7 @@ final class SecuringIT {
     run(command.toArray(new String[0]));
   }
 
-  /** A command of an operator, who has the root key once there is one. */
+  /** Runs a command, with the root key once there is one. */
   private String run(String... arguments) {
     Map<String, String> variables =
         Map.of(

@@ -41,7 +41,7 @@ final class SequenceMoveIT {
   }
 
   @Test
-  void rowsAreNumberedOnWithoutARepeatOrAGap() throws Exception {
+  void numberingContinuesWithoutADuplicateOrAGap() throws Exception {
     try (LocalPostgres database = LocalPostgres.started()) {
       cluster.startAll();
       String section = section();
@@ -55,7 +55,7 @@ final class SequenceMoveIT {
       for (int i = 0; i < ROWS; i++) {
         insert(database, "nextval('purchase_seq')");
       }
-      database.run("delete from purchase where id = " + (free - 1)); // Its number is gone, too.
+      database.run("delete from purchase where id = " + (free - 1)); // Its number is not reused.
 
       assertEquals(free, database.number(statements.get(0)));
       database.run(statements.get(1));

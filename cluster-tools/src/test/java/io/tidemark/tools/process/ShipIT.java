@@ -18,16 +18,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Events reach a real PostgreSQL once each, whoever is killed on the way. */
+/** Events reach a real PostgreSQL exactly once, whichever process is killed. */
 @ExtendWith(ClusterLogs.class)
 @Tag("slow")
 final class ShipIT {
 
   private static final Path DASHBOARD = Path.of("..", "docker", "events");
   private static final int KILLS = 3;
-  private static final long CHANGES = 40;
+  private static final long CHANGES = Scale.of(10, 40);
 
-  @AutoClose private final RealCluster cluster = RealCluster.started();
+  @AutoClose private RealCluster cluster;
   private long changes;
 
   private void change() {
@@ -37,8 +37,9 @@ final class ShipIT {
   }
 
   @Test
-  void everyEventIsThereOnceWhoeverIsKilled()
+  void everyEventIsDeliveredOnceDespiteKills()
       throws IOException, InterruptedException, SQLException {
+    cluster = RealCluster.started();
     try (LocalPostgres database = LocalPostgres.started()) {
       for (int kill = 0; kill < KILLS; kill++) {
         try (RealProcess shipper = cluster.command("ship", "--to", database.address())) {
@@ -65,7 +66,7 @@ final class ShipIT {
       assertEquals(2, database.number("select ids from tidemark.ids_a_day where namespace = 'n0'"));
       assertEquals(0, database.number("select count(*) from tidemark.refused_attempts"));
       assertEquals(changes, database.number(created()));
-      ToldEvents.of(cluster).assertOnceIn(database.events());
+      ExportedEvents.of(cluster).assertOnceIn(database.events());
       assertEquals(
           0,
           database.number(
@@ -76,8 +77,9 @@ final class ShipIT {
 
   @Test
   @Tag("release")
-  void aSlowDatabaseIsWaitedForAndAVanishedOneIsNamed()
+  void theShipperWaitsForASlowDatabaseAndReportsAnUnreachableOne()
       throws IOException, InterruptedException, SQLException {
+    cluster = RealCluster.started(1);
     try (LocalPostgres database = LocalPostgres.started();
         PulledCable cable = new PulledCable(database.port());
         RealProcess shipper = cluster.command("ship", "--to", database.address(cable.port()))) {
@@ -105,13 +107,14 @@ final class ShipIT {
       awaitShipped(database);
       shipper.kill();
       cluster.run("ship", "--once", "--to", database.address());
-      ToldEvents.of(cluster).assertOnceIn(database.events());
+      ExportedEvents.of(cluster).assertOnceIn(database.events());
     }
   }
 
   @Test
-  void aPooledSessionKeepsNothingOfTheShipper(@TempDir Path folder)
+  void theShipperLeavesNoStateInAPooledSession(@TempDir Path folder)
       throws IOException, InterruptedException, SQLException {
+    cluster = RealCluster.started(1);
     try (LocalPostgres database = LocalPostgres.started();
         LocalPgBouncer pool = new LocalPgBouncer(database, folder)) {
       String address = database.address(pool.port());
@@ -119,7 +122,7 @@ final class ShipIT {
         change();
         cluster.run("ship", "--once", "--to", address + "?application_name=shipper");
       }
-      ToldEvents.of(cluster).assertOnceIn(database.events());
+      ExportedEvents.of(cluster).assertOnceIn(database.events());
       assertEquals("0", pool.value("select count(*) from pg_prepared_statements"));
       assertEquals("0", pool.value("show lock_timeout"));
       assertEquals("0", pool.value("show idle_in_transaction_session_timeout"));
@@ -142,7 +145,7 @@ final class ShipIT {
         .until(() -> database.number(query) >= wanted);
   }
 
-  /** Every query of the dashboard, as the user that its example makes. */
+  /** Runs every dashboard query as the user that the example creates. */
   private static void showDashboard(LocalPostgres database) throws IOException, SQLException {
     database.run(Files.readString(DASHBOARD.resolve("reader.sql")));
     JsonNode panels =

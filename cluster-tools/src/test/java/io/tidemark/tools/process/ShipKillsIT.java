@@ -34,7 +34,7 @@ final class ShipKillsIT {
   private static final long SEED = Long.getLong("tidemark.test.seed", System.nanoTime());
   private static final long PAUSE_MILLIS_MAX = 3_000;
 
-  /** Everything starts again at once, maybe on a machine that does other things. */
+  /** Everything restarts at once, possibly on a busy machine. */
   private static final Duration RECOVERY_MAX = Duration.ofMinutes(5);
 
   private static final String TOPIC = "events";
@@ -49,12 +49,12 @@ final class ShipKillsIT {
 
   ShipKillsIT() throws IOException, InterruptedException {}
 
-  /** What is started again as soon as it is dead. */
+  /** A process that is restarted as soon as it dies. */
   private interface Victim {
     void killAndStart() throws IOException, InterruptedException;
   }
 
-  /** Never ends by itself. */
+  /** Never exits on its own. */
   private final class Shipper implements Victim {
     private final String[] command;
     private RealProcess process;
@@ -79,7 +79,7 @@ final class ShipKillsIT {
     cluster.start(node);
   }
 
-  /** Two to each target, which take turns. */
+  /** Two shippers per target, which take turns. */
   private void startShippers() throws IOException {
     String login = kafka.login("ann").toString();
     for (int i = 0; i < 2; i++) {
@@ -94,7 +94,7 @@ final class ShipKillsIT {
   }
 
   @Test
-  void everyEventIsThereOnceWhoeverIsKilled() throws Exception {
+  void everyEventIsDeliveredOnceDespiteKills() throws Exception {
     System.out.println("ShipKillsIT seed " + SEED);
     kafka.create(TOPIC, PARTITIONS);
     kafka.allow("ann", TOPIC);
@@ -108,7 +108,7 @@ final class ShipKillsIT {
     assertEquals(List.of(), shop.refusals());
     assertEquals(2 * shop.orders(), Shop.INVOICES.stream().mapToLong(this::toldAndGiven).sum());
     Shop.TICKETS.forEach(this::toldAndGiven);
-    ToldEvents told = ToldEvents.of(cluster);
+    ExportedEvents told = ExportedEvents.of(cluster);
     Measured.print("ship_events", told.lines().size());
     patiently("PostgreSQL").untilAsserted(() -> told.assertOnceIn(database.events()));
     patiently("Kafka").untilAsserted(() -> told.assertOnceAndInOrderIn(inKafka()));
@@ -146,8 +146,8 @@ final class ShipKillsIT {
   }
 
   /**
-   * Waits until events tell of all numbers that a sequence has given: of those of a minute, they do
-   * once it is over.
+   * Waits until events cover all numbers that a sequence has issued. Each minute's numbers are
+   * reported when it ends.
    */
   private long toldAndGiven(String sequence) {
     String told =

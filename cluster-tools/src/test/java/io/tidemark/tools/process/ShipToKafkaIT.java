@@ -11,28 +11,36 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.producer.Producer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Events reach a real Kafka once each, whoever is killed on the way. */
+/** Events reach a real Kafka exactly once, whichever process is killed. */
 @ExtendWith(ClusterLogs.class)
 @Tag("slow")
 final class ShipToKafkaIT {
 
-  private static final String TOPIC = "events";
   private static final int PARTITIONS = 3;
   private static final int CHANGES = 20;
 
-  @AutoClose private final LocalKafka kafka = LocalKafka.started();
+  @AutoClose private static LocalKafka kafka;
+
+  /** The tests share the broker, so each has its own topic. */
+  private final String topic = "events-" + UUID.randomUUID();
+
   @AutoClose private final RealCluster cluster = RealCluster.of(1);
   private int changes;
 
-  ShipToKafkaIT() throws IOException {}
+  @BeforeAll
+  static void startKafka() throws IOException {
+    kafka = LocalKafka.started();
+  }
 
   private RealProcess shipper(String topic, String user, String... more) throws IOException {
     return shipper(topic, kafka.login(user), more);
@@ -58,37 +66,37 @@ final class ShipToKafkaIT {
   private void awaitRecords(long wanted) {
     Awaitility.await()
         .atMost(RealCluster.PATIENCE)
-        .until(() -> kafka.committed(TOPIC, PARTITIONS).size() >= wanted);
+        .until(() -> kafka.committed(topic, PARTITIONS).size() >= wanted);
   }
 
   private void ship() throws IOException {
-    try (RealProcess shipper = shipper(TOPIC, "ann", "--once")) {
+    try (RealProcess shipper = shipper(topic, "ann", "--once")) {
       assertEquals(0, shipper.exitCode(), shipper::output);
     }
   }
 
   @Test
-  void everyEventIsThereOnceAndInOrderWhoeverIsKilled()
+  void everyEventIsDeliveredOnceAndInOrderDespiteKills()
       throws IOException, InterruptedException, ExecutionException {
     cluster.startAll();
     cluster.awaitAllReady();
-    kafka.create(TOPIC, PARTITIONS);
-    kafka.allow("ann", TOPIC);
+    kafka.create(topic, PARTITIONS);
+    kafka.allow("ann", topic);
     change();
     ship();
-    try (Producer<String, String> _ = kafka.undecided(TOPIC + "-cursor");
-        RealProcess lost = shipper(TOPIC, "ann", "--once")) {
-      assertSays(lost, "never ended");
+    try (Producer<String, String> _ = kafka.undecided(topic + "-cursor");
+        RealProcess lost = shipper(topic, "ann", "--once")) {
+      assertFailsWith(lost, "never ended");
     }
-    try (RealProcess first = shipper(TOPIC, "ann")) {
+    try (RealProcess first = shipper(topic, "ann")) {
       change();
       awaitRecords(2L * changes);
       change();
       first.kill();
     }
-    int shipped = kafka.committed(TOPIC, PARTITIONS).size();
-    try (RealProcess second = shipper(TOPIC, "ann");
-        RealProcess third = shipper(TOPIC, "ann")) {
+    int shipped = kafka.committed(topic, PARTITIONS).size();
+    try (RealProcess second = shipper(topic, "ann");
+        RealProcess third = shipper(topic, "ann")) {
       change();
       awaitRecords(shipped + 1L);
       change();
@@ -99,23 +107,23 @@ final class ShipToKafkaIT {
       third.kill();
     }
     ship();
-    ToldEvents.of(cluster).assertOnceAndInOrderIn(kafka.committed(TOPIC, PARTITIONS));
+    ExportedEvents.of(cluster).assertOnceAndInOrderIn(kafka.committed(topic, PARTITIONS));
   }
 
   @Test
   @Tag("release")
-  void aBrokerThatGoesSilentIsNamedAndFoundAgain()
+  void anUnresponsiveBrokerIsReportedAndShippingResumes()
       throws IOException, InterruptedException, ExecutionException {
     cluster.startAll();
     cluster.awaitAllReady();
-    kafka.create(TOPIC, PARTITIONS);
-    kafka.allow("ann", TOPIC);
+    kafka.create(topic, PARTITIONS);
+    kafka.allow("ann", topic);
     Path hasty =
         Files.writeString(
             kafka.login("ann"),
             "\nrequest.timeout.ms=2000\ndefault.api.timeout.ms=2000\ndelivery.timeout.ms=4000\n",
             StandardOpenOption.APPEND);
-    try (RealProcess shipper = shipper(TOPIC, hasty)) {
+    try (RealProcess shipper = shipper(topic, hasty)) {
       change();
       awaitRecords(2L * changes);
       kafka.signal("STOP");
@@ -127,19 +135,20 @@ final class ShipToKafkaIT {
       awaitRecords(4L * CHANGES);
       shipper.kill();
     }
-    ToldEvents.of(cluster).assertOnceAndInOrderIn(kafka.committed(TOPIC, PARTITIONS));
+    ExportedEvents.of(cluster).assertOnceAndInOrderIn(kafka.committed(topic, PARTITIONS));
   }
 
   @Test
-  void whatStandsInTheWayIsNamed() throws IOException, InterruptedException, ExecutionException {
-    kafka.create(TOPIC, PARTITIONS);
+  void missingTopicsPermissionsAndCredentialsAreReported()
+      throws IOException, InterruptedException, ExecutionException {
+    kafka.create(topic, PARTITIONS);
     kafka.allow("ann", "none");
     try (RealProcess missing = shipper("none", "ann", "--once");
-        RealProcess forbidden = shipper(TOPIC, "bob", "--once");
-        RealProcess stranger = shipper(TOPIC, "eve", "--once")) {
-      assertSays(missing, "has no topic none");
-      assertSays(forbidden, "denied access");
-      assertSays(stranger, "authentication with Kafka failed");
+        RealProcess forbidden = shipper(topic, "bob", "--once");
+        RealProcess stranger = shipper(topic, "eve", "--once")) {
+      assertFailsWith(missing, "has no topic none");
+      assertFailsWith(forbidden, "denied access");
+      assertFailsWith(stranger, "authentication with Kafka failed");
     }
   }
 
@@ -148,22 +157,22 @@ final class ShipToKafkaIT {
       throws IOException, InterruptedException, ExecutionException, JOSEException {
     cluster.startAll();
     cluster.awaitAllReady();
-    kafka.create(TOPIC, PARTITIONS);
-    kafka.allow("ann", TOPIC);
+    kafka.create(topic, PARTITIONS);
+    kafka.allow("ann", topic);
     cluster.put("orders", "{\"kind\":\"sequence\"}");
     try (FakeNode issuer = FakeNode.answering(200, kafka.tokenResponse("ann"))) {
-      String to = "--to=" + kafka.oauthAddress(TOPIC);
+      String to = "--to=" + kafka.oauthAddress(topic);
       String config = "--kafka-config=" + kafka.oauthLogin(issuer.url() + "/token");
       try (RealProcess distrusting = cluster.command("ship", "--once", to, config)) {
-        assertSays(distrusting, "unable to find valid certification path");
-        assertSays(distrusting, "--kafka-ca-certificate");
+        assertFailsWith(distrusting, "unable to find valid certification path");
+        assertFailsWith(distrusting, "--kafka-ca-certificate");
       }
       cluster.run("ship", "--once", to, config, "--kafka-ca-certificate=" + kafka.caCertificate());
     }
-    ToldEvents.of(cluster).assertOnceAndInOrderIn(kafka.committed(TOPIC, PARTITIONS));
+    ExportedEvents.of(cluster).assertOnceAndInOrderIn(kafka.committed(topic, PARTITIONS));
   }
 
-  private static void assertSays(RealProcess shipper, String expected) {
+  private static void assertFailsWith(RealProcess shipper, String expected) {
     assertEquals(1, shipper.exitCode(), shipper::output);
     assertTrue(shipper.output().contains(expected), shipper::output);
   }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that must not start says why in one line, and leaves everything as it was. */
+/** A node that must not start reports why in one line and changes nothing. */
 @ExtendWith(ClusterLogs.class)
 @Tag("slow")
 final class StartRefusalIT {
@@ -52,7 +52,7 @@ final class StartRefusalIT {
   void onADirectoryInUse() {
     refused(CONFLICT, List.of("in use", node.dataDir().toString()), "n1", node.dataDir(), ports);
 
-    assertTrue(node.isReady(), "who had it goes on");
+    assertTrue(node.isReady(), "the owner keeps running");
     node.issue(IdKind.UUID7);
   }
 

@@ -15,22 +15,22 @@ import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * All events that a cluster tells of.
+ * All events of a cluster.
  *
- * @param lines each as every node tells it
+ * @param lines the events, as every node returns them
  */
-record ToldEvents(List<String> lines) {
+record ExportedEvents(List<String> lines) {
 
   private static final JsonMapper MAPPER = new JsonMapper();
 
-  /** By an export, which must verify. */
-  static ToldEvents of(RealCluster cluster) throws IOException {
+  /** Exports the events and verifies the export. */
+  static ExportedEvents of(RealCluster cluster) throws IOException {
     Path file = cluster.directory().resolve("events.jsonl");
     cluster.run("events", "export", file.toString());
     String verified = cluster.run("events", "verify", file.toString());
     assertTrue(verified.startsWith("whole"), verified);
     List<String> all = Files.readAllLines(file);
-    return new ToldEvents(all.subList(0, all.size() - 1)); // The last one is the signature.
+    return new ExportedEvents(all.subList(0, all.size() - 1)); // The last one is the signature.
   }
 
   /** Fails if a target lacks one, or has one twice or another one. */
