@@ -37,7 +37,7 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
-    <!-- For 'tidemark ship' alone, which finds them in a folder of their own. -->
+    <!-- Only for 'tidemark ship', which loads them from a separate directory. -->
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
@@ -151,16 +151,16 @@
             </goals>
             <configuration>
               <target>
-                <!-- A cache of other classes must not outlive them. -->
+                <!-- Deletes the AOT cache of the previous build. -->
                 <delete file="${project.build.directory}/tidemark/tidemark.aot"/>
                 <!--
-                  A reproducible build dates every jar the same, but it is by size and date that the
-                  JVM tells whether a cache fits its jars.
+                  A reproducible build gives every jar the same timestamp, but the JVM uses size and
+                   timestamp to check that an AOT cache matches its jars.
                 -->
                 <touch>
                   <fileset dir="${project.build.directory}/tidemark" includes="*.jar,lib/*.jar"/>
                 </touch>
-                <!-- The launcher compares the sources with it. -->
+                <!-- The launcher rebuilds if a source is newer than this file. -->
                 <touch file="${project.build.directory}/tidemark/.built"/>
               </target>
             </configuration>
@@ -174,7 +174,7 @@
             <configuration>
               <skip>${aot.skip}</skip>
               <target>
-                <!-- The tests start what people start. -->
+                <!-- The tests run the packaged distribution. -->
                 <exec executable="${project.build.directory}/tidemark/tidemark" failonerror="true">
                   <arg value="aot-cache"/>
                 </exec>
