@@ -59,7 +59,7 @@ final class GuardedIssuingTest {
   private final FakeIssuing issuing = new FakeIssuing();
   private final GuardedIssuing guarded = new GuardedIssuing(issuing, authorizer);
 
-  /** Grants everything until it is told to fail, and keeps what it was asked for. */
+  /** Grants every request until it is set to fail, and records the requests. */
   private static final class FakeIssuing implements IdIssuing {
 
     final List<IssueRequest> asked = new ArrayList<>();
