@@ -50,13 +50,13 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("Ratis' code injection applies to every server in the JVM")
 class InstallTest {
 
-  /** {@code RaftServerImpl.INSTALL_SNAPSHOT}: where Ratis lets tests in, before each piece. */
+  /** {@code RaftServerImpl.INSTALL_SNAPSHOT}: Ratis's code injection point before each chunk. */
   private static final String INSTALL = "RaftServerImpl.installSnapshot";
 
   @TempDir Path home;
 
   @Test
-  void aFollowerBehindAPurgedLogInstallsASnapshotAndEndsEqual() throws Exception {
+  void aFollowerBehindAPurgedLogInstallsASnapshotAndConverges() throws Exception {
     try (TestCluster cluster = threeOnLmdb()) {
       Member behind = cluster.follower();
       fallBehind(cluster, behind);
@@ -70,11 +70,12 @@ class InstallTest {
 
       List<Long> replaced =
           behind.listener().replaced().stream().map(c -> c.applied().index()).toList();
-      assertEquals(2, replaced.size(), "not begun and installed once: " + replaced);
+      assertEquals(
+          2, replaced.size(), "expected one installation to start and finish: " + replaced);
       assertTrue(replaced.getLast() > 20, "not installed: " + replaced);
       assertTrue(reader.get(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS) > 20);
       assertEquals(1, liveStoresOf(behind), "the replaced store is still there");
-      // What was received is believed at the next start, too.
+      // The received snapshot is also accepted at the next start.
       behind.stop();
       cluster.register(100, 1);
       behind.start(cluster.group());
@@ -85,32 +86,33 @@ class InstallTest {
   }
 
   @Test
-  void aSnapshotOfManyPiecesIsInstalled() throws Exception {
+  void aSnapshotOfManyChunksIsInstalled() throws Exception {
     try (TestCluster cluster = threeOnLmdb()) {
       Member behind = fallFarBehind(cluster);
       behind.start(cluster.group());
       cluster.awaitEqual();
-      assertEquals(2, behind.listener().replaced().size(), "not begun and installed once");
+      assertEquals(
+          2, behind.listener().replaced().size(), "expected one installation to start and finish");
       assertEquals(List.of(), behind.faults().all());
     }
   }
 
   @Test
-  void aTransferThatBreaksIsBegunAnewAndWhatItLeftIsDeleted() throws Exception {
+  void anInterruptedTransferIsRestartedAndItsLeftoversAreDeleted() throws Exception {
     try (TestCluster cluster = threeOnLmdb()) {
       Member behind = fallFarBehind(cluster);
       Path incoming = behind.replicaDirectory().resolve("incoming");
-      List<Integer> pieces = new CopyOnWriteArrayList<>();
+      List<Integer> chunks = new CopyOnWriteArrayList<>();
       AtomicInteger transfersMax = new AtomicInteger();
       AtomicBoolean broken = new AtomicBoolean();
       CodeInjectionForTesting.put(
           INSTALL,
           (local, remote, arguments) -> {
             var request = (InstallSnapshotRequestProto) arguments[0];
-            int piece = request.getSnapshotChunk().getRequestIndex();
-            pieces.add(piece);
+            int chunk = request.getSnapshotChunk().getRequestIndex();
+            chunks.add(chunk);
             transfersMax.accumulateAndGet(filesIn(incoming), Math::max);
-            if (piece == 1 && !broken.getAndSet(true)) {
+            if (chunk == 1 && !broken.getAndSet(true)) {
               throw new IllegalStateException("the transfer breaks");
             }
             return true;
@@ -122,14 +124,14 @@ class InstallTest {
         CodeInjectionForTesting.remove(INSTALL);
       }
       assertTrue(broken.get());
-      assertTrue(pieces.stream().filter(piece -> piece == 0).count() > 1, () -> "" + pieces);
-      assertEquals(1, transfersMax.get(), "what the broken transfer left was kept");
+      assertTrue(chunks.stream().filter(chunk -> chunk == 0).count() > 1, () -> "" + chunks);
+      assertEquals(1, transfersMax.get(), "the leftovers of the interrupted transfer were kept");
       assertEquals(List.of(), behind.faults().all());
     }
   }
 
   @Test
-  void aSnapshotThatBreaksOnTheLeadersDiskIsNotBelievedByAFollower() throws Exception {
+  void aFollowerRejectsASnapshotThatIsCorruptOnTheLeadersDisk() throws Exception {
     try (TestCluster cluster = threeOnLmdb()) {
       Member behind = cluster.follower();
       fallBehind(cluster, behind);
@@ -142,16 +144,18 @@ class InstallTest {
       assertTrue(behind.applied().index() < broken.index());
       assertEquals(List.of(), behind.faults().all());
 
-      // A later snapshot is whole and is installed.
+      // A later snapshot is intact and is installed.
       cluster.register(1_000, 30);
       cluster.awaitEqual();
       assertTrue(behind.machine().latestSnapshot().index() > broken.index());
     }
   }
 
-  /** A second one may come at any moment: a leader sends again when it hears late of the first. */
+  /**
+   * A second snapshot may arrive at any time: a leader resends if the reply to the first is late.
+   */
   @Test
-  void aSnapshotThatComesWhileTheLastOneIsLoadedIsRefusedAndDoesNoHarm() throws Exception {
+  void aSnapshotThatArrivesWhileThePreviousOneIsLoadingIsSafelyRejected() throws Exception {
     try (TestCluster cluster = threeOnLmdb()) {
       Member behind = cluster.follower();
       fallBehind(cluster, behind);
@@ -160,7 +164,7 @@ class InstallTest {
       AtomicInteger opened = new AtomicInteger();
       behind.useStores(
           directory -> {
-            if (opened.incrementAndGet() == 2) { // The first one is the start's.
+            if (opened.incrementAndGet() == 2) { // The first one is created at startup.
               loads.add(Thread.currentThread().getStackTrace());
               mayLoad.acquireUninterruptibly();
             }
@@ -171,7 +175,7 @@ class InstallTest {
       Path received = behind.replicaDirectory().resolve("incoming").resolve("second");
       Files.createDirectories(received);
       assertThrows(IllegalStateException.class, behind.machine()::pause);
-      assertFalse(Files.exists(received), "what was refused is still there");
+      assertFalse(Files.exists(received), "the rejected snapshot is still there");
       mayLoad.release();
       cluster.awaitEqual();
 
@@ -192,16 +196,16 @@ class InstallTest {
 
   /** Ratis has moved the old ones away by then, and no other snapshot could be installed. */
   @Test
-  void aSnapshotThatCanNotBePutInItsPlaceHaltsAndAStartRecovers() throws Exception {
+  void aSnapshotThatCannotBeMovedIntoPlaceHaltsAndARestartRecovers() throws Exception {
     try (TestCluster cluster = threeOnLmdb()) {
       Member follower = cluster.follower();
       cluster.register(0, 5);
       cluster.awaitEqual();
       LogPosition before = follower.machine().takeSnapshotNow().get();
       // Without a file there is nothing to be renamed.
-      var piece = SnapshotChunkProto.newBuilder().setRequestId("empty").setDone(true);
-      piece.setTermIndex(TermIndexProto.newBuilder().setIndex(1_000_000));
-      InstallSnapshotRequestProto request = request(cluster.leader(), follower, piece).build();
+      var chunk = SnapshotChunkProto.newBuilder().setRequestId("empty").setDone(true);
+      chunk.setTermIndex(TermIndexProto.newBuilder().setIndex(1_000_000));
+      InstallSnapshotRequestProto request = request(cluster.leader(), follower, chunk).build();
       RaftServer server = GuardedGrpc.guard(follower.server());
       assertThrows(IOException.class, () -> server.installSnapshot(request));
       assertEquals(List.of(Cause.LOG_FAILED), follower.faults().causes());
@@ -215,15 +219,15 @@ class InstallTest {
     }
   }
 
-  /** What was on its way to the log that it replaced is never answered, and would be waited for. */
+  /** Appends in flight to the replaced log never get a reply, so the node would wait forever. */
   @Test
-  void anInstallationThatFailsWithTheSnapshotInItsPlaceHalts() throws Exception {
+  void anInstallationThatFailsAfterTheSnapshotIsInPlaceHalts() throws Exception {
     try (TestCluster cluster = threeOnLmdb()) {
       Member behind = cluster.follower();
       fallBehind(cluster, behind);
       Member leader = cluster.leader();
-      var piece = wholeSnapshotOf(leader);
-      InstallSnapshotRequestProto.Builder request = request(leader, behind, piece);
+      var chunk = wholeSnapshotOf(leader);
+      InstallSnapshotRequestProto.Builder request = request(leader, behind, chunk);
       for (Member member : cluster.members()) {
         member.stop();
       }
@@ -240,7 +244,7 @@ class InstallTest {
   }
 
   private static InstallSnapshotRequestProto.Builder request(
-      Member leader, Member follower, SnapshotChunkProto.Builder piece) throws IOException {
+      Member leader, Member follower, SnapshotChunkProto.Builder chunk) throws IOException {
     return InstallSnapshotRequestProto.newBuilder()
         .setServerRequest(
             RaftRpcRequestProto.newBuilder()
@@ -249,7 +253,7 @@ class InstallTest {
                 .setRaftGroupId(
                     RaftGroupIdProto.newBuilder().setId(TestCluster.GROUP_ID.toByteString())))
         .setLeaderTerm(leader.division().getInfo().getCurrentTerm())
-        .setSnapshotChunk(piece);
+        .setSnapshotChunk(chunk);
   }
 
   private static SnapshotChunkProto.Builder wholeSnapshotOf(Member leader) throws IOException {
@@ -278,7 +282,7 @@ class InstallTest {
     }
   }
 
-  /** A member that a snapshot of several pieces is to be sent to. */
+  /** A member that needs a snapshot of several chunks. */
   private static Member fallFarBehind(TestCluster cluster) throws Exception {
     Member behind = cluster.follower();
     cluster.register(1, 1);
@@ -291,7 +295,7 @@ class InstallTest {
             .replicaDirectory()
             .resolve("snapshots")
             .resolve(SnapshotStorage.nameOf(leader.machine().latestSnapshot()));
-    assertTrue(Files.size(snapshot) > 4 * RaftSettings.SNAPSHOT_CHUNK_BYTES, "too few pieces");
+    assertTrue(Files.size(snapshot) > 4 * RaftSettings.SNAPSHOT_CHUNK_BYTES, "too few chunks");
     return behind;
   }
 
@@ -323,16 +327,16 @@ class InstallTest {
               cluster.register(50, 1);
               return leader.division().getRaftLog().getStartIndex() > seen + 1;
             });
-    // After this one, no snapshot is being written that would take its place.
+    // After this snapshot, no other is in progress that could replace it.
     leader.machine().takeSnapshotNow().get(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
-  /** Reads without a pause; the places that it sees only rise. */
+  /** Reads continuously, and checks that the log position never decreases. */
   private static long readUntil(Member member, AtomicBoolean done) {
     long last = -1;
     while (!done.get()) {
       ClusterRecord cluster = member.machine().read(View::cluster);
-      assertFalse(cluster.applied().index() < last, "a reader was sent back");
+      assertFalse(cluster.applied().index() < last, "a reader saw the position decrease");
       last = cluster.applied().index();
     }
     return last;
