@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.micronaut.core.annotation.NonBlocking;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
 import io.tidemark.access.Permission;
@@ -20,6 +21,7 @@ import io.tidemark.http.problem.HttpProblem;
 import io.tidemark.http.problem.ProblemType;
 import io.tidemark.node.service.request.Problem;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -103,6 +105,7 @@ final class OpenApiDocument {
         response.put(DESCRIPTION, HttpStatus.valueOf(Integer.parseInt(entry.getKey())).getReason());
       }
       convertContent(response, true);
+      describeLines(response);
       if (method.isAnnotationPresent(MayReplay.class)) {
         addHeader(
             response,
@@ -110,6 +113,19 @@ final class OpenApiDocument {
             "string",
             "`true` if this is the replayed result of an earlier request");
       }
+    }
+  }
+
+  /**
+   * Declares newline-delimited JSON as text, so that generated clients don't parse it as one
+   * object.
+   */
+  private static void describeLines(ObjectNode response) {
+    if (response.path(CONTENT).path("application/x-ndjson").get(SCHEMA) instanceof ObjectNode schema
+        && schema.has("$ref")) {
+      String name = schema.remove("$ref").asText().replace(Schemas.PREFIX, "");
+      schema.put("type", "string");
+      response.put(DESCRIPTION, "One `%s` per line".formatted(name));
     }
   }
 
@@ -131,10 +147,15 @@ final class OpenApiDocument {
     boolean json =
         forms.isEmpty()
             || forms.properties().stream().anyMatch(form -> form.getKey().endsWith("json"));
-    Errors errors = method.getAnnotation(Errors.class);
-    Stream<ProblemType> types =
-        errors == null ? Stream.of() : Stream.of(errors.value()).map(OpenApiDocument::type);
-    codesByStatus(types)
+    boolean authenticated = addSecurity(operation, method);
+    List<ProblemType> types = declaredErrors(method);
+    // Linters expect a 4xx response. All routes but the non-blocking probes negotiate.
+    if (!authenticated
+        && !method.isAnnotationPresent(NonBlocking.class)
+        && types.stream().noneMatch(type -> type.status() < 500)) {
+      types.add(HttpProblem.NOT_ACCEPTABLE.type());
+    }
+    codesByStatus(types.stream())
         .forEach(
             (status, codes) -> {
               ObjectNode response = responses.putObject(status.toString()).put(DESCRIPTION, codes);
@@ -148,9 +169,17 @@ final class OpenApiDocument {
     } else {
       other.put(DESCRIPTION, "An error; the body is a `Problem`");
     }
-    if (addSecurity(operation, method)) {
+    if (authenticated) {
       responses.putIfAbsent("401", other.deepCopy());
     }
+  }
+
+  private static List<ProblemType> declaredErrors(Method method) {
+    return Stream.of(method.getDeclaringClass(), method)
+        .flatMap(element -> Stream.of(element.getAnnotationsByType(Errors.class)))
+        .flatMap(errors -> Stream.of(errors.value()))
+        .map(OpenApiDocument::type)
+        .collect(Collectors.toCollection(ArrayList::new));
   }
 
   /** Returns whether the route requires a credential. */

@@ -1,16 +1,18 @@
 package io.tidemark.http.resource.cluster;
 
-import io.micronaut.http.HttpRequest;
+import io.micronaut.core.annotation.NonBlocking;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import io.tidemark.http.api.cluster.Health;
 import io.tidemark.http.edge.PublicRoute;
-import io.tidemark.http.edge.RequestRunner;
-import io.tidemark.http.edge.ResponseFactory;
-import io.tidemark.node.service.ClusterObservation.Check;
-import io.tidemark.node.service.ClusterObservation.Health;
+import io.tidemark.node.service.ClusterObservation;
 import io.tidemark.node.service.NodeServices;
 import java.util.function.Predicate;
 
@@ -20,57 +22,46 @@ import java.util.function.Predicate;
  */
 @Controller(value = "/health", consumes = MediaType.ALL, produces = MediaType.ALL)
 @PublicRoute
+@Tag(name = "Node")
+@ApiResponse(
+    responseCode = "200",
+    content = @Content(schema = @Schema(implementation = Health.class)))
+@ApiResponse(
+    responseCode = "503",
+    content = @Content(schema = @Schema(implementation = Health.class)))
 final class HealthResource {
 
   private final NodeServices node;
-  private final RequestRunner exchanges;
-  private final ResponseFactory responses;
 
-  HealthResource(NodeServices node, RequestRunner exchanges, ResponseFactory responses) {
+  HealthResource(NodeServices node) {
     this.node = node;
-    this.exchanges = exchanges;
-    this.responses = responses;
   }
 
+  /** Check liveness and readiness. */
   @Get
-  HttpResponse<byte[]> health(HttpRequest<?> request) {
-    return respond(request, health -> health.live() && health.ready());
+  @NonBlocking
+  HttpResponse<Health> getHealth() {
+    return respond(health -> health.live() && health.ready());
   }
 
+  /** Check whether the process is live. */
   @Get("/liveness")
-  HttpResponse<byte[]> liveness(HttpRequest<?> request) {
-    return respond(request, Health::live);
+  @NonBlocking
+  HttpResponse<Health> getLiveness() {
+    return respond(ClusterObservation.Health::live);
   }
 
+  /** Check whether the node can issue IDs. */
   @Get("/readiness")
-  HttpResponse<byte[]> readiness(HttpRequest<?> request) {
-    return respond(request, Health::ready);
+  @NonBlocking
+  HttpResponse<Health> getReadiness() {
+    return respond(ClusterObservation.Health::ready);
   }
 
-  private HttpResponse<byte[]> respond(HttpRequest<?> request, Predicate<Health> isUp) {
-    return exchanges.inline(
-        request,
-        exchange -> {
-          Health health = node.health();
-          boolean up = isUp.test(health);
-          return responses.json(
-              exchange,
-              up ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE,
-              json -> {
-                json.writeStringField("status", up ? "up" : "down");
-                json.writeStringField("node", node.self().value());
-                json.writeBooleanField("live", health.live());
-                json.writeBooleanField("ready", health.ready());
-                json.writeArrayFieldStart("checks");
-                for (Check check : health.checks()) {
-                  json.writeStartObject();
-                  json.writeStringField("name", check.name());
-                  json.writeBooleanField("ok", check.ok());
-                  json.writeStringField("detail", check.detail());
-                  json.writeEndObject();
-                }
-                json.writeEndArray();
-              });
-        });
+  private HttpResponse<Health> respond(Predicate<ClusterObservation.Health> isUp) {
+    ClusterObservation.Health health = node.health();
+    boolean up = isUp.test(health);
+    return HttpResponse.status(up ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE)
+        .body(Health.of(up, node.self(), health));
   }
 }

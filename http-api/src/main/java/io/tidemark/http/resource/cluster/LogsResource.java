@@ -1,38 +1,42 @@
 package io.tidemark.http.resource.cluster;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.QueryValue;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.http.api.cluster.LoggedRequest;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.RecentRequests;
 import io.tidemark.http.edge.RecentRequests.Request;
-import io.tidemark.http.edge.RequestRunner;
-import io.tidemark.http.edge.Requests;
 import io.tidemark.http.edge.RequiresPermission;
 import io.tidemark.http.edge.ResponseFactory;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.DurationText;
 import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** {@code GET /logs}: this node's recent requests, as HTML or newline-delimited JSON. */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
+@Tag(name = "Node")
 final class LogsResource {
 
   private static final String LINES = "application/x-ndjson";
   private static final String PAGE = "text/html";
-  private static final int LIMIT_DEFAULT = 1_000;
   private static final String HEAD =
       """
       <!doctype html>
@@ -59,38 +63,57 @@ final class LogsResource {
       <tr><th>Time<th>Status<th>Took<th>Method<th>Path<th>Principal<th>Request id
       """;
 
-  private final RequestRunner exchanges;
   private final ResponseFactory responses;
 
-  LogsResource(RequestRunner exchanges, ResponseFactory responses) {
-    this.exchanges = exchanges;
+  LogsResource(ResponseFactory responses) {
     this.responses = responses;
   }
 
+  /**
+   * List the node's recent requests.
+   *
+   * @param requestId only the request with this id
+   * @param path only requests whose path contains this
+   * @param status only this status, such as 503 or 5xx
+   * @param since a time, or how long ago, such as 15m
+   * @param limit the maximum number of items to return
+   */
   @Get("/logs")
   @RequiresPermission(Permission.OPERATE)
-  CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request) {
-    return exchanges.blocking(
-        request,
-        exchange -> {
-          boolean page = responses.negotiate(exchange, List.of(LINES, PAGE)).equals(PAGE);
-          int limit = Requests.pageSize(exchange, LIMIT_DEFAULT, 9_999);
-          List<Request> latest = RecentRequests.PROCESS.latest(filter(exchange), limit);
-          StringBuilder text = new StringBuilder(page ? HEAD : "");
-          latest.forEach(one -> text.append(page ? row(one) : line(one)));
-          return responses.text(
-              exchange, (page ? PAGE : LINES) + "; charset=utf-8", text.toString());
-        });
+  @ApiResponse(
+      responseCode = "200",
+      content = {
+        @Content(mediaType = LINES, schema = @Schema(implementation = LoggedRequest.class)),
+        @Content(mediaType = PAGE, schema = @Schema(type = "string"))
+      })
+  HttpResponse<?> listRequests(
+      Exchange exchange,
+      @QueryValue("request_id") @Nullable String requestId,
+      @QueryValue @Nullable String path,
+      @QueryValue @Nullable String status,
+      @QueryValue @Nullable String since,
+      @QueryValue(defaultValue = "1000") @Min(1) @Max(9_999) int limit)
+      throws ApiErrorException {
+    boolean page = responses.negotiate(exchange, List.of(LINES, PAGE)).equals(PAGE);
+    Predicate<Request> filter =
+        filter(orEmpty(requestId), orEmpty(path), orEmpty(status), orEmpty(since));
+    StringBuilder text = new StringBuilder(page ? HEAD : "");
+    RecentRequests.PROCESS
+        .latest(filter, limit)
+        .forEach(one -> text.append(page ? row(one) : line(one)));
+    return responses.text(exchange, (page ? PAGE : LINES) + "; charset=utf-8", text.toString());
   }
 
-  private static Predicate<Request> filter(Exchange exchange) throws ApiErrorException {
-    String id = exchange.parameter("request_id").orElse("");
-    String path = exchange.parameter("path").orElse("");
-    String status = exchange.parameter("status").orElse("");
+  private static String orEmpty(@Nullable String text) {
+    return text == null ? "" : text;
+  }
+
+  private static Predicate<Request> filter(String id, String path, String status, String start)
+      throws ApiErrorException {
     if (!status.matches("([1-5][0-9]{2}|[1-5]xx)?")) {
       throw ApiError.invalid("status", "must be a status such as 503, or 5xx").asException();
     }
-    Instant since = since(exchange.parameter("since").orElse(""));
+    Instant since = since(start);
     return request ->
         (id.isEmpty() || request.id().equals(id))
             && request.path().contains(path)
@@ -113,23 +136,16 @@ final class LogsResource {
   }
 
   private static String line(Request request) {
-    ObjectNode line =
-        new JsonMapper()
-            .createObjectNode()
-            .put("time", request.time().toString())
-            .put("request_id", request.id())
-            .put("principal", request.principal().isEmpty() ? null : request.principal())
-            .put("method", request.method())
-            .put("path", request.path())
-            .put("status", request.status());
-    if (request.micros() >= 0) {
-      line.put("micros", request.micros());
-    }
-    try {
-      return new JsonMapper().writeValueAsString(line) + "\n";
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("could not serialize a request as JSON", e);
-    }
+    LoggedRequest logged =
+        new LoggedRequest(
+            request.time(),
+            request.id(),
+            ApiJson.emptyToNull(request.principal()),
+            request.method(),
+            request.path(),
+            request.status(),
+            request.micros() < 0 ? null : request.micros());
+    return new String(ApiJson.write(logged), StandardCharsets.UTF_8) + "\n";
   }
 
   private static String row(Request request) {

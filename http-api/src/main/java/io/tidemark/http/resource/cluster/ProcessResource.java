@@ -1,20 +1,23 @@
 package io.tidemark.http.resource.cluster;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
-import io.tidemark.http.edge.RequestRunner;
+import io.tidemark.http.api.cluster.Version;
+import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.RequiresPermission;
 import io.tidemark.http.edge.ResponseFactory;
-import java.util.List;
-import java.util.concurrent.CompletionStage;
 
 /** {@code GET /metrics} and {@code GET /version}, which work regardless of the cluster's state. */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
+@Tag(name = "Node")
 final class ProcessResource {
 
   /** The Prometheus text format, which every scraper reads. */
@@ -22,42 +25,28 @@ final class ProcessResource {
 
   private final PrometheusMeterRegistry registry;
   private final Release release;
-  private final RequestRunner exchanges;
   private final ResponseFactory responses;
 
-  ProcessResource(
-      PrometheusMeterRegistry registry,
-      Release release,
-      RequestRunner exchanges,
-      ResponseFactory responses) {
+  ProcessResource(PrometheusMeterRegistry registry, Release release, ResponseFactory responses) {
     this.registry = registry;
     this.release = release;
-    this.exchanges = exchanges;
     this.responses = responses;
   }
 
-  /** Gauges can be slow to read, so this runs off the event loop. */
+  /** Get Prometheus metrics. */
   @Get("/metrics")
   @RequiresPermission(Permission.MONITOR)
-  CompletionStage<HttpResponse<byte[]>> metrics(HttpRequest<?> request) {
-    return exchanges.blocking(
-        request, exchange -> responses.text(exchange, EXPOSITION, registry.scrape(EXPOSITION)));
+  @ApiResponse(
+      responseCode = "200",
+      content = @Content(mediaType = ResponseFactory.PLAIN, schema = @Schema(type = "string")))
+  HttpResponse<?> getMetrics(Exchange exchange) {
+    return responses.text(exchange, EXPOSITION, registry.scrape(EXPOSITION));
   }
 
+  /** Get the node's version. */
   @Get("/version")
   @RequiresPermission(Permission.MONITOR)
-  CompletionStage<HttpResponse<byte[]>> version(HttpRequest<?> request) {
-    return exchanges.blocking(
-        request,
-        exchange -> {
-          responses.negotiate(exchange, List.of(ResponseFactory.JSON));
-          return responses.json(
-              exchange,
-              json -> {
-                json.writeStringField("version", release.version());
-                json.writeStringField("build", release.build());
-                json.writeStringField("java", Runtime.version().toString());
-              });
-        });
+  Version getVersion() {
+    return new Version(release.version(), release.build(), Runtime.version().toString());
   }
 }

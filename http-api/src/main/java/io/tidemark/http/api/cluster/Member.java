@@ -1,0 +1,108 @@
+package io.tidemark.http.api.cluster;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.http.json.ApiJson;
+import io.tidemark.http.json.ApiNames;
+import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.TlsState;
+import io.tidemark.node.peer.Vitals;
+import io.tidemark.node.service.ClusterObservation.Overview;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The status of a member.
+ *
+ * @param name the member's name
+ * @param role whether the member votes
+ * @param state whether the member is reachable
+ * @param raftAddress the address for traffic between nodes
+ * @param httpAddress the address for HTTP clients
+ * @param raftRole its current Raft role: leader, follower, candidate, listener
+ * @param leader the leader that it follows
+ * @param term the Raft term
+ * @param commitIndex its Raft commit index
+ * @param appliedIndex the last log index that it has applied
+ * @param lag how many entries it is behind
+ * @param version the release that it runs
+ * @param ready whether it can issue IDs
+ * @param draining whether it is drained
+ * @param trouble what is wrong with it, if anything
+ * @param clock its wall-clock time
+ * @param incarnation identifies the current run of its process
+ * @param clockOffsetMillis how far its clock is ahead of the median clock
+ * @param diskUsableBytes free space on its data disk
+ * @param diskTotalBytes size of its data disk
+ * @param mapUsedBytes space used in its live store
+ * @param mapBytes capacity of its live store
+ * @param peerTls its TLS mode for traffic between nodes
+ * @param peerCertificateEnds when its peer certificate expires
+ */
+public record Member(
+    String name,
+    @Schema(oneOf = MemberStatus.Role.class) String role,
+    @Schema(oneOf = MemberStatus.State.class) String state,
+    String raftAddress,
+    @Nullable String httpAddress,
+    @Nullable String raftRole,
+    @Nullable String leader,
+    @Nullable Long term,
+    @Nullable Long commitIndex,
+    @Nullable Long appliedIndex,
+    @Nullable Long lag,
+    @Nullable String version,
+    Boolean ready,
+    boolean draining,
+    @Nullable String trouble,
+    @Nullable Instant clock,
+    @Nullable Long incarnation,
+    @Nullable Long clockOffsetMillis,
+    @Nullable Long diskUsableBytes,
+    @Nullable Long diskTotalBytes,
+    @Nullable Long mapUsedBytes,
+    @Nullable Long mapBytes,
+    @Nullable String peerTls,
+    @Nullable Instant peerCertificateEnds) {
+
+  private static final Vitals NO_VITALS = new Vitals(false, 0, 0, -1, 0);
+
+  static Member of(MemberStatus member, Overview overview) {
+    long commit = overview.members().stream().mapToLong(MemberStatus::commitIndex).max().orElse(-1);
+    boolean lagKnown = member.appliedIndex() >= 0 && commit >= 0;
+    IncarnationNumber incarnation = overview.incarnations().get(member.name());
+    OptionalLong median = overview.medianClockMillis();
+    boolean offsetKnown = member.clockMillis() > 0 && median.isPresent();
+    Vitals vitals = Objects.requireNonNullElse(member.vitals(), NO_VITALS);
+    boolean diskKnown = vitals.diskTotalBytes() > 0;
+    boolean mapKnown = vitals.mapBytes() > 0;
+    TlsState tls = vitals.tls();
+    return new Member(
+        member.name().value(),
+        ApiNames.of(member.role()),
+        ApiNames.of(member.state()),
+        member.raftAddress(),
+        member.httpAddress(),
+        member.raftRole(),
+        Unknowns.name(member.leader()),
+        Unknowns.number(member.term()),
+        Unknowns.number(member.commitIndex()),
+        Unknowns.number(member.appliedIndex()),
+        lagKnown ? Math.max(0, commit - member.appliedIndex()) : null,
+        member.version(),
+        member.ready(),
+        member.isDraining(),
+        ApiJson.emptyToNull(member.trouble()),
+        Unknowns.time(member.clockMillis()),
+        incarnation == null ? null : Unknowns.number(incarnation.value()),
+        offsetKnown ? member.clockMillis() - median.getAsLong() : null,
+        diskKnown ? Unknowns.number(vitals.diskUsableBytes()) : null,
+        diskKnown ? vitals.diskTotalBytes() : null,
+        mapKnown ? Unknowns.number(vitals.mapUsedBytes()) : null,
+        mapKnown ? vitals.mapBytes() : null,
+        tls == null ? null : tls.mode(),
+        tls == null ? null : Unknowns.time(tls.certificateEndMillis()));
+  }
+}

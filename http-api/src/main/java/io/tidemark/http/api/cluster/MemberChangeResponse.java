@@ -1,0 +1,24 @@
+package io.tidemark.http.api.cluster;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.service.ClusterMembership;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The progress of a membership change.
+ *
+ * @param name the member's name
+ * @param state repeat the request while the change is in progress: done, in_progress
+ * @param configurationIndex log index of this change
+ */
+@Schema(name = "MemberChange")
+public record MemberChangeResponse(String name, String state, @Nullable Long configurationIndex) {
+
+  /** Converts the node's result. */
+  public static MemberChangeResponse of(NodeName name, ClusterMembership.Changed changed) {
+    return changed.done()
+        ? new MemberChangeResponse(name.value(), "done", changed.membersIndex())
+        : new MemberChangeResponse(name.value(), "in_progress", null);
+  }
+}

@@ -1,0 +1,18 @@
+package io.tidemark.http.api.cluster;
+
+import io.tidemark.node.service.ClusterOperations;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A completed leadership transfer.
+ *
+ * @param from the previous leader
+ * @param leader the current leader
+ */
+public record Transfer(@Nullable String from, String leader) {
+
+  /** Converts the node's result. */
+  public static Transfer of(ClusterOperations.Transfer transfer) {
+    return new Transfer(Unknowns.name(transfer.from()), transfer.leader().value());
+  }
+}
