@@ -1,16 +1,18 @@
 package io.tidemark.tools.certs;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.http.api.cluster.Member;
 import io.tidemark.node.config.PeerTlsMode;
 import io.tidemark.node.peer.CertificateValidity;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /** The peer TLS status of the members, read from a {@code GET /v1/cluster} response. */
-public record PeerTlsOverview(JsonNode cluster) {
+public record PeerTlsOverview(Cluster cluster) {
 
   /** Returns whether any member uses TLS or is migrating to it. */
   public boolean isInUse() {
@@ -19,7 +21,7 @@ public record PeerTlsOverview(JsonNode cluster) {
 
   /** Returns the TLS mode that a joining node needs, or an empty string if no member uses TLS. */
   public String modeInUse() {
-    for (JsonNode member : cluster.path("members")) {
+    for (Member member : cluster.members()) {
       String mode = mode(member);
       if (!mode.isEmpty() && !mode.equals(PeerTlsMode.OFF.toString())) {
         return mode;
@@ -29,19 +31,19 @@ public record PeerTlsOverview(JsonNode cluster) {
   }
 
   /** Returns a member's TLS mode, or an empty string if it is unknown. */
-  public static String mode(JsonNode member) {
-    return member.path("peer_tls").isTextual() ? member.path("peer_tls").asText() : "";
+  private static String mode(Member member) {
+    return Objects.requireNonNullElse(member.peerTls(), "");
   }
 
   /** Returns one line for each certificate that is due for renewal. */
   public List<String> expiringCertificates(Instant now) {
     List<String> lines = new ArrayList<>();
-    for (JsonNode member : cluster.path("members")) {
-      JsonNode end = member.path("peer_certificate_ends");
-      if (end.isTextual()) {
-        CertificateValidity term = new CertificateValidity(Instant.parse(end.asText()), now);
+    for (Member member : cluster.members()) {
+      Instant end = member.peerCertificateEnds();
+      if (end != null) {
+        CertificateValidity term = new CertificateValidity(end, now);
         if (term.isRenewalDue()) {
-          String name = member.path("name").asText();
+          String name = member.name();
           lines.add(
               "%s: its certificate for peers %s; renew it: tidemark certs renew %s"
                   .formatted(name, term, name));
@@ -55,10 +57,10 @@ public record PeerTlsOverview(JsonNode cluster) {
   public String nextStep() {
     Set<PeerTlsMode> modes = EnumSet.noneOf(PeerTlsMode.class);
     List<String> silent = new ArrayList<>();
-    for (JsonNode member : cluster.path("members")) {
+    for (Member member : cluster.members()) {
       String mode = mode(member);
       if (mode.isEmpty()) {
-        silent.add(member.path("name").asText());
+        silent.add(member.name());
       } else {
         modes.add(PeerTlsMode.parse(mode));
       }

@@ -1,6 +1,6 @@
 package io.tidemark.tools.check;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.http.api.cluster.Member;
 import io.tidemark.node.service.ClockOffset;
 import io.tidemark.tools.check.ClusterReading.MemberMetric;
 import io.tidemark.tools.check.Finding.Thresholds;
@@ -60,8 +60,8 @@ final class CheckClockCommand implements Callable<Integer> {
         .print(spec, client);
   }
 
-  private static double offsetMillis(JsonNode member) {
-    JsonNode offset = member.path("clock_offset_millis");
-    return offset.isNumber() ? Math.abs(offset.asDouble()) : -1;
+  private static double offsetMillis(Member member) {
+    Long offset = member.clockOffsetMillis();
+    return offset == null ? -1 : Math.abs(offset.doubleValue());
   }
 }

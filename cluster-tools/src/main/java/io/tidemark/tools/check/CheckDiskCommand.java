@@ -1,6 +1,7 @@
 package io.tidemark.tools.check;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.http.api.cluster.Member;
 import io.tidemark.tools.check.ClusterReading.MemberMetric;
 import io.tidemark.tools.check.Finding.Measure;
 import io.tidemark.tools.check.Finding.Thresholds;
@@ -72,22 +73,21 @@ final class CheckDiskCommand implements Callable<Integer> {
             "%s is the fullest, %s %% used".formatted(worst.label(), Tenths.plain(worst.value())));
   }
 
-  private static double rowsPercent(JsonNode cluster) {
+  private static double rowsPercent(Cluster cluster) {
     return percent(
-        ClusterReading.number(cluster, "rows"),
-        ClusterReading.number(cluster, "rows_max") * GROWTH_END_SHARE);
+        ClusterReading.number(cluster.rows()),
+        ClusterReading.number(cluster.rowsMax()) * GROWTH_END_SHARE);
   }
 
-  private static double diskPercent(JsonNode member) {
-    double total = ClusterReading.number(member, "disk_total_bytes");
-    double usable = ClusterReading.number(member, "disk_usable_bytes");
+  private static double diskPercent(Member member) {
+    double total = ClusterReading.number(member.diskTotalBytes());
+    double usable = ClusterReading.number(member.diskUsableBytes());
     return usable < 0 ? -1 : percent(total - usable, total);
   }
 
-  private static double mapPercent(JsonNode member) {
+  private static double mapPercent(Member member) {
     return percent(
-        ClusterReading.number(member, "map_used_bytes"),
-        ClusterReading.number(member, "map_bytes"));
+        ClusterReading.number(member.mapUsedBytes()), ClusterReading.number(member.mapBytes()));
   }
 
   private static double percent(double part, double whole) {

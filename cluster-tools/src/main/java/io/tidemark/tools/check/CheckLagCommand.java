@@ -42,7 +42,7 @@ final class CheckLagCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Thresholds thresholds = Checks.thresholds(spec, warning, critical);
-    MemberMetric lag = new MemberMetric("", "", member -> ClusterReading.number(member, "lag"));
+    MemberMetric lag = new MemberMetric("", "", member -> ClusterReading.number(member.lag()));
     return ClusterReading.evaluate(
             "lag",
             client,

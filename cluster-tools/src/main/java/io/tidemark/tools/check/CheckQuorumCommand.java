@@ -1,8 +1,7 @@
 package io.tidemark.tools.check;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.http.api.cluster.CommittedEntry;
+import io.tidemark.http.api.cluster.Member;
 import io.tidemark.tools.certs.PeerTlsOverview;
 import io.tidemark.tools.check.Finding.Level;
 import io.tidemark.tools.check.Finding.Measure;
@@ -62,11 +61,11 @@ final class CheckQuorumCommand implements Callable<Integer> {
   private Finding committed(ClusterReading reading, Thresholds thresholds) {
     List<String> silent = new ArrayList<>();
     int voters = 0;
-    for (JsonNode member : reading.cluster().path("members")) {
-      if (member.path("role").asText().equals("voter")) {
+    for (Member member : reading.cluster().members()) {
+      if ("voter".equals(member.role())) {
         voters++;
-        if (!member.path("state").asText().equals("up")) {
-          silent.add(member.path("name").asText());
+        if (!"up".equals(member.state())) {
+          silent.add(member.name());
         }
       }
     }
@@ -86,7 +85,9 @@ final class CheckQuorumCommand implements Callable<Integer> {
           "no majority commits: " + result.why() + "; " + responding,
           List.of());
     }
-    Measure millis = new Measure("commit", millis(response), "ms", thresholds);
+    Measure millis =
+        new Measure(
+            "commit", response.as(CommittedEntry.class).millis().doubleValue(), "ms", thresholds);
     List<String> warnings =
         new PeerTlsOverview(reading.cluster()).expiringCertificates(Instant.now());
     boolean healthy = silent.isEmpty() && warnings.isEmpty();
@@ -99,14 +100,5 @@ final class CheckQuorumCommand implements Callable<Integer> {
                 responding,
                 warnings.isEmpty() ? "" : "; " + String.join("; ", warnings)),
         List.of(millis));
-  }
-
-  private static double millis(ApiResult.Response response) {
-    try {
-      return new JsonMapper().readTree(response.text()).path("millis").asDouble();
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(
-          "the response of %s is not JSON".formatted(response.endpoint()), e);
-    }
   }
 }

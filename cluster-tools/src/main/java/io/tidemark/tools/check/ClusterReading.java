@@ -1,8 +1,7 @@
 package io.tidemark.tools.check;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.http.api.cluster.Member;
 import io.tidemark.tools.check.Finding.Level;
 import io.tidemark.tools.check.Finding.Measure;
 import io.tidemark.tools.check.Finding.Thresholds;
@@ -17,22 +16,23 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
 
 /** One node's view of the cluster members, as input for a check. */
-record ClusterReading(JsonNode cluster) {
+record ClusterReading(Cluster cluster) {
 
   /** Fetches the cluster status from any endpoint and evaluates it. A failed fetch is UNKNOWN. */
   static Finding evaluate(
       String check, ClientOptions client, Function<ClusterReading, Finding> judge) {
     ApiResult result = client.call(ApiCall.get("/v1/cluster"));
     return switch (result) {
-      case ApiResult.Response response when response.succeeded() -> {
-        try {
-          yield judge.apply(new ClusterReading(new JsonMapper().readTree(response.text())));
-        } catch (JsonProcessingException e) {
-          yield Finding.unknown(check, response.endpoint() + " did not answer JSON");
-        }
-      }
+      case ApiResult.Response response when response.succeeded() ->
+          response
+              .tryAs(Cluster.class)
+              .map(ClusterReading::new)
+              .map(judge)
+              .orElseGet(
+                  () -> Finding.unknown(check, response.endpoint() + " did not answer JSON"));
       case ApiResult.Response response ->
           Finding.unknown(check, Failure.of(response).lines().getFirst());
       case ApiResult.Unreachable unreachable ->
@@ -48,7 +48,7 @@ record ClusterReading(JsonNode cluster) {
    * @param label a suffix, possibly empty, that follows the member's name in the measure's label
    * @param number extracts the value, which is negative if the member doesn't report it
    */
-  record MemberMetric(String label, String unit, ToDoubleFunction<JsonNode> number) {}
+  record MemberMetric(String label, String unit, ToDoubleFunction<Member> number) {}
 
   /**
    * Evaluates the metrics of every member against the same thresholds. A missing metric is a
@@ -75,8 +75,8 @@ record ClusterReading(JsonNode cluster) {
       Function<Measure, String> summary) {
     List<Measure> measures = new ArrayList<>(common);
     List<String> silent = new ArrayList<>();
-    for (JsonNode member : cluster.path("members")) {
-      String name = member.path("name").asText();
+    for (Member member : cluster.members()) {
+      String name = member.name();
       for (MemberMetric metric : numbers) {
         OptionalDouble value = known(metric.number().applyAsDouble(member));
         if (value.isPresent()) {
@@ -113,8 +113,8 @@ record ClusterReading(JsonNode cluster) {
     return value >= 0 ? OptionalDouble.of(value) : OptionalDouble.empty();
   }
 
-  /** Returns a member's numeric field, or -1 if it is missing. */
-  static double number(JsonNode member, String field) {
-    return member.path(field).asDouble(-1);
+  /** Returns a reported number, or -1 if it is unknown. */
+  static double number(@Nullable Long value) {
+    return value == null ? -1 : value.doubleValue();
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.http.json.ApiJson;
 import java.util.List;
+import java.util.Optional;
 
 /** The result of an {@link ApiCall}. */
 public sealed interface ApiResult {
@@ -49,6 +50,17 @@ public sealed interface ApiResult {
       } catch (JsonProcessingException e) {
         throw new IllegalStateException(
             "the response of %s is not the expected JSON".formatted(endpoint), e);
+      }
+    }
+
+    /**
+     * Returns the body as one of the API's records; empty if it is none, such as a proxy's page.
+     */
+    public <T> Optional<T> tryAs(Class<T> type) {
+      try {
+        return Optional.ofNullable(ApiJson.MAPPER.readValue(text, type));
+      } catch (JsonProcessingException e) {
+        return Optional.empty();
       }
     }
 

@@ -1,6 +1,5 @@
 package io.tidemark.tools.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.regex.Pattern;
@@ -31,7 +30,7 @@ public final class CallOutcome {
     if (status < 500) {
       return false;
     }
-    JsonNode problem = Failure.json(response);
+    ObjectNode problem = json(response);
     return !problem.has("outcome") && (status == 502 || status == 504 || !problem.has("code"));
   }
 
@@ -56,10 +55,7 @@ public final class CallOutcome {
       return response;
     }
     // Keep it a response, because polling commands inspect its status and code.
-    ObjectNode problem =
-        Failure.json(response) instanceof ObjectNode object
-            ? object
-            : JsonNodeFactory.instance.objectNode();
+    ObjectNode problem = json(response);
     String warning =
         "it is not known whether this took effect (%s); check before you act on it"
             .formatted(doubt);
@@ -74,7 +70,12 @@ public final class CallOutcome {
     return doubt == null ? unreachable : new ApiResult.Unknown(unreachable.why());
   }
 
+  /** Returns all fields of the body; none if it is not a JSON object. */
+  private static ObjectNode json(ApiResult.Response response) {
+    return response.tryAs(ObjectNode.class).orElseGet(JsonNodeFactory.instance::objectNode);
+  }
+
   private static boolean saysUnknown(ApiResult.Response response) {
-    return Failure.json(response).path("outcome").asText("").equals("unknown");
+    return Failure.hasOutcome(response, "unknown");
   }
 }

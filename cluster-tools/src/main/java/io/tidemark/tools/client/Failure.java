@@ -1,11 +1,10 @@
 package io.tidemark.tools.client;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.http.api.ProblemDetails;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A failed command's exit code and message.
@@ -43,21 +42,19 @@ public record Failure(ExitCode exitCode, List<String> lines) {
 
   /** Returns the failure described by an error response's problem details (RFC 9457). */
   public static Failure of(ApiResult.Response response) {
-    JsonNode problem = json(response);
-    String code = problem.path("code").asText("");
-    String detail = problem.path("detail").asText(problem.path("title").asText(""));
+    // The body may come from a proxy, so any field may be missing.
+    Optional<ProblemDetails> problem = response.tryAs(ProblemDetails.class);
+    String code = problem.map(ProblemDetails::code).orElse("");
+    String detail =
+        problem.map(ProblemDetails::detail).or(() -> problem.map(ProblemDetails::title)).orElse("");
     List<String> lines = new ArrayList<>();
     lines.add(
         (detail.isEmpty()
                 ? "the node answered with status " + response.status()
                 : CommandHints.forCommands(detail))
             + keyAdvice(response));
-    for (JsonNode fault : problem.path("errors")) {
-      lines.add(
-          "  %s: %s"
-              .formatted(
-                  fault.path("field").asText(),
-                  CommandHints.forCommands(fault.path("detail").asText())));
+    for (ProblemDetails.FieldError error : problem.map(ProblemDetails::errors).orElse(List.of())) {
+      lines.add("  %s: %s".formatted(error.field(), CommandHints.forCommands(error.detail())));
     }
     lines.add(
         "  %s answered %d %s, request id %s"
@@ -65,8 +62,8 @@ public record Failure(ExitCode exitCode, List<String> lines) {
                 response.endpoint(),
                 response.status(),
                 code,
-                problem.path("request_id").asText("unknown")));
-    boolean unknown = problem.path("outcome").asText("").equals("unknown");
+                problem.map(ProblemDetails::requestId).orElse("unknown")));
+    boolean unknown = hasOutcome(response, "unknown");
     return new Failure(unknown ? ExitCode.OUTCOME_UNKNOWN : exitCode(response.status()), lines);
   }
 
@@ -82,7 +79,7 @@ public record Failure(ExitCode exitCode, List<String> lines) {
 
   /** Returns whether the response states that the request was refused and had no effect. */
   public static boolean nothingHappened(ApiResult.Response response) {
-    return json(response).path("outcome").asText("").equals("refused");
+    return hasOutcome(response, "refused");
   }
 
   private static ExitCode exitCode(int status) {
@@ -94,13 +91,10 @@ public record Failure(ExitCode exitCode, List<String> lines) {
     };
   }
 
-  /** Parses the body. Returns a missing node if it is not JSON, as with a proxy's error page. */
-  static JsonNode json(ApiResult.Response response) {
-    JsonMapper mapper = new JsonMapper();
-    try {
-      return mapper.readTree(response.text());
-    } catch (JsonProcessingException e) {
-      return mapper.missingNode();
-    }
+  static boolean hasOutcome(ApiResult.Response response, String outcome) {
+    return response
+        .tryAs(ProblemDetails.class)
+        .filter(problem -> outcome.equals(problem.outcome()))
+        .isPresent();
   }
 }

@@ -1,8 +1,6 @@
 package io.tidemark.tools.cluster;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.http.api.cluster.CommittedEntry;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
@@ -27,26 +25,23 @@ final class ClusterHealthCommand implements Callable<Integer> {
   @Mixin private ClientOptions client;
 
   @Override
-  public Integer call() throws JsonProcessingException {
+  public Integer call() {
     // A no-op commit is safe to retry.
     ApiResult result =
         client.call(new ApiCall("POST", "/v1/cluster/commit", "{}", "application/json", true));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
     }
-    JsonNode commit = new JsonMapper().readTree(response.text());
+    CommittedEntry commit = response.as(CommittedEntry.class);
+    String millis = String.valueOf(commit.millis().doubleValue());
     CommandOutput.print(
         spec,
         switch (client.output()) {
           case JSON -> response.text();
-          case PLAIN -> commit.path("millis").asText();
+          case PLAIN -> millis;
           case TABLE ->
               "healthy: committed in %s ms at index %s of term %s; the leader is %s"
-                  .formatted(
-                      commit.path("millis").asText(),
-                      commit.path("index").asText(),
-                      commit.path("term").asText(),
-                      commit.path("leader").asText());
+                  .formatted(millis, commit.index(), commit.term(), commit.leader());
         });
     return ExitCode.OK.code();
   }

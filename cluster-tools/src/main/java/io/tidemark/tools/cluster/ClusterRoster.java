@@ -1,10 +1,10 @@
 package io.tidemark.tools.cluster;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import static java.util.Objects.requireNonNullElse;
+
+import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.http.api.cluster.Member;
 import io.tidemark.tools.certs.PeerTlsOverview;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,38 +60,31 @@ record ClusterRoster(
       return lag >= 0 && lag <= LAG_ENTRIES_MAX ? "" : "has not caught up with the log";
     }
 
+    private static Entry of(Member member) {
+      return new Entry(
+          member.name(),
+          member.role(),
+          "up".equals(member.state()) && member.raftRole() != null,
+          Boolean.TRUE.equals(member.ready()),
+          requireNonNullElse(member.trouble(), ""),
+          member.raftAddress(),
+          requireNonNullElse(member.httpAddress(), ""),
+          requireNonNullElse(member.lag(), -1L),
+          requireNonNullElse(member.incarnation(), -1L));
+    }
+
     boolean isVoter() {
-      return role.equals("voter");
+      return "voter".equals(role);
     }
   }
 
-  static ClusterRoster of(String text) {
-    JsonNode cluster;
-    try {
-      cluster = new JsonMapper().readTree(text);
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("the node's response is not JSON", e);
-    }
-    List<Entry> members = new ArrayList<>();
-    for (JsonNode member : cluster.path("members")) {
-      members.add(
-          new Entry(
-              member.path("name").asText(""),
-              member.path("role").asText(""),
-              member.path("state").asText("").equals("up") && member.path("raft_role").isTextual(),
-              member.path("ready").asBoolean(false),
-              member.path("trouble").isTextual() ? member.path("trouble").asText() : "",
-              member.path("raft_address").asText(""),
-              member.path("http_address").asText(""),
-              member.path("lag").asLong(-1),
-              member.path("incarnation").asLong(-1)));
-    }
+  static ClusterRoster of(Cluster cluster) {
     return new ClusterRoster(
-        cluster.path("cluster_id").asText(""),
-        cluster.path("leader").asText(""),
-        cluster.path("configuration_index").asLong(-1),
-        members,
-        ClusterTable.pending(cluster.path("pending")),
+        requireNonNullElse(cluster.clusterId(), ""),
+        requireNonNullElse(cluster.leader(), ""),
+        requireNonNullElse(cluster.configurationIndex(), -1L),
+        cluster.members().stream().map(Entry::of).toList(),
+        ClusterTable.pending(cluster.pending()),
         new PeerTlsOverview(cluster).modeInUse());
   }
 

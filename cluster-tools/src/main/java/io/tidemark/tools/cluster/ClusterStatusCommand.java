@@ -1,7 +1,6 @@
 package io.tidemark.tools.cluster;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
@@ -13,6 +12,7 @@ import io.tidemark.tools.output.Watch;
 import java.io.Console;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -106,16 +106,15 @@ final class ClusterStatusCommand implements Callable<Integer> {
   }
 
   private Status read(ApiResult.Response response) {
-    ClusterTable table;
-    try {
-      table = ClusterTable.of(new JsonMapper().readTree(response.text()));
-    } catch (JsonProcessingException e) {
+    Optional<Cluster> cluster = response.tryAs(Cluster.class);
+    if (cluster.isEmpty()) {
       return new Status(
           "",
           new Failure(
               ExitCode.FAILED,
               List.of("the response of %s is not JSON".formatted(response.endpoint()))));
     }
+    ClusterTable table = ClusterTable.of(cluster.get());
     String text =
         switch (client.output()) {
           case JSON -> response.text().strip() + "\n";

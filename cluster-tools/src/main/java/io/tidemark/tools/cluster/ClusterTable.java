@@ -1,6 +1,8 @@
 package io.tidemark.tools.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.http.api.cluster.JoiningMember;
+import io.tidemark.http.api.cluster.Member;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.service.ClockOffset;
 import io.tidemark.tools.certs.PeerTlsOverview;
@@ -8,6 +10,8 @@ import io.tidemark.tools.output.Columns;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@code GET /v1/cluster} response as table rows.
@@ -38,24 +42,24 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
     troubles = List.copyOf(troubles);
   }
 
-  static ClusterTable of(JsonNode cluster) {
+  static ClusterTable of(Cluster cluster) {
     List<List<String>> rows = new ArrayList<>();
     List<String> troubles = new ArrayList<>();
     StringBuilder notes = new StringBuilder();
     PeerTlsOverview tls = new PeerTlsOverview(cluster);
-    if (cluster.path("leader").asText("").isEmpty()) {
+    if (cluster.leader() == null) {
       troubles.add("there is no leader: a majority of the voters must be up and reach one another");
     }
-    for (JsonNode member : cluster.path("members")) {
+    for (Member member : cluster.members()) {
       String health = health(member);
       String clock = clock(member);
       if (!health.equals(HEALTHY) && !health.equals(DRAINING)) {
-        String reported = member.path("trouble").asText("");
+        String reported = Objects.requireNonNullElse(member.trouble(), "");
         String why = clock.isEmpty() || reported.contains("its clock") ? reported : clock;
         troubles.add(
-            "%s is %s%s".formatted(text(member, "name"), health, why.isEmpty() ? "" : ": " + why));
+            "%s is %s%s".formatted(text(member.name()), health, why.isEmpty() ? "" : ": " + why));
       } else if (!clock.isEmpty()) {
-        notes.append("%s: %s%n".formatted(text(member, "name"), clock));
+        notes.append("%s: %s%n".formatted(text(member.name()), clock));
         health = health.equals(HEALTHY) ? CLOCK_OFF : health;
       }
       rows.add(row(member, health, tls.isInUse()));
@@ -66,17 +70,17 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
     notes.append(open(cluster));
     tls.expiringCertificates(Instant.now()).forEach(line -> notes.append(line).append('\n'));
     notes.append(tls.nextStep().isEmpty() ? "" : tls.nextStep() + "\n");
-    notes.append(pending(cluster.path("pending")));
+    notes.append(pending(cluster.pending()));
     return new ClusterTable(rows, troubles, notes.toString());
   }
 
   /** Returns a warning if access control is off and a node has a non-loopback HTTP address. */
-  private static String open(JsonNode cluster) {
-    if (!cluster.path("access").asText("").equals("off")) {
+  private static String open(Cluster cluster) {
+    if (!"off".equals(cluster.access())) {
       return "";
     }
-    for (JsonNode member : cluster.path("members")) {
-      String http = text(member, "http_address");
+    for (Member member : cluster.members()) {
+      String http = text(member.httpAddress());
       if (!http.equals(UNKNOWN) && !HostPort.parse(http).isLoopback()) {
         return "access is off: whoever reaches %s may do everything; 'tidemark access enable' changes that\n"
             .formatted(http);
@@ -85,53 +89,49 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
     return "";
   }
 
-  /**
-   * Returns a line describing the node being added, or an empty string if there is none.
-   *
-   * @param pending the response's {@code pending} field; may be missing
-   */
-  static String pending(JsonNode pending) {
-    if (!pending.isObject()) {
+  /** Returns a line describing the node being added, or an empty string if there is none. */
+  static String pending(@Nullable JoiningMember pending) {
+    if (pending == null) {
       return "";
     }
-    String leaving = text(pending, "in_place_of");
-    String lag = number(pending, "lag");
+    String leaving = text(pending.inPlaceOf());
+    String lag = number(pending.lag());
     return "%s (%s) is catching up, %s; then it becomes a %s%s\n"
         .formatted(
-            text(pending, "name"),
-            text(pending, "raft_address"),
+            text(pending.name()),
+            text(pending.raftAddress()),
             lag.equals(UNKNOWN) ? "and does not answer" : "with a lag of " + lag,
-            text(pending, "role"),
+            text(pending.role()),
             leaving.equals(UNKNOWN) ? "" : ", in place of " + leaving);
   }
 
   /** Returns a member's row. The peer TLS column is appended only if some member uses TLS. */
-  private static List<String> row(JsonNode member, String health, boolean withTls) {
+  private static List<String> row(Member member, String health, boolean withTls) {
     List<String> row = new ArrayList<>(row(member, health));
     if (withTls) {
-      row.add(text(member, "peer_tls"));
+      row.add(text(member.peerTls()));
     }
     return row;
   }
 
-  private static List<String> row(JsonNode member, String health) {
+  private static List<String> row(Member member, String health) {
     return List.of(
-        text(member, "name"),
-        text(member, "role"),
-        text(member, "leader"),
-        number(member, "term"),
-        number(member, "commit_index"),
-        number(member, "applied_index"),
-        number(member, "lag"),
-        text(member, "raft_address"),
-        text(member, "http_address"),
-        text(member, "version"),
+        text(member.name()),
+        text(member.role()),
+        text(member.leader()),
+        number(member.term()),
+        number(member.commitIndex()),
+        number(member.appliedIndex()),
+        number(member.lag()),
+        text(member.raftAddress()),
+        text(member.httpAddress()),
+        text(member.version()),
         health);
   }
 
   /** Returns a short health label. A member that is up and reports no readiness is healthy. */
-  private static String health(JsonNode member) {
-    return switch (text(member, "state")) {
+  private static String health(Member member) {
+    return switch (text(member.state())) {
       case "up" -> readiness(member);
       case Columns.NOTHING -> "unknown";
       case String other -> other;
@@ -139,28 +139,27 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
   }
 
   /** Describes a member's clock offset, or returns an empty string if none is known to be large. */
-  private static String clock(JsonNode member) {
-    ClockOffset offset = new ClockOffset(member.path("clock_offset_millis").asLong(0));
+  private static String clock(Member member) {
+    ClockOffset offset =
+        new ClockOffset(Objects.requireNonNullElse(member.clockOffsetMillis(), 0L));
     return offset.isOff()
         ? "its clock is %s the other voters'; check its time synchronisation".formatted(offset)
         : "";
   }
 
-  private static String readiness(JsonNode member) {
-    if (member.path("draining").asBoolean()) {
+  private static String readiness(Member member) {
+    if (member.draining()) {
       return DRAINING;
     }
-    return member.path("ready").asBoolean(true) ? HEALTHY : "not ready";
+    return Boolean.FALSE.equals(member.ready()) ? "not ready" : HEALTHY;
   }
 
-  private static String text(JsonNode member, String field) {
-    String text = member.path(field).asText("");
-    return text.isEmpty() || text.equals("null") ? UNKNOWN : text;
+  private static String text(@Nullable String value) {
+    return value == null || value.isEmpty() ? UNKNOWN : value;
   }
 
-  private static String number(JsonNode member, String field) {
-    JsonNode value = member.path(field);
-    return value.isNumber() && value.asLong() >= 0 ? value.asText() : UNKNOWN;
+  private static String number(@Nullable Long value) {
+    return value == null || value < 0 ? UNKNOWN : value.toString();
   }
 
   /** Returns the aligned table with its header, followed by the notes. */

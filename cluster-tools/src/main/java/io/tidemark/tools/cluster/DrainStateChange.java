@@ -1,8 +1,7 @@
 package io.tidemark.tools.cluster;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.http.api.cluster.DrainRequest;
+import io.tidemark.http.api.cluster.DrainState;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
@@ -11,6 +10,7 @@ import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -19,17 +19,17 @@ import picocli.CommandLine.Model.CommandSpec;
  * @param verb the last segment of the request path
  * @param body the request body
  */
-record DrainStateChange(String node, String verb, String body) {
+record DrainStateChange(String node, String verb, DrainRequest body) {
 
   /**
    * @param force drain even if no other voter is serving
    */
   static DrainStateChange drain(String node, boolean force) {
-    return new DrainStateChange(node, "drain", force ? "{\"force\":true}" : "{}");
+    return new DrainStateChange(node, "drain", new DrainRequest(force ? true : null));
   }
 
   static DrainStateChange undrain(String node) {
-    return new DrainStateChange(node, "undrain", "{}");
+    return new DrainStateChange(node, "undrain", new DrainRequest(null));
   }
 
   /** Sends the request, prints the result, and returns the exit code. */
@@ -38,7 +38,7 @@ record DrainStateChange(String node, String verb, String body) {
         "/v1/cluster/members/%s/%s"
             .formatted(URLEncoder.encode(node, StandardCharsets.UTF_8), verb);
     // Draining and undraining are idempotent.
-    ApiResult result = client.call(new ApiCall("POST", path, body, "application/json", true));
+    ApiResult result = client.call(ApiCall.idempotent("POST", path, body));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
     }
@@ -47,25 +47,16 @@ record DrainStateChange(String node, String verb, String body) {
         switch (client.output()) {
           case JSON -> response.text();
           case PLAIN -> node;
-          case TABLE -> sentence(response);
+          case TABLE -> sentence(response.as(DrainState.class));
         });
     return ExitCode.OK.code();
   }
 
-  private String sentence(ApiResult.Response response) {
-    JsonNode change;
-    try {
-      change = new JsonMapper().readTree(response.text());
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(
-          "the response of %s is not JSON".formatted(response.endpoint()), e);
-    }
-    String detail = change.path("detail").asText("");
-    boolean clean = detail.isEmpty() || change.path("detail").isNull();
-    String leader = change.path("leader").asText(Columns.NOTHING);
-    return change.path("draining").asBoolean()
-        ? "%s is drained%s; the leader is %s"
-            .formatted(node, clean ? "" : ", but " + detail, leader)
+  private String sentence(DrainState state) {
+    String warning = state.detail() == null ? "" : ", but " + state.detail();
+    String leader = Objects.requireNonNullElse(state.leader(), Columns.NOTHING);
+    return state.draining()
+        ? "%s is drained%s; the leader is %s".formatted(node, warning, leader)
         : "%s serves again; the leader is %s".formatted(node, leader);
   }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.tools.cluster;
 
+import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
@@ -34,7 +35,7 @@ final class MemberListCommand implements Callable<Integer> {
         || client.output() == ClientOptions.Output.JSON) {
       return CommandOutput.print(spec, result);
     }
-    ClusterRoster roster = ClusterRoster.of(response.text());
+    ClusterRoster roster = ClusterRoster.of(response.as(Cluster.class));
     List<List<String>> rows =
         roster.members().stream()
             .map(

@@ -1,9 +1,10 @@
 package io.tidemark.tools.cluster;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.api.ProblemDetails;
+import io.tidemark.http.api.cluster.AddRequest;
+import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.http.api.cluster.MemberChangeResponse;
+import io.tidemark.http.api.cluster.ReplaceRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
@@ -12,6 +13,7 @@ import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -58,14 +60,16 @@ final class MemberSteps {
   @Nullable ClusterRoster roster() {
     ApiResult result = client.call(ApiCall.get("/v1/cluster"));
     if (result instanceof ApiResult.Response response && response.succeeded()) {
-      return ClusterRoster.of(response.text());
+      return ClusterRoster.of(response.as(Cluster.class));
     }
     CommandOutput.print(spec, result);
     return null;
   }
 
   Ended add(String name, String address, boolean listener, long expectedIndex) {
-    return send("POST", PATH, addition(name, address, listener), expectedIndex);
+    return send(
+        ApiCall.idempotent(
+            "POST", PATH + at(expectedIndex), new AddRequest(name, address, role(listener))));
   }
 
   /**
@@ -75,24 +79,20 @@ final class MemberSteps {
   Ended checkMove(String name, String address, boolean listener) {
     ApiResult result =
         client.call(
-            new ApiCall("POST", PATH, addition(name, address, listener), "application/json", true));
+            ApiCall.idempotent("POST", PATH, new AddRequest(name, address, role(listener))));
     return result instanceof ApiResult.Response response
             && (response.succeeded()
-                || json(response).path("detail").asText("").contains("tidemark member move"))
+                || response
+                    .tryAs(ProblemDetails.class)
+                    .map(ProblemDetails::detail)
+                    .orElse("")
+                    .contains("tidemark member move"))
         ? new Ended.Done(-1)
         : new Ended.Failed(CommandOutput.print(spec, result));
   }
 
-  private static String addition(String name, String address, boolean listener) {
-    ObjectNode body = new JsonMapper().createObjectNode();
-    return body.put("name", name)
-        .put("raft_address", address)
-        .put("role", role(listener))
-        .toString();
-  }
-
   Ended promote(String name, long expectedIndex) {
-    return send("POST", PATH + "/" + name + "/promote", "{}", expectedIndex);
+    return send(withoutFields(PATH + "/" + name + "/promote" + at(expectedIndex)));
   }
 
   static String role(boolean listener) {
@@ -103,43 +103,47 @@ final class MemberSteps {
    * @param address the new node's Raft address; null if it is already a listener
    */
   Ended replace(String name, String by, @Nullable String address, long expectedIndex) {
-    ObjectNode body = new JsonMapper().createObjectNode();
-    body.put("by", by);
-    if (address != null) {
-      body.put("raft_address", address);
-    }
-    return send("POST", PATH + "/" + name + "/replace", body.toString(), expectedIndex);
+    String path = PATH + "/" + name + "/replace" + at(expectedIndex);
+    return send(ApiCall.idempotent("POST", path, new ReplaceRequest(by, address)));
   }
 
   Ended remove(String name, long expectedIndex) {
-    return send("DELETE", PATH + "/" + name, null, expectedIndex);
+    return send(ApiCall.idempotent("DELETE", PATH + "/" + name + at(expectedIndex), null));
   }
 
   /** Drains a node. */
   Ended drain(String name) {
-    return send("POST", PATH + "/" + name + "/drain", "{}");
+    return send(withoutFields(PATH + "/" + name + "/drain"));
   }
 
-  private Ended send(String method, String path, @Nullable String body, long expectedIndex) {
-    return send(method, path + "?configuration_index=" + expectedIndex, body);
+  private static String at(long expectedIndex) {
+    return "?configuration_index=" + expectedIndex;
   }
 
-  private Ended send(String method, String path, @Nullable String body) {
-    ApiCall call = new ApiCall(method, path, body, "application/json", true);
+  private static ApiCall withoutFields(String path) {
+    return new ApiCall("POST", path, "{}", "application/json", true);
+  }
+
+  private Ended send(ApiCall call) {
     while (true) {
       ApiResult result = client.call(call);
       if (!(result instanceof ApiResult.Response response)) {
         return new Ended.Failed(CommandOutput.print(spec, result));
       }
-      JsonNode json = json(response);
       if (response.status() == 200) {
-        return new Ended.Done(json.path("configuration_index").asLong());
+        return new Ended.Done(
+            response
+                .tryAs(MemberChangeResponse.class)
+                .map(MemberChangeResponse::configurationIndex)
+                .orElse(0L));
       }
+      Optional<ProblemDetails> problem = response.tryAs(ProblemDetails.class);
       boolean retry =
           response.status() == 202
-              || json.path("code").asText("").equals(NOT_READY)
-              || (response.status() == 503 && json.path("retryable").asBoolean());
-      if (!retry || !waited(json.path("detail").asText("still in progress"))) {
+              || problem.map(ProblemDetails::code).orElse("").equals(NOT_READY)
+              || (response.status() == 503
+                  && problem.filter(ProblemDetails::retryable).isPresent());
+      if (!retry || !waited(problem.map(ProblemDetails::detail).orElse("still in progress"))) {
         return new Ended.Failed(
             response.status() == 202 ? unfinished() : CommandOutput.print(spec, result));
       }
@@ -179,14 +183,5 @@ final class MemberSteps {
   /** Returns the latest reason for waiting, or an empty string if there was none. */
   String waitingFor() {
     return waitingFor;
-  }
-
-  private static JsonNode json(ApiResult.Response response) {
-    JsonMapper mapper = new JsonMapper();
-    try {
-      return mapper.readTree(response.text());
-    } catch (JsonProcessingException e) {
-      return mapper.missingNode();
-    }
   }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.tools.cluster;
 
+import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
@@ -157,7 +158,7 @@ final class RollingRestartCommand implements Callable<Integer> {
   private Optional<ClusterRoster> roster() {
     return client.call(ApiCall.get("/v1/cluster")) instanceof ApiResult.Response response
             && response.succeeded()
-        ? Optional.of(ClusterRoster.of(response.text()))
+        ? Optional.of(ClusterRoster.of(response.as(Cluster.class)))
         : Optional.empty();
   }
 

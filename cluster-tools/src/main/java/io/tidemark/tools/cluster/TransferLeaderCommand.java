@@ -1,15 +1,14 @@
 package io.tidemark.tools.cluster;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.api.cluster.Transfer;
+import io.tidemark.http.api.cluster.TransferRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -39,35 +38,29 @@ final class TransferLeaderCommand implements Callable<Integer> {
   private @Nullable String node;
 
   @Override
-  public Integer call() throws JsonProcessingException {
-    JsonMapper mapper = new JsonMapper();
-    ObjectNode body = mapper.createObjectNode();
-    if (node != null) {
-      body.put("to", node);
-    }
+  public Integer call() {
+    String path = "/v1/cluster/transfer-leader";
+    TransferRequest body = new TransferRequest(node);
     // Without a target, a retry could transfer leadership a second time.
     ApiResult result =
         client.call(
-            new ApiCall(
-                "POST",
-                "/v1/cluster/transfer-leader",
-                body.toString(),
-                "application/json",
-                node != null));
+            node == null
+                ? ApiCall.mutation("POST", path, body)
+                : ApiCall.idempotent("POST", path, body));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
     }
-    JsonNode transfer = mapper.readTree(response.text());
+    Transfer transfer = response.as(Transfer.class);
     CommandOutput.print(
         spec,
         switch (client.output()) {
           case JSON -> response.text();
-          case PLAIN -> transfer.path("leader").asText();
+          case PLAIN -> transfer.leader();
           case TABLE ->
               "%s leads, after %s"
                   .formatted(
-                      transfer.path("leader").asText(),
-                      transfer.path("from").asText(Columns.NOTHING));
+                      transfer.leader(),
+                      Objects.requireNonNullElse(transfer.from(), Columns.NOTHING));
         });
     return ExitCode.OK.code();
   }

@@ -1,10 +1,9 @@
 package io.tidemark.tools.debug;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.access.Redaction;
+import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.http.api.cluster.Member;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +55,7 @@ record DebugSource(String name, @Nullable Endpoint endpoint, String trouble) {
   static List<DebugSource> all(List<Endpoint> endpoints) {
     Map<String, DebugSource> byName = new LinkedHashMap<>();
     List<DebugSource> silent = new ArrayList<>();
-    Map<Endpoint, JsonNode> views = new LinkedHashMap<>();
+    Map<Endpoint, Cluster> views = new LinkedHashMap<>();
     for (Endpoint endpoint : endpoints) {
       DebugSource source = at(endpoint, views);
       if (source.isReachable()) {
@@ -66,33 +66,31 @@ record DebugSource(String name, @Nullable Endpoint endpoint, String trouble) {
     }
     views.forEach(
         (via, view) -> {
-          for (JsonNode member : view.path("members")) {
-            byName.computeIfAbsent(
-                member.path("name").asText(), name -> discovered(via, name, member));
+          for (Member member : view.members()) {
+            byName.computeIfAbsent(member.name(), name -> discovered(via, name, member));
           }
         });
     // If any node responded, its member list already covers the unreachable endpoints.
     return views.isEmpty() ? silent : List.copyOf(byName.values());
   }
 
-  private static DebugSource at(Endpoint endpoint, Map<Endpoint, JsonNode> views) {
+  private static DebugSource at(Endpoint endpoint, Map<Endpoint, Cluster> views) {
     ApiResult result = new ApiClient(List.of(endpoint)).call(ApiCall.get("/v1/cluster"));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
       return new DebugSource(endpoint.toString(), endpoint, result.why());
     }
-    try {
-      JsonNode view = new JsonMapper().readTree(response.text());
-      views.put(endpoint, view);
-      return new DebugSource(view.path("self").asText(endpoint.toString()), endpoint, "");
-    } catch (JsonProcessingException e) {
+    Optional<Cluster> view = response.tryAs(Cluster.class);
+    if (view.isEmpty()) {
       return new DebugSource(
           endpoint.toString(), endpoint, endpoint + " did not respond with JSON");
     }
+    views.put(endpoint, view.get());
+    return new DebugSource(view.map(Cluster::self).orElse(endpoint.toString()), endpoint, "");
   }
 
-  private static DebugSource discovered(Endpoint via, String name, JsonNode member) {
-    String address = member.path("http_address").asText("");
-    if (address.isEmpty() || member.path("http_address").isNull()) {
+  private static DebugSource discovered(Endpoint via, String name, Member member) {
+    String address = member.httpAddress();
+    if (address == null || address.isEmpty()) {
       return new DebugSource(name, null, "it does not respond to the other members");
     }
     try {

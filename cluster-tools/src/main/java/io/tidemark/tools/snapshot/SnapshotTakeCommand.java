@@ -1,8 +1,7 @@
 package io.tidemark.tools.snapshot;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.http.api.cluster.Snapshot;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
@@ -50,7 +49,7 @@ final class SnapshotTakeCommand implements Callable<Integer> {
       if (!(cluster instanceof ApiResult.Response response) || !response.succeeded()) {
         return CommandOutput.print(spec, cluster);
       }
-      member = json(response).path("self").asText("");
+      member = response.as(Cluster.class).self();
     }
     ApiCall take =
         ApiCall.change(
@@ -67,31 +66,18 @@ final class SnapshotTakeCommand implements Callable<Integer> {
         spec,
         switch (client.output()) {
           case JSON -> response.text();
-          case PLAIN -> json(response).path("index").asText();
-          case TABLE -> sentence(json(response));
+          case PLAIN -> String.valueOf(response.as(Snapshot.class).index());
+          case TABLE -> sentence(response.as(Snapshot.class));
         });
     return ExitCode.OK.code();
   }
 
-  private static String sentence(JsonNode snapshot) {
+  private static String sentence(Snapshot snapshot) {
     String which =
         "up to index %s of term %s, %s bytes"
-            .formatted(
-                snapshot.path("index").asText(),
-                snapshot.path("term").asText(),
-                snapshot.path("size_bytes").asText());
-    String name = snapshot.path("node").asText();
-    return snapshot.path("taken").asBoolean()
-        ? "%s took a snapshot %s, in %s ms".formatted(name, which, snapshot.path("millis").asText())
-        : "%s has applied nothing since its snapshot %s".formatted(name, which);
-  }
-
-  private static JsonNode json(ApiResult.Response response) {
-    try {
-      return new JsonMapper().readTree(response.text());
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(
-          "the response of %s is not JSON".formatted(response.endpoint()), e);
-    }
+            .formatted(snapshot.index(), snapshot.term(), snapshot.sizeBytes());
+    return snapshot.taken()
+        ? "%s took a snapshot %s, in %s ms".formatted(snapshot.node(), which, snapshot.millis())
+        : "%s has applied nothing since its snapshot %s".formatted(snapshot.node(), which);
   }
 }

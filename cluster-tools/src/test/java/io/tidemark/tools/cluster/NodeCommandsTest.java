@@ -3,6 +3,8 @@ package io.tidemark.tools.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.tools.CommandRun;
 import io.tidemark.tools.FakeNode;
 import java.util.List;
@@ -117,7 +119,7 @@ final class NodeCommandsTest {
   }
 
   @Test
-  void aRollingRestartSaysWhomItWaitsFor() {
+  void aRollingRestartSaysWhomItWaitsFor() throws Exception {
     String cluster =
         """
         {"leader":"n1","members":[
@@ -144,7 +146,7 @@ final class NodeCommandsTest {
       assertTrue(run.err().startsWith("waiting: " + waited + "\n"), run.err());
       assertTrue(run.err().contains(waited + ", so n2 was not restarted"), run.err());
     }
-    ClusterRoster roster = ClusterRoster.of(cluster);
+    ClusterRoster roster = ClusterRoster.of(ApiJson.MAPPER.readValue(cluster, Cluster.class));
     assertTrue(
         RollingRestartCommand.trouble(roster, "n1", 4).startsWith("n1 still runs as before"));
     assertEquals(waited, RollingRestartCommand.trouble(roster, "n1", 3));
