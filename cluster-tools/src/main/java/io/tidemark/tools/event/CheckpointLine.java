@@ -10,6 +10,7 @@ import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import io.tidemark.http.api.event.Checkpoint;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
@@ -53,10 +54,11 @@ public record CheckpointLine(String event, String hash, String issuer, String ke
    */
   public static String fetch(ClientOptions client, String event) throws IOException {
     String query = event.equals(LATEST) ? "" : "?event=" + event;
-    String signature = json(client, "/v1/events/checkpoint" + query).path("signature").asText();
+    String signature =
+        get(client, "/v1/events/checkpoint" + query).as(Checkpoint.class).signature();
     // The node that serves the key set may learn of a new key slightly later.
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      String line = of(signature, json(client, "/.well-known/jwks.json"));
+      String line = of(signature, get(client, "/.well-known/jwks.json").as(JsonNode.class));
       if (!new JsonMapper().readTree(line).path(KEY).isMissingNode()) {
         return line;
       }
@@ -65,14 +67,14 @@ public record CheckpointLine(String event, String hash, String issuer, String ke
     throw new IOException("the node doesn't know the key of the signature");
   }
 
-  private static JsonNode json(ClientOptions client, String path) throws IOException {
+  private static ApiResult.Response get(ClientOptions client, String path) throws IOException {
     ApiResult result = client.call(ApiCall.get(path));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
       throw result instanceof ApiResult.Response refused && refused.status() == NOT_FOUND
           ? new NoSuchFileException(result.why())
           : new IOException(result.why());
     }
-    return new JsonMapper().readTree(response.text());
+    return response;
   }
 
   private static String of(String signature, JsonNode keys) throws JsonProcessingException {

@@ -1,7 +1,8 @@
 package io.tidemark.tools.event;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.http.api.event.Event;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.output.Columns;
@@ -56,7 +57,7 @@ final class EventsListCommand implements Callable<Integer> {
           if (!gap.isEmpty()) {
             spec.commandLine().getErr().println("not all events are here: " + gap);
           }
-          CommandOutput.print(spec, text(feed, lines));
+          CommandOutput.print(spec, text(lines));
           if (lines.isEmpty() && !follow) {
             return ExitCode.OK.code();
           }
@@ -66,20 +67,16 @@ final class EventsListCommand implements Callable<Integer> {
     }
   }
 
-  private String text(EventFeed feed, List<String> lines) throws JsonProcessingException {
+  private String text(List<String> lines) throws JsonProcessingException {
     if (lines.isEmpty() || client.output() == ClientOptions.Output.JSON) {
       return String.join("\n", lines);
     }
     List<List<String>> rows = new ArrayList<>();
     for (String line : lines) {
-      JsonNode event = feed.read(line);
+      Event event = ApiJson.MAPPER.readValue(line, Event.class);
       rows.add(
-          List.of(
-              Pages.cell(event.path("time")),
-              Pages.cell(event.path("action")),
-              Pages.cell(event.path("object")),
-              Pages.cell(event.path("principal")),
-              Pages.cell(event.path("request_id"))));
+          Pages.cells(
+              event.time(), event.action(), event.object(), event.principal(), event.requestId()));
     }
     return client.output() == ClientOptions.Output.PLAIN
         ? Columns.tabbed(rows)

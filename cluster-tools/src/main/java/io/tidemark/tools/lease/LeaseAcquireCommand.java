@@ -1,7 +1,6 @@
 package io.tidemark.tools.lease;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.api.lease.LeaseRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Fields;
@@ -42,15 +41,8 @@ final class LeaseAcquireCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ObjectNode body = new JsonMapper().createObjectNode().put("holder", holder);
-    if (ttl != null) {
-      body.put("ttl", ttl);
-    }
-    return Fields.print(
-        spec,
-        client,
-        client.call(
-            new ApiCall(
-                "PUT", LeaseCommand.path(name), body.toString(), "application/json", true)));
+    ApiCall call =
+        ApiCall.idempotent("PUT", LeaseCommand.path(name), new LeaseRequest(holder, ttl));
+    return Fields.print(spec, client, client.call(call));
   }
 }

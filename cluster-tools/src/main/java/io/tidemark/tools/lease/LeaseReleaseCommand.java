@@ -30,15 +30,7 @@ final class LeaseReleaseCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return Fields.print(
-        spec,
-        client,
-        client.call(
-            new ApiCall(
-                "DELETE",
-                LeaseCommand.path(name) + "?token=" + token,
-                null,
-                "application/json",
-                true)));
+    ApiCall call = ApiCall.idempotent("DELETE", LeaseCommand.path(name) + "?token=" + token, null);
+    return Fields.print(spec, client, client.call(call));
   }
 }

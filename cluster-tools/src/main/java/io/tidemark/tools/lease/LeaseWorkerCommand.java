@@ -1,7 +1,6 @@
 package io.tidemark.tools.lease;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.api.lease.WorkerRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Fields;
@@ -49,19 +48,10 @@ final class LeaseWorkerCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ObjectNode body = new JsonMapper().createObjectNode();
-    if (bits != null) {
-      body.put("bits", bits);
-    }
-    if (ttl != null) {
-      body.put("ttl", ttl);
-    }
     String path =
         "/v1/worker-pools/%s/leases/%s"
             .formatted(LeaseCommand.encoded(name), LeaseCommand.encoded(holder));
-    return Fields.print(
-        spec,
-        client,
-        client.call(new ApiCall("PUT", path, body.toString(), "application/json", true)));
+    ApiCall call = ApiCall.idempotent("PUT", path, new WorkerRequest(bits, ttl));
+    return Fields.print(spec, client, client.call(call));
   }
 }

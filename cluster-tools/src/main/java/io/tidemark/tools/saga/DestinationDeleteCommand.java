@@ -25,6 +25,6 @@ final class DestinationDeleteCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     return Fields.print(
-        spec, client, client.call(ApiCall.change("DELETE", DestinationCommand.path(name), null)));
+        spec, client, client.call(ApiCall.mutation("DELETE", DestinationCommand.path(name), null)));
   }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.tools.saga;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.tidemark.http.api.transaction.DestinationList;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Pages;
 import java.util.List;
@@ -25,13 +26,8 @@ final class DestinationListCommand implements Callable<Integer> {
         spec,
         client,
         DestinationCommand.ALL,
-        "destinations",
+        DestinationList.class,
         List.of("NAME", "URL", "CHANGED", "FORMER SECRET UNTIL"),
-        destination ->
-            List.of(
-                Pages.cell(destination.path("name")),
-                Pages.cell(destination.path("url")),
-                Pages.cell(destination.path("changed_at")),
-                Pages.cell(destination.path("former_secret_until"))));
+        each -> Pages.cells(each.name(), each.url(), each.changedAt(), each.formerSecretUntil()));
   }
 }

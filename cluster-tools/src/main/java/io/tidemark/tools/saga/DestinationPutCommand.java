@@ -1,7 +1,6 @@
 package io.tidemark.tools.saga;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.api.transaction.DestinationRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Fields;
@@ -44,18 +43,17 @@ final class DestinationPutCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ObjectNode body = new JsonMapper().createObjectNode().put("url", url);
-    if (secret != null) {
-      try {
-        body.put("secret", Files.readString(secret).strip());
-      } catch (IOException e) {
-        throw new ParameterException(
-            spec.commandLine(), "%s can't be read: %s".formatted(secret, e), e);
-      }
+    DestinationRequest body = new DestinationRequest(url, secret == null ? null : read(secret));
+    ApiCall call = ApiCall.mutation("PUT", DestinationCommand.path(name), body);
+    return Fields.print(spec, client, client.call(call));
+  }
+
+  private String read(Path file) {
+    try {
+      return Files.readString(file).strip();
+    } catch (IOException e) {
+      throw new ParameterException(
+          spec.commandLine(), "%s can't be read: %s".formatted(file, e), e);
     }
-    return Fields.print(
-        spec,
-        client,
-        client.call(ApiCall.change("PUT", DestinationCommand.path(name), body.toString())));
   }
 }

@@ -29,6 +29,7 @@ final class DestinationRotateCommand implements Callable<Integer> {
     return Fields.print(
         spec,
         client,
-        client.call(ApiCall.change("POST", DestinationCommand.path(name) + "/rotate", "{}")));
+        client.call(
+            ApiCall.mutation("POST", DestinationCommand.path(name) + "/rotate", new NoFields())));
   }
 }

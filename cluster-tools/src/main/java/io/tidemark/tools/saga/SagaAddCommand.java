@@ -1,6 +1,7 @@
 package io.tidemark.tools.saga;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.api.transaction.AddCompensationRequest;
+import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Fields;
 import io.tidemark.tools.transaction.AttemptOption;
@@ -38,12 +39,9 @@ final class SagaAddCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ObjectNode compensation = attempt.body().put("url", url);
-    if (body != null) {
-      compensation.put("body", body);
-    }
     String path = "/v1/transactions/%s/compensations".formatted(SagaCommand.segment(transaction));
-    return Fields.print(
-        spec, client, client.call(SagaCommand.repeatable("POST", path, compensation.toString())));
+    ApiCall call =
+        ApiCall.idempotent("POST", path, new AddCompensationRequest(url, body, attempt.value()));
+    return Fields.print(spec, client, client.call(call));
   }
 }

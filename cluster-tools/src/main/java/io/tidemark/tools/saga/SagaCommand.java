@@ -1,6 +1,5 @@
 package io.tidemark.tools.saga;
 
-import io.tidemark.tools.client.ApiCall;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
@@ -34,10 +33,5 @@ public final class SagaCommand {
 
   static String segment(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
-  }
-
-  /** Returns an idempotent request, which is safe to retry. */
-  static ApiCall repeatable(String method, String path, String body) {
-    return new ApiCall(method, path, body, "application/json", true);
   }
 }

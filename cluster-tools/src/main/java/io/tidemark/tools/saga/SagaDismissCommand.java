@@ -1,6 +1,7 @@
 package io.tidemark.tools.saga;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.http.api.transaction.Reason;
+import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Fields;
 import java.util.concurrent.Callable;
@@ -32,10 +33,8 @@ final class SagaDismissCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String body = new JsonMapper().createObjectNode().put("reason", reason).toString();
-    return Fields.print(
-        spec,
-        client,
-        client.call(SagaCommand.repeatable("POST", SagaCommand.path(id) + "/dismiss", body)));
+    ApiCall call =
+        ApiCall.idempotent("POST", SagaCommand.path(id) + "/dismiss", new Reason(reason));
+    return Fields.print(spec, client, client.call(call));
   }
 }

@@ -1,7 +1,8 @@
 package io.tidemark.tools.saga;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.http.api.transaction.CompensationPage;
+import io.tidemark.http.api.transaction.CompensationResponse;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Pages;
 import java.util.ArrayList;
@@ -48,18 +49,18 @@ final class SagaListCommand implements Callable<Integer> {
       query.add("transaction=" + SagaCommand.segment(transaction));
     }
     String path = SagaCommand.ALL + (query.isEmpty() ? "" : "?" + String.join("&", query));
-    return Pages.print(spec, client, path, "compensations", HEADER, SagaListCommand::row);
+    return Pages.print(spec, client, path, CompensationPage.class, HEADER, SagaListCommand::row);
   }
 
-  private static List<String> row(JsonNode compensation) {
-    return List.of(
-        Pages.cell(compensation.path("id")),
-        Pages.cell(compensation.path("transaction")),
-        Pages.cell(compensation.path("state")),
-        Pages.cell(compensation.path("attempts")),
-        Pages.cell(compensation.path("last_status")),
-        Pages.cell(compensation.path("next_attempt_at")),
-        Pages.cell(compensation.path("reason")),
-        Pages.cell(compensation.path("url")));
+  private static List<String> row(CompensationResponse compensation) {
+    return Pages.cells(
+        compensation.id(),
+        compensation.transaction(),
+        compensation.state(),
+        compensation.attempts(),
+        compensation.lastStatus(),
+        compensation.nextAttemptAt(),
+        compensation.reason(),
+        compensation.url());
   }
 }

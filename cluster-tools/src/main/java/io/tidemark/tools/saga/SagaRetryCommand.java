@@ -1,5 +1,6 @@
 package io.tidemark.tools.saga;
 
+import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Fields;
 import java.util.concurrent.Callable;
@@ -23,9 +24,7 @@ final class SagaRetryCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return Fields.print(
-        spec,
-        client,
-        client.call(SagaCommand.repeatable("POST", SagaCommand.path(id) + "/retry", "{}")));
+    ApiCall call = ApiCall.idempotent("POST", SagaCommand.path(id) + "/retry", new NoFields());
+    return Fields.print(spec, client, client.call(call));
   }
 }

@@ -1,7 +1,5 @@
 package io.tidemark.tools.transaction;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -16,9 +14,8 @@ public final class AttemptOption {
               + " expired and been opened again since.")
   private @Nullable String attempt;
 
-  /** Returns a new request body, with the attempt if one was given. */
-  public ObjectNode body() {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
-    return attempt == null ? body : body.put("attempt", attempt);
+  /** Returns the attempt; null if none was given. */
+  public @Nullable String value() {
+    return attempt;
   }
 }

@@ -1,6 +1,5 @@
 package io.tidemark.tools.transaction;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Fields;
@@ -21,21 +20,13 @@ final class EndOptions {
       description = "The reason, which appears in the gap report.")
   private @Nullable String reason;
 
+  @Nullable String reason() {
+    return reason;
+  }
+
   /** Sends the request and returns the exit code. */
-  int end(CommandSpec spec, ClientOptions client, String as, ObjectNode body) {
-    if (reason != null) {
-      body.put("reason", reason);
-    }
-    return Fields.print(
-        spec,
-        client,
-        client.call(
-            // Ending a transaction is idempotent.
-            new ApiCall(
-                "POST",
-                TransactionCommand.path(id) + "/" + as,
-                body.toString(),
-                "application/json",
-                true)));
+  int end(CommandSpec spec, ClientOptions client, String action, Record body) {
+    ApiCall call = ApiCall.idempotent("POST", TransactionCommand.path(id) + "/" + action, body);
+    return Fields.print(spec, client, client.call(call));
   }
 }

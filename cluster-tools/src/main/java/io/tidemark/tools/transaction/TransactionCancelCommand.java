@@ -1,6 +1,6 @@
 package io.tidemark.tools.transaction;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.tidemark.http.api.transaction.Reason;
 import io.tidemark.tools.client.ClientOptions;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -20,6 +20,6 @@ final class TransactionCancelCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return end.end(spec, client, "cancel", JsonNodeFactory.instance.objectNode());
+    return end.end(spec, client, "cancel", new Reason(end.reason()));
   }
 }

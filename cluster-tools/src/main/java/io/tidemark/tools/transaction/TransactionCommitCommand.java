@@ -1,5 +1,6 @@
 package io.tidemark.tools.transaction;
 
+import io.tidemark.http.api.transaction.CommitRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Fields;
@@ -34,13 +35,8 @@ final class TransactionCommitCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String body =
-        (afterRestore ? attempt.body().put("after_restore", true) : attempt.body()).toString();
-    return Fields.print(
-        spec,
-        client,
-        client.call(
-            new ApiCall(
-                "POST", TransactionCommand.path(id) + "/commit", body, "application/json", true)));
+    CommitRequest body = new CommitRequest(afterRestore ? true : null, attempt.value());
+    ApiCall call = ApiCall.idempotent("POST", TransactionCommand.path(id) + "/commit", body);
+    return Fields.print(spec, client, client.call(call));
   }
 }

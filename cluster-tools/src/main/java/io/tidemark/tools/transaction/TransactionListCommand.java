@@ -1,7 +1,8 @@
 package io.tidemark.tools.transaction;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.http.api.transaction.Transaction;
+import io.tidemark.http.api.transaction.TransactionPage;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Pages;
 import java.net.URLEncoder;
@@ -9,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,25 +54,26 @@ final class TransactionListCommand implements Callable<Integer> {
       query.add("namespace=" + URLEncoder.encode(namespace, StandardCharsets.UTF_8));
     }
     String path = TransactionCommand.ALL + (query.isEmpty() ? "" : "?" + String.join("&", query));
-    return Pages.print(spec, client, path, "transactions", HEADER, TransactionListCommand::row);
+    return Pages.print(
+        spec, client, path, TransactionPage.class, HEADER, TransactionListCommand::row);
   }
 
-  private static List<String> row(JsonNode transaction) {
-    List<String> numbers = new ArrayList<>();
-    for (JsonNode item : transaction.path("reserved")) {
-      List<String> ids = new ArrayList<>();
-      item.path("ids").forEach(id -> ids.add(id.asText()));
-      numbers.add(
-          ids.isEmpty()
-              ? "%s=%s".formatted(item.path("namespace").asText(), item.path("count").asText())
-              : String.join(" ", ids));
-    }
-    return List.of(
-        Pages.cell(transaction.path("id")),
-        Pages.cell(transaction.path("state")),
-        Pages.cell(transaction.path("ref")),
-        Pages.cell(transaction.path("opened_at")),
-        Pages.cell(transaction.path("expires_at")),
-        String.join(" ", numbers));
+  private static List<String> row(Transaction transaction) {
+    return Pages.cells(
+        transaction.id(),
+        transaction.state(),
+        transaction.ref(),
+        transaction.openedAt(),
+        transaction.expiresAt(),
+        transaction.reserved().stream()
+            .map(TransactionListCommand::numbers)
+            .collect(Collectors.joining(" ")));
+  }
+
+  private static String numbers(Transaction.ReservedNumbers reserved) {
+    List<String> ids = reserved.ids();
+    return ids == null || ids.isEmpty()
+        ? reserved.namespace() + "=" + reserved.count()
+        : String.join(" ", ids);
   }
 }

@@ -1,8 +1,9 @@
 package io.tidemark.tools.transaction;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.api.transaction.NumberAt;
+import io.tidemark.http.api.transaction.TransactionRequest;
+import io.tidemark.http.api.transaction.TransactionRequest.Reservation;
+import io.tidemark.http.json.ApiNames;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Fields;
@@ -60,32 +61,21 @@ final class TransactionReserveCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ObjectNode body = new JsonMapper().createObjectNode();
-    ArrayNode reserve = body.putArray("reserve");
-    for (String text : namespaces) {
-      int equals = text.indexOf('=');
-      ObjectNode item =
-          reserve.addObject().put("namespace", equals < 0 ? text : text.substring(0, equals));
-      if (equals >= 0) {
-        item.put("count", count(text, text.substring(equals + 1)));
-      }
-      if (early) {
-        item.put("number_at", "reserve");
-      }
-    }
-    if (ref != null) {
-      body.put("ref", ref);
-    }
-    if (ttl != null) {
-      body.put("ttl", ttl);
-    }
+    TransactionRequest body =
+        new TransactionRequest(namespaces.stream().map(this::reservation).toList(), ref, ttl, null);
     ApiCall call =
         id == null
-            ? ApiCall.change("POST", TransactionCommand.ALL, body.toString())
-            // With an id, the request is idempotent.
-            : new ApiCall(
-                "PUT", TransactionCommand.path(id), body.toString(), "application/json", true);
+            ? ApiCall.mutation("POST", TransactionCommand.ALL, body)
+            : ApiCall.idempotent("PUT", TransactionCommand.path(id), body);
     return Fields.print(spec, client, client.call(call));
+  }
+
+  private Reservation reservation(String text) {
+    String[] parts = text.split("=", 2);
+    return new Reservation(
+        parts[0],
+        parts.length == 1 ? null : count(text, parts[1]),
+        early ? ApiNames.of(NumberAt.RESERVE) : null);
   }
 
   private int count(String text, String digits) {

@@ -1,5 +1,6 @@
 package io.tidemark.tools.transaction;
 
+import io.tidemark.http.api.transaction.VoidRequest;
 import io.tidemark.tools.client.ClientOptions;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -20,6 +21,6 @@ final class TransactionVoidCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return end.end(spec, client, "void", attempt.body());
+    return end.end(spec, client, "void", new VoidRequest(end.reason(), attempt.value()));
   }
 }

@@ -4,6 +4,7 @@ import static io.tidemark.tools.CommandRun.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.tools.CommandRun;
 import io.tidemark.tools.FakeNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +67,11 @@ final class SagaCommandsTest {
               .exit());
       assertEquals(0, run("destination", "rotate", "shop", "--endpoints", url).exit());
       assertEquals(0, run("destination", "delete", "shop", "--endpoints", url).exit());
-      assertEquals(0, run("destination", "list", "--endpoints", url).exit());
+      node.first(
+          "{\"destinations\":[{\"name\":\"shop\",\"url\":\"https://a.example\",\"changed_at\":\"2026-12-22T10:00:00Z\",\"added_later\":1}]}");
+      CommandRun list = run("destination", "list", "-o", "plain", "--endpoints", url);
+      assertEquals(0, list.exit(), list::err);
+      assertEquals("shop\thttps://a.example\t2026-12-22T10:00:00Z\t-\n", list.out());
       assertEquals(
           "PUT /v1/destinations/shop {\"url\":\"https://a.example\",\"secret\":\"whsec_a\"}",
           asked(node, 0));

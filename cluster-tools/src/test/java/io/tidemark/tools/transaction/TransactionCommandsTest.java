@@ -74,7 +74,7 @@ final class TransactionCommandsTest {
       assertEquals("POST /v1/transactions/a/void {\"attempt\":\"17\"}", asked(node, 1));
       assertEquals(
           "POST /v1/transactions/a/compensations"
-              + " {\"attempt\":\"17\",\"url\":\"https://a.example\"}",
+              + " {\"url\":\"https://a.example\",\"attempt\":\"17\"}",
           asked(node, 2));
     }
   }

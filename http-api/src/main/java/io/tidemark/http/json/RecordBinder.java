@@ -162,6 +162,15 @@ public final class RecordBinder {
           && DurationText.parse(value.toString()).isEmpty()) {
         return DurationText.FAULT;
       }
+      // Only a @LongAsString can be out of range here; other numbers were checked when read.
+      Min min = accessor.getAnnotation(Min.class);
+      if (min != null && value instanceof Long number && number < min.value()) {
+        return "must be at least " + min.value();
+      }
+      Max max = accessor.getAnnotation(Max.class);
+      if (max != null && value instanceof Long number && number > max.value()) {
+        return "must be at most " + max.value();
+      }
       Size size = accessor.getAnnotation(Size.class);
       return size == null ? null : violation(size, value);
     }

@@ -35,9 +35,6 @@ final class LegacyDocument {
           new Subject(
               "Namespaces", "Manage the rules by which IDs are generated.", NamespaceRoutes.ALL),
           new Subject(
-              "Leases", "Lease names and worker numbers, with fencing tokens.", LeaseRoutes.ALL),
-          new Subject("Events", "Read and verify the audit log.", EventRoutes.ALL),
-          new Subject(
               "Access", "Manage API keys, tokens, tenants and the access mode.", AccessRoutes.ALL),
           new Subject(
               "Cluster",

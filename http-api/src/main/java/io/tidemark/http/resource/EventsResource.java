@@ -1,35 +1,49 @@
 package io.tidemark.http.resource;
 
-import io.micronaut.http.HttpRequest;
+import static io.tidemark.http.problem.ApiError.valueOrThrow;
+
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Delete;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
+import io.micronaut.http.annotation.QueryValue;
+import io.swagger.v3.oas.annotations.headers.Header;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.http.api.event.Checkpoint;
+import io.tidemark.http.api.event.ErasedPerson;
+import io.tidemark.http.api.event.Event;
+import io.tidemark.http.api.event.Person;
+import io.tidemark.http.edge.EmptyBody;
+import io.tidemark.http.edge.Errors;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.RequestRunner;
+import io.tidemark.http.edge.PerTenant;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.edge.RequiresPermission;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.node.service.EventScope;
 import io.tidemark.node.service.Events;
-import io.tidemark.node.service.Events.Checkpoint;
-import io.tidemark.node.service.Events.Event;
 import io.tidemark.node.service.Events.Missing;
 import io.tidemark.node.service.Events.Page;
+import io.tidemark.node.service.request.Problem.Code;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/events}: the audit log. */
 @Controller(value = "/v1/events", consumes = MediaType.ALL, produces = MediaType.ALL)
+@Tag(name = "Events")
 final class EventsResource {
 
-  private static final int LIMIT_DEFAULT = 1_000;
   private static final String LINES = "application/x-ndjson";
   private static final String STREAM = "text/event-stream";
 
@@ -45,41 +59,92 @@ final class EventsResource {
   private static final String RETRY_FIELD = "retry: 100\n\n";
 
   private final Services services;
-  private final RequestRunner exchanges;
   private final ResponseFactory responses;
 
-  EventsResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
+  EventsResource(Services services, ResponseFactory responses) {
     this.services = services;
-    this.exchanges = exchanges;
     this.responses = responses;
   }
 
+  /**
+   * List audit events, oldest first. Each action adds fields of its own.
+   *
+   * @param after the id of the last event received, or {@code latest}
+   * @param wait how long to wait for a new event, such as 30s
+   * @param limit the maximum number of items to return
+   * @param lastEvent the event id to resume after
+   */
   @Get
   @RequiresPermission(Permission.AUDIT)
-  CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request) {
-    return exchanges.blocking(request, this::get);
-  }
-
-  private HttpResponse<byte[]> get(Exchange exchange) throws ApiErrorException {
-    boolean stream = responses.negotiate(exchange, List.of(LINES, STREAM)).equals(STREAM);
-    Optional<String> after = exchange.parameter("after");
+  @ApiResponse(
+      responseCode = "200",
+      description = "One `Event` per line",
+      content = {
+        @Content(mediaType = LINES, schema = @Schema(implementation = Event.class)),
+        @Content(mediaType = STREAM, schema = @Schema(type = "string"))
+      },
+      headers = {
+        @Header(
+            name = LAST_EVENT,
+            description = "The event id to resume after",
+            schema = @Schema(type = "string")),
+        @Header(
+            name = SCOPE,
+            description = "Whose events the caller reads: `cluster` or `tenant:NAME`",
+            schema = @Schema(type = "string"))
+      })
+  @Errors(Code.EVENT_NOT_FOUND)
+  HttpResponse<?> listEvents(
+      Exchange exchange,
+      @QueryValue @Nullable String after,
+      @QueryValue @Nullable String wait,
+      @QueryValue(defaultValue = "1000") @Min(1) @Max(Events.PAGE_MAX) int limit,
+      @io.micronaut.http.annotation.Header(LAST_EVENT) @Nullable String lastEvent)
+      throws ApiErrorException {
+    String type = responses.negotiate(exchange, List.of(LINES, STREAM));
+    boolean stream = type.equals(STREAM);
     Optional<String> cursor =
-        Optional.ofNullable(exchange.request().getHeaders().get(LAST_EVENT))
-            .or(() -> after)
-            .filter(text -> !text.isEmpty());
-    Duration wait =
-        Requests.wait(exchange, Events.WAIT_MAX).orElse(stream ? STREAM_WAIT : Duration.ZERO);
-    int limit = Requests.pageSize(exchange, LIMIT_DEFAULT, Events.PAGE_MAX);
-    Page page =
-        responses.valueOrThrow(
-            services.open().events().after(exchange.context(), cursor, limit, wait));
+        Optional.ofNullable(lastEvent == null ? after : lastEvent).filter(text -> !text.isEmpty());
+    Duration timeout =
+        Requests.wait(wait, Events.WAIT_MAX).orElse(stream ? STREAM_WAIT : Duration.ZERO);
+    Page page = valueOrThrow(events().after(exchange.context(), cursor, limit, timeout));
     return responses
-        .text(
-            exchange,
-            (stream ? STREAM : LINES) + "; charset=utf-8",
-            stream ? stream(page) : lines(page))
+        .text(exchange, type + "; charset=utf-8", stream ? stream(page) : lines(page))
         .header(LAST_EVENT, page.last())
         .header(SCOPE, EventScope.of(exchange.context().caller()));
+  }
+
+  /**
+   * Get a signed checkpoint of the events up to a given one.
+   *
+   * @param event the event id; defaults to the latest
+   */
+  @Get("/checkpoint")
+  @RequiresPermission(Permission.AUDIT)
+  @Errors(Code.EVENT_NOT_FOUND)
+  Checkpoint getCheckpoint(Exchange exchange, @QueryValue @Nullable String event)
+      throws ApiErrorException {
+    return Checkpoint.of(
+        valueOrThrow(events().checkpoint(exchange.context(), Optional.ofNullable(event))),
+        EventScope.of(exchange.context().caller()));
+  }
+
+  /** Resolve the pseudonym of a person. Pseudonyms begin with {@code person:}. */
+  @Get("/persons/{name}")
+  @RequiresPermission(Permission.AUDIT)
+  @Errors(Code.PERSON_NOT_FOUND)
+  Person getPerson(Exchange exchange, @PathVariable String name) throws ApiErrorException {
+    return new Person(name, valueOrThrow(events().person(exchange.context(), name)));
+  }
+
+  /** Erase the identity behind a pseudonym. */
+  @Delete("/persons/{name}")
+  @RequiresPermission(Permission.ROOT)
+  @PerTenant
+  @EmptyBody
+  @Errors(Code.PERSON_NOT_FOUND)
+  ErasedPerson erasePerson(Exchange exchange, @PathVariable String name) throws ApiErrorException {
+    return new ErasedPerson(valueOrThrow(events().erase(exchange.context(), name)));
   }
 
   private static String lines(Page page) {
@@ -99,7 +164,7 @@ final class EventsResource {
                     .append("\ndata: ")
                     .append(notice(missing))
                     .append("\n\n"));
-    for (Event event : page.events()) {
+    for (Events.Event event : page.events()) {
       text.append("id: ").append(event.id());
       text.append("\ndata: ").append(event.line()).append("\n\n");
     }
@@ -108,69 +173,11 @@ final class EventsResource {
 
   /** Formats a notice of missing events. Event ids need no JSON escaping. */
   private static String notice(Missing missing) {
-    return missing
-        .common()
-        .map(id -> ",\"common\":\"%s\"".formatted(id))
-        .map(
-            common ->
-                "{\"%s\":{\"after\":\"%s\"%s}}".formatted(missing.sort(), missing.after(), common))
-        .orElseGet(() -> "{\"%s\":{\"after\":\"%s\"}}".formatted(missing.sort(), missing.after()));
+    String common = missing.common().map(",\"common\":\"%s\""::formatted).orElse("");
+    return "{\"%s\":{\"after\":\"%s\"%s}}".formatted(missing.sort(), missing.after(), common);
   }
 
-  @Get("/persons/{name}")
-  @RequiresPermission(Permission.AUDIT)
-  CompletionStage<HttpResponse<byte[]>> person(HttpRequest<?> request, @PathVariable String name) {
-    return exchanges.blocking(
-        request,
-        exchange -> {
-          responses.negotiate(exchange, List.of(ResponseFactory.JSON));
-          String principal =
-              responses.valueOrThrow(services.open().events().person(exchange.context(), name));
-          return responses.json(
-              exchange,
-              json -> {
-                json.writeStringField("name", name);
-                json.writeStringField("principal", principal);
-              });
-        });
-  }
-
-  @Delete("/persons/{name}")
-  @RequiresPermission(Permission.ROOT)
-  CompletionStage<HttpResponse<byte[]>> erase(HttpRequest<?> request, @PathVariable String name) {
-    return exchanges.withBody(
-        request,
-        (exchange, body) -> {
-          responses.negotiate(exchange, List.of(ResponseFactory.JSON));
-          Requests.check(Requests.fields(body));
-          boolean erased =
-              responses.valueOrThrow(services.open().events().erase(exchange.context(), name));
-          return responses.json(exchange, json -> json.writeBooleanField("erased", erased));
-        });
-  }
-
-  @Get("/checkpoint")
-  @RequiresPermission(Permission.AUDIT)
-  CompletionStage<HttpResponse<byte[]>> checkpoint(HttpRequest<?> request) {
-    return exchanges.blocking(
-        request,
-        exchange -> {
-          responses.negotiate(exchange, List.of(ResponseFactory.JSON));
-          Checkpoint checkpoint =
-              responses.valueOrThrow(
-                  services
-                      .open()
-                      .events()
-                      .checkpoint(exchange.context(), exchange.parameter("event")));
-          return responses.json(
-              exchange,
-              json -> {
-                json.writeStringField("event", checkpoint.event());
-                json.writeStringField("hash", checkpoint.hash());
-                json.writeStringField("time", checkpoint.time().toString());
-                json.writeStringField("signature", checkpoint.signature());
-                json.writeStringField("scope", EventScope.of(exchange.context().caller()));
-              });
-        });
+  private Events events() throws ApiErrorException {
+    return services.open().events();
   }
 }

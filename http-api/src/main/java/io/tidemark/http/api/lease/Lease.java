@@ -1,0 +1,19 @@
+package io.tidemark.http.api.lease;
+
+import io.tidemark.http.json.LongAsString;
+import io.tidemark.node.service.Leases;
+
+/**
+ * A lease that is held.
+ *
+ * @param holder the current holder
+ * @param token a fencing token, larger than that of any previous holder
+ * @param ttlRemainingMillis the remaining time; measure it from when the request was sent
+ */
+public record Lease(String holder, @LongAsString long token, long ttlRemainingMillis) {
+
+  /** Converts the node's result. */
+  public static Lease of(Leases.Held held) {
+    return new Lease(held.holder(), held.token(), held.left().toMillis());
+  }
+}

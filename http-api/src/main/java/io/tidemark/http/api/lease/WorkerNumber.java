@@ -1,0 +1,22 @@
+package io.tidemark.http.api.lease;
+
+import io.tidemark.http.json.LongAsString;
+import io.tidemark.node.service.Leases;
+import java.time.Instant;
+
+/**
+ * A leased worker number and its timestamp range.
+ *
+ * @param worker the worker number
+ * @param notBefore the earliest timestamp that the generator may use
+ * @param notAfter use only timestamps before this, regardless of the local clock
+ * @param token a fencing token, larger than that of any previous holder
+ */
+public record WorkerNumber(
+    long worker, Instant notBefore, Instant notAfter, @LongAsString long token) {
+
+  /** Converts the node's result. */
+  public static WorkerNumber of(Leases.WorkerNumber number) {
+    return new WorkerNumber(number.worker(), number.notBefore(), number.notAfter(), number.token());
+  }
+}

@@ -1,0 +1,40 @@
+package io.tidemark.http.api.lease;
+
+import io.tidemark.core.lease.PoolRecord;
+import io.tidemark.http.json.DurationString;
+import io.tidemark.http.json.DurationText;
+import io.tidemark.http.json.FieldErrors;
+import io.tidemark.http.json.Validated;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The request that acquires or renews a worker number.
+ *
+ * @param bits width of the worker number
+ * @param ttl the lease duration, such as 60s
+ */
+public record WorkerRequest(
+    @Min(1) @Max(PoolRecord.BITS_MAX) @Nullable Integer bits, @DurationString @Nullable String ttl)
+    implements Validated {
+
+  private static final int BITS_DEFAULT = 10;
+  private static final Duration TTL_DEFAULT = Duration.ofSeconds(60);
+
+  @Override
+  public void validate(FieldErrors errors) {
+    LeaseChecks.checkTtl(errors, timeToLive());
+  }
+
+  /** Returns the width of the worker number, or its default. */
+  public int width() {
+    return bits == null ? BITS_DEFAULT : bits;
+  }
+
+  /** Returns the lease duration, or its default. */
+  public Duration timeToLive() {
+    return DurationText.duration(ttl).orElse(TTL_DEFAULT);
+  }
+}
