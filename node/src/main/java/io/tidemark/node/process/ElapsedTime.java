@@ -7,6 +7,7 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.util.Locale;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A monotonic clock that keeps running while the machine is suspended. {@link System#nanoTime}
@@ -23,11 +24,12 @@ public final class ElapsedTime implements LongSupplier {
   private static final int MACOS_CLOCK_MONOTONIC = 6;
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
-  private final MethodHandle clockGettime;
+  /** A constant, so that the JIT compiler inlines the call; null if the C library lacks it. */
+  private static final @Nullable MethodHandle CLOCK_GETTIME = findClockGettime();
+
   private final int clock;
 
-  private ElapsedTime(MethodHandle clockGettime, int clock) {
-    this.clockGettime = clockGettime;
+  private ElapsedTime(int clock) {
     this.clock = clock;
   }
 
@@ -48,33 +50,34 @@ public final class ElapsedTime implements LongSupplier {
         "no clock that counts sleep is known for %s; run on Linux or macOS".formatted(system));
   }
 
-  @SuppressWarnings("restricted") // // The descriptor matches the C declaration of clock_gettime.
   private static ElapsedTime of(int clock) {
-    Linker linker = Linker.nativeLinker();
-    MemorySegment address =
-        linker
-            .defaultLookup()
-            .find("clock_gettime")
-            .orElseThrow(() -> new UnsupportedOperationException("the C library has no clocks"));
-    ElapsedTime time =
-        new ElapsedTime(
-            linker.downcallHandle(
-                address,
-                FunctionDescriptor.of(
-                    ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.ADDRESS),
-                Linker.Option.critical(true)),
-            clock);
+    ElapsedTime time = new ElapsedTime(clock);
     time.getAsLong();
     return time;
+  }
+
+  @SuppressWarnings("restricted") // The descriptor matches the C declaration of clock_gettime.
+  private static @Nullable MethodHandle findClockGettime() {
+    Linker linker = Linker.nativeLinker();
+    FunctionDescriptor descriptor =
+        FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.ADDRESS);
+    return linker
+        .defaultLookup()
+        .find("clock_gettime")
+        .map(address -> linker.downcallHandle(address, descriptor, Linker.Option.critical(true)))
+        .orElse(null);
   }
 
   /** Returns the nanoseconds since an arbitrary time before this process started. */
   @Override
   public long getAsLong() {
-    long[] timespec = new long[2]; // // Seconds and nanoseconds, 64 bits each wherever JDK 25 runs.
+    if (CLOCK_GETTIME == null) {
+      throw new UnsupportedOperationException("the C library has no clocks");
+    }
+    long[] timespec = new long[2]; // Seconds and nanoseconds, 64 bits each wherever JDK 25 runs.
     int failed;
     try {
-      failed = (int) clockGettime.invokeExact(clock, MemorySegment.ofArray(timespec));
+      failed = (int) CLOCK_GETTIME.invokeExact(clock, MemorySegment.ofArray(timespec));
     } catch (Throwable e) {
       throw new IllegalStateException("clock_gettime could not be called", e);
     }

@@ -67,7 +67,8 @@ class PeriodCalendarTest {
     "DAILY, Pacific/Apia, 2011-12-30T09:59:59Z, 2011-12-31",
     "HOURLY, Europe/Berlin, 2027-10-31T01:59:59Z, 2027-10-31T03"
   })
-  void theNextSpanAdjoinsEvenIfLocalTimeSkipsAPeriod(Reset reset, String zone, String instant, String label) {
+  void theNextSpanAdjoinsEvenIfLocalTimeSkipsAPeriod(
+      Reset reset, String zone, String instant, String label) {
     PeriodCalendar calendar = calendar(reset, zone);
     PeriodSpan span = calendar.at(at(instant));
     PeriodSpan next = calendar.after(span);
