@@ -32,7 +32,7 @@ final class LogsTest {
   }
 
   @Test
-  void aBrowserGetsAPageInWhichPathsStayText() throws Exception {
+  void aBrowserGetsAPageWithEscapedPaths() throws Exception {
     server.get("/v1/namespaces/%3Cscript%3E");
     String page = server.get("/logs", "Accept", "text/html,*/*;q=0.8").body();
     assertTrue(page.startsWith("<!doctype html>"), page);
@@ -40,7 +40,7 @@ final class LogsTest {
   }
 
   @Test
-  void whatCanNotBeAskedIsRefused() throws Exception {
+  void invalidFiltersAreRejected() throws Exception {
     assertProblem(server.get("/logs?status=9"), 422, "request_invalid");
     assertProblem(server.get("/logs?since=yesterday"), 422, "request_invalid");
   }

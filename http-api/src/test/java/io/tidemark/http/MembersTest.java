@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Who belongs to the cluster. */
+/** The routes that change the membership. */
 final class MembersTest {
 
   private static final String MEMBERS = "/v1/cluster/members";
@@ -43,7 +43,7 @@ final class MembersTest {
   }
 
   @Test
-  void everyChangeTellsTheConfigurationThatIsInForce() throws Exception {
+  void everyChangeReturnsTheCurrentConfigurationIndex() throws Exception {
     String done = "{\"name\":\"n4\",\"state\":\"done\",\"configuration_index\":91}";
     assertEquals(
         done, server.post(MEMBERS, "{\"name\":\"n4\",\"raft_address\":\"10.0.0.4:7400\"}").body());
@@ -64,7 +64,7 @@ final class MembersTest {
   }
 
   @Test
-  void aChangeThatGoesOnIsAccepted() throws Exception {
+  void aChangeInProgressIsAccepted() throws Exception {
     server.node.changed = new Changed(false, -1);
     Reply reply = server.post(MEMBERS + "/n4/promote", "");
     assertEquals(202, reply.status());
@@ -73,7 +73,7 @@ final class MembersTest {
   }
 
   @Test
-  void whatCanNotBeDoneIsAProblem() throws Exception {
+  void aFailedOperationReturnsAProblem() throws Exception {
     for (Code code :
         List.of(
             Code.MEMBER_UNFIT,
@@ -87,7 +87,7 @@ final class MembersTest {
   }
 
   @Test
-  void whatIsNoRequestReachesNobody() throws Exception {
+  void anInvalidRequestDoesNotReachTheService() throws Exception {
     for (String body :
         List.of(
             "{}",

@@ -76,7 +76,7 @@ final class ObservationTest {
   }
 
   @Test
-  void oneReadingOfAnIdIsToldByItsFields() throws Exception {
+  void anUnambiguousIdIsDecodedIntoFields() throws Exception {
     server.node.readings = List.of(SEQUENCE);
     String expected =
         """
@@ -92,7 +92,7 @@ final class ObservationTest {
   }
 
   @Test
-  void aTypeidTellsItsPrefix() throws Exception {
+  void aDecodedTypeidIncludesItsPrefix() throws Exception {
     server.node.readings = List.of(TYPEID);
     assertJson(
         """
@@ -103,7 +103,7 @@ final class ObservationTest {
   }
 
   @Test
-  void whatATextWasTakenForIsTold() throws Exception {
+  void theResponseStatesHowTheTextWasInterpreted() throws Exception {
     server.node.readings = List.of(TYPEID.of("USER_01KB", "user_01kb"));
     assertJson(
         """
@@ -122,7 +122,7 @@ final class ObservationTest {
   }
 
   @Test
-  void severalReadingsAreCandidates() throws Exception {
+  void anAmbiguousIdHasCandidates() throws Exception {
     server.node.readings = List.of(SNOWFLAKE, SEQUENCE);
     assertJson(
         """
@@ -136,7 +136,7 @@ final class ObservationTest {
   }
 
   @Test
-  void whatIsNoIdIsRefused() throws Exception {
+  void textThatIsNotAnIdIsRejected() throws Exception {
     server.node.problem = Problem.refused(Problem.Code.ID_INVALID, "'x' is no ID");
     assertProblem(server.get("/v1/ids/x"), 422, "id_invalid");
     server.node.reset();
@@ -168,7 +168,7 @@ final class ObservationTest {
   }
 
   @Test
-  void theClusterIsToldMemberByMember() throws Exception {
+  void theClusterStatusListsEveryMember() throws Exception {
     server.node.overview =
         new Overview(
             Optional.of("c-1"),
@@ -290,7 +290,7 @@ final class ObservationTest {
   }
 
   @Test
-  void theProcessTellsOfItselfToWhoLooksForAFault() throws Exception {
+  void theDebugRoutesReturnTheProcessDiagnostics() throws Exception {
     assertJson("{\"name\":\"n1\"}", server.get("/v1/cluster/debug/config"));
     Reply threads = server.get("/v1/cluster/debug/threads", "Accept", "text/plain");
     assertEquals("\"main\" waits\n", threads.body());
@@ -301,7 +301,7 @@ final class ObservationTest {
   }
 
   @Test
-  void theVersionIsTold() throws Exception {
+  void theVersionIsReturned() throws Exception {
     assertJson(
         "{\"version\":\"1.2.3\",\"build\":\"abc1234\",\"java\":\"%s\"}"
             .formatted(Runtime.version()),

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What operators do with the cluster. */
+/** The routes that commit, transfer leadership, drain and take snapshots. */
 final class OperationsTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -48,25 +48,25 @@ final class OperationsTest {
   }
 
   @Test
-  void aCommitTellsWhereItStandsAndHowLongItTook() throws Exception {
+  void aCommitReturnsItsPositionAndLatency() throws Exception {
     Reply reply = server.post("/v1/cluster/commit", "");
     assertEquals(200, reply.status(), reply.body());
     assertEquals("{\"term\":3,\"index\":77,\"leader\":\"n1\",\"millis\":2.346}", reply.body());
   }
 
   @Test
-  void leadershipIsHandedToWhomItIsToldOrToWhoeverIsBest() throws Exception {
+  void leadershipIsTransferredToTheNamedOrTheBestNode() throws Exception {
     Reply chosen = server.post("/v1/cluster/transfer-leader", "{}");
     assertEquals("{\"from\":\"n1\",\"leader\":\"n2\"}", chosen.body());
-    Reply told = server.post("/v1/cluster/transfer-leader", "{\"to\":\"n3\"}");
-    assertEquals("{\"from\":\"n1\",\"leader\":\"n3\"}", told.body());
+    Reply named = server.post("/v1/cluster/transfer-leader", "{\"to\":\"n3\"}");
+    assertEquals("{\"from\":\"n1\",\"leader\":\"n3\"}", named.body());
     assertEquals(
         List.of(Optional.empty(), Optional.of(new NodeName("n3"))),
         List.copyOf(server.node.transfers));
   }
 
   @Test
-  void aMemberIsDrainedAndBroughtBackByItsName() throws Exception {
+  void aMemberIsDrainedAndUndrainedByName() throws Exception {
     assertEquals(
         "{\"node\":\"n2\",\"draining\":true,\"leader\":\"n1\",\"detail\":null}",
         server.post("/v1/cluster/members/n2/drain", "").body());
@@ -98,7 +98,7 @@ final class OperationsTest {
   }
 
   @Test
-  void whatCanNotBeDoneIsAProblem() throws Exception {
+  void aFailedOperationReturnsAProblem() throws Exception {
     server.node.problem = Problem.refused(Problem.Code.MEMBER_NOT_FOUND, "n9 is not a member");
     assertProblem(server.post("/v1/cluster/transfer-leader", "{}"), 404, "member_not_found");
     server.node.problem = Problem.refused(Problem.Code.MEMBER_UNFIT, "n2 is a listener");
@@ -109,7 +109,7 @@ final class OperationsTest {
   }
 
   @Test
-  void aCopyOfTheStateIsStreamedWholeAndClosed() throws Exception {
+  void aSnapshotIsStreamedCompletelyAndClosed() throws Exception {
     int closed = server.node.copiesClosed.get();
     HttpURLConnection connection = copy();
     assertEquals(200, connection.getResponseCode());
@@ -126,7 +126,7 @@ final class OperationsTest {
   }
 
   @Test
-  void aCopyWhoseCallerGoesAwayIsClosed() throws Exception {
+  void aSnapshotIsClosedIfTheClientDisconnects() throws Exception {
     int closed = server.node.copiesClosed.get();
     try (Socket socket = new Socket("127.0.0.1", server.server.port())) {
       socket
@@ -140,13 +140,13 @@ final class OperationsTest {
   }
 
   @Test
-  void aCopyWhoseCallerLeftBeforeItWasMadeIsClosed() throws Exception {
+  void aSnapshotIsClosedIfTheClientDisconnectedBeforeItWasTaken() throws Exception {
     int closed = server.node.copiesClosed.get();
-    CountDownLatch asked = new CountDownLatch(1);
+    CountDownLatch requested = new CountDownLatch(1);
     CountDownLatch gone = new CountDownLatch(1);
     server.node.beforeCopy =
         () -> {
-          asked.countDown();
+          requested.countDown();
           await().atMost(PATIENCE).until(() -> gone.getCount() == 0);
         };
     try (Socket socket = new Socket("127.0.0.1", server.server.port())) {
@@ -155,7 +155,7 @@ final class OperationsTest {
           .write(
               "GET /v1/cluster/snapshot HTTP/1.1\r\nHost: localhost\r\n\r\n"
                   .getBytes(StandardCharsets.US_ASCII));
-      assertTrue(asked.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS));
+      assertTrue(requested.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS));
       socket.setSoLinger(true, 0);
     }
     assertEquals(200, server.get("/version").status());
@@ -164,7 +164,7 @@ final class OperationsTest {
   }
 
   @Test
-  void aCopyThatCanNotBeMadeIsAProblem() throws Exception {
+  void aFailedSnapshotReturnsAProblem() throws Exception {
     server.node.problem = Problem.unavailable(Problem.Code.BACKUP_FAILED, "No space left");
     assertProblem(server.get("/v1/cluster/snapshot"), 503, "backup_failed");
   }
@@ -177,7 +177,7 @@ final class OperationsTest {
   }
 
   @Test
-  void whatIsNoRequestReachesNobody() throws Exception {
+  void anInvalidRequestDoesNotReachTheService() throws Exception {
     for (String body : List.of("{\"to\":\"No Name\"}", "{\"to\":7}", "{\"target\":\"n2\"}")) {
       assertProblem(server.post("/v1/cluster/transfer-leader", body), 422, "request_invalid");
     }

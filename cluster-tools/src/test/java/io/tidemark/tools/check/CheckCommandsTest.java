@@ -8,7 +8,7 @@ import io.tidemark.tools.FakeNode;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** The monitoring plug-ins, against nodes that answer as told. */
+/** The monitoring plug-ins, against fake nodes. */
 final class CheckCommandsTest {
   private static final String NO_QUORUM =
       "{\"status\":503,\"detail\":\"no leader is in"
@@ -50,7 +50,7 @@ final class CheckCommandsTest {
   }
 
   @Test
-  void lagIsJudgedByTheSlowestMember() {
+  void theSlowestMemberDeterminesTheLag() {
     assertEquals(
         new CommandRun(
             0,
@@ -76,7 +76,7 @@ final class CheckCommandsTest {
   }
 
   @Test
-  void theFullestOfDiskMapAndRowsCounts() {
+  void theFullestOfDiskMapAndRowsDeterminesTheLevel() {
     assertEquals(
         new CommandRun(
             1,
@@ -89,7 +89,7 @@ final class CheckCommandsTest {
   }
 
   @Test
-  void aMemberThatTellsNothingIsAWarning() {
+  void aMemberWithoutMetricsIsAWarning() {
     String down = cluster("\"state\":\"down\",\"lag\":null");
     for (String what : new String[] {"lag", "clock", "disk"}) {
       CommandRun finished = check(down, what);
@@ -99,7 +99,7 @@ final class CheckCommandsTest {
   }
 
   @Test
-  void withoutAnAnswerNothingIsKnown() throws IOException {
+  void withoutAResponseTheLevelIsUnknown() throws IOException {
     CommandRun finished = run(FakeNode.nobody(), "lag");
     assertEquals(3, finished.exit());
     assertTrue(finished.out().startsWith("TIDEMARK LAG UNKNOWN - no endpoint"), finished.out());
@@ -108,7 +108,7 @@ final class CheckCommandsTest {
   }
 
   @Test
-  void aWrongCommandLineIsUnknownToo() {
+  void anInvalidCommandLineExitsAsUnknown() {
     assertEquals(3, check("{}", "lag", "--warning", "many").exit());
     CommandRun contradicting = check("{}", "lag", "-w", "5", "-c", "4");
     assertEquals(3, contradicting.exit());
@@ -117,7 +117,7 @@ final class CheckCommandsTest {
   }
 
   @Test
-  void aQuorumThatCommitsIsWellUnlessAVoterIsDown() {
+  void aQuorumThatCommitsIsOkUnlessAVoterIsDown() {
     String committed = "{\"term\":1,\"index\":5,\"leader\":\"n1\",\"millis\":2.346}";
     try (FakeNode node = FakeNode.answering(200, committed).first(up(0, 0, 900))) {
       assertEquals(
@@ -150,7 +150,7 @@ final class CheckCommandsTest {
   }
 
   @Test
-  void livenessAsksEveryEndpointAndOneOfOneIsCritical() throws IOException {
+  void livenessProbesEveryEndpointAndIsCriticalIfTheOnlyOneIsDown() throws IOException {
     try (FakeNode live = FakeNode.answering(200, "{}");
         FakeNode dead = FakeNode.answering(503, "{}")) {
       assertEquals(
@@ -166,7 +166,7 @@ final class CheckCommandsTest {
   }
 
   @Test
-  void machinesReadTheSameAsJson() {
+  void theFindingIsAvailableAsJson() {
     assertEquals(
         "{\"check\":\"lag\",\"level\":\"ok\",\"summary\":\"the largest lag is 7, of"
             + " n2\",\"measures\":[{\"label\":\"n1\",\"value\":0,\"unit\":\"\",\"warning\":1000,\"critical\":10000},{\"label\":\"n2\",\"value\":7,\"unit\":\"\",\"warning\":1000,\"critical\":10000}]}\n",

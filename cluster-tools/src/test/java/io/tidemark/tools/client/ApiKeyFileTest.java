@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** People save a key as their editor, shell or secret store does. */
+/** Key files in the formats that editors, shells and secret stores write. */
 final class ApiKeyFileTest {
   private static final String KEY =
       "tmk_cxwk7qccmf3984eq_IVruk6DC9TJboompMqnnxRpSRXIceAX2tiH32fr55px_2JkxBY";
@@ -43,7 +43,7 @@ final class ApiKeyFileTest {
         "{\"id\":\"cxwk7qccmf3984eq\",\"key\":\"%s\",\"description\":\"tmk_\"}",
         "Authorization: Bearer %1$s\nX-API-Key: %1$s\n"
       })
-  void aKeyIsFoundInWhateverItWasSavedAs(String form) throws IOException {
+  void aKeyIsFoundInEveryFileFormat(String form) throws IOException {
     String text = form.formatted(KEY);
     assertEquals(KEY, read(text, UTF_8));
     assertEquals(KEY, read(MARK + text, UTF_8));
@@ -52,7 +52,7 @@ final class ApiKeyFileTest {
   }
 
   @Test
-  void aFileWithoutAKeyOrWithTwoSaysSo() {
+  void aFileWithNoKeyOrTwoKeysIsRejected() {
     String other = KEY.replace("cxwk", "aaaa");
     for (String text : List.of("", "secret", KEY.substring(0, 40), KEY + "\n" + other)) {
       String message =

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The commands that talk to a cluster, against nodes that answer as told. */
+/** The commands that talk to a cluster, against fake nodes. */
 final class ClientCommandsTest {
   private static final String NO_QUORUM =
       """
@@ -29,7 +29,7 @@ final class ClientCommandsTest {
   }
 
   @Test
-  void generateAsksForCountNamespaceAndJson() {
+  void generateSendsCountAndNamespaceAndAcceptsJson() {
     try (FakeNode node = FakeNode.answering(200, "{\"ids\":[\"1\",\"2\"]}")) {
       CommandRun finished =
           CommandRun.run(
@@ -51,7 +51,7 @@ final class ClientCommandsTest {
   }
 
   @Test
-  void aNodeThatIsDownOrUnavailableOrHangsUpIsPassedOver() throws IOException {
+  void aNodeThatIsDownOrUnavailableOrDisconnectsIsSkipped() throws IOException {
     try (FakeNode unavailable = FakeNode.answering(503, NO_QUORUM);
         FakeNode hangingUp = FakeNode.hangingUp();
         FakeNode well = FakeNode.answering(200, "1\n")) {
@@ -65,7 +65,7 @@ final class ClientCommandsTest {
   }
 
   @Test
-  void noEndpointAnsweringIsUnreachableAndEachReasonIsSaid() throws IOException {
+  void ifNoEndpointRespondsEachReasonIsPrinted() throws IOException {
     String nobody = FakeNode.nobody();
 
     CommandRun finished = CommandRun.run("generate", "--endpoints", nobody);
@@ -76,7 +76,7 @@ final class ClientCommandsTest {
   }
 
   @Test
-  void problemsAreSaidWithTheirDetailCodeAndRequestId() {
+  void problemsArePrintedWithDetailCodeAndRequestId() {
     try (FakeNode node = FakeNode.answering(503, NO_QUORUM)) {
       CommandRun finished = CommandRun.run("generate", "--endpoints", node.url());
 
@@ -89,7 +89,7 @@ final class ClientCommandsTest {
   }
 
   @Test
-  void whoTypedACommandIsAdvisedToTypeAnotherOne() {
+  void hintsNameCommandsInsteadOfHttpRequests() {
     String problem =
         """
         {"code":"namespace_not_found","detail":"namespace odrers does not exist in tenant default; \
@@ -112,7 +112,7 @@ final class ClientCommandsTest {
   }
 
   @Test
-  void aClockThatIsPlainlyWrongIsWhatTheStatusSaysOfItsNode() {
+  void theStatusReportsALargeClockOffset() {
     String cluster =
         """
         {"leader":"n1","members":[
@@ -138,7 +138,7 @@ final class ClientCommandsTest {
   }
 
   @Test
-  void theExitCodeTellsWhatKindOfProblemItWas() {
+  void theExitCodeIdentifiesTheKindOfProblem() {
     assertEquals(1, exitAfter(404, "{\"code\":\"namespace_not_found\"}"));
     assertEquals(1, exitAfter(500, "<html>not ours</html>"));
     assertEquals(4, exitAfter(403, "{}"));
@@ -148,7 +148,7 @@ final class ClientCommandsTest {
   }
 
   @Test
-  void aCallThatIsNotRepeatableIsNotRepeatedOnceItMayHaveBeenSent() {
+  void aNonIdempotentRequestIsNotRetriedIfItMayHaveBeenSent() {
     try (FakeNode hangingUp = FakeNode.hangingUp();
         FakeNode well = FakeNode.answering(200, "{}")) {
       ApiClient client =
@@ -164,7 +164,7 @@ final class ClientCommandsTest {
   }
 
   @Test
-  void wrongUseIsSaidBeforeAnythingIsSent() {
+  void usageErrorsAreReportedBeforeAnythingIsSent() {
     try (FakeNode node = FakeNode.answering(200, "1\n")) {
       for (String[] wrong :
           new String[][] {
@@ -215,7 +215,7 @@ final class ClientCommandsTest {
   }
 
   @Test
-  void whoIsBeingAddedIsSaidBelowTheMembers() {
+  void thePendingMemberIsPrintedBelowTheMembers() {
     String adding =
         "\"pending\":{\"name\":\"n4\",\"role\":\"voter\",\"raft_address\":\"h:7403\",\"in_place_of\":%s,\"lag\":%s}}";
     String cluster = cluster("\"n1\"", "up", true).replaceFirst("}$", ",");
@@ -241,7 +241,7 @@ final class ClientCommandsTest {
   }
 
   @Test
-  void anOpenClusterThatOthersReachIsSaidToBeOpen() {
+  void aReachableClusterWithoutAccessControlGetsAWarning() {
     String cluster = cluster("\"n1\"", "up", true).replaceFirst("}$", ",\"access\":\"%s\"}");
     String line = "\naccess is off: whoever reaches h:8080 may do everything;";
     assertTrue(status(cluster.formatted("off")).contains(line));
@@ -259,7 +259,7 @@ final class ClientCommandsTest {
   }
 
   @Test
-  void statusOfAClusterThatIsNotWellExitsWithFive() {
+  void statusOfAnUnhealthyClusterExitsWithFive() {
     for (String body :
         List.of(
             cluster("null", "up", true),
@@ -277,7 +277,7 @@ final class ClientCommandsTest {
   }
 
   @Test
-  void healthIsACommitAndItsTime() {
+  void healthCommitsAnEntryAndPrintsItsLatency() {
     String commit = "{\"term\":3,\"index\":77,\"leader\":\"n1\",\"millis\":2.346}";
     try (FakeNode node = FakeNode.answering(200, commit)) {
       CommandRun finished = CommandRun.run("cluster", "health", "--endpoints", node.url());
@@ -297,7 +297,7 @@ final class ClientCommandsTest {
   }
 
   @Test
-  void leadershipIsTransferredToWhomIsNamedOrToWhoeverIsBest() {
+  void leadershipIsTransferredToTheNamedOrTheBestNode() {
     try (FakeNode node = FakeNode.answering(200, "{\"from\":\"n1\",\"leader\":\"n2\"}")) {
       CommandRun finished = CommandRun.run("cluster", "transfer-leader", "--endpoints", node.url());
       assertEquals(new CommandRun(0, "n2 leads, after n1\n", ""), finished);

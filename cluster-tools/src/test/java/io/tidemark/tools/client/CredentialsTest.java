@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Commands say how to supply a key, and never show one. */
+/** Commands explain how to supply a key, and never print one. */
 final class CredentialsTest {
 
   private static final String REFUSAL =

@@ -12,10 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 final class EndpointTest {
 
   @Test
-  void otherNodesAreReachedAsTheOneThatToldOfThem(@TempDir Path directory) throws Exception {
+  void discoveredNodesUseTheSettingsOfTheOriginalEndpoint(@TempDir Path directory)
+      throws Exception {
     SSLContext trust = Trust.in(TestCertificate.in(directory).certificate());
-    Endpoint told = Endpoint.parse("https://127.0.0.1:8080").withTrust(trust);
-    Endpoint other = told.neighbour("10.0.0.2:8080");
+    Endpoint original = Endpoint.parse("https://127.0.0.1:8080").withTrust(trust);
+    Endpoint other = original.neighbour("10.0.0.2:8080");
     assertEquals("https://10.0.0.2:8080", other.toString());
     assertSame(trust, other.trust());
   }

@@ -25,7 +25,7 @@ final class MemberMoveCommandTest {
   }
 
   @Test
-  void aClusterThatCannotMoveMembersLosesNone() {
+  void noMemberIsRemovedIfTheClusterCannotMoveIt() {
     try (FakeNode node = FakeNode.answering(200, DONE)) {
       node.first(cluster("down")).first(409, problem("a name keeps its address"));
       CommandRun run = move(node);

@@ -10,7 +10,7 @@ import io.tidemark.tools.FakeNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Taking nodes off duty, against a node that answers as told. */
+/** The node and member commands, against a fake node. */
 final class NodeCommandsTest {
   private static final String DRAINED =
       "{\"node\":\"n2\",\"draining\":true,\"leader\":\"n3\",\"detail\":null}";
@@ -33,7 +33,7 @@ final class NodeCommandsTest {
   }
 
   @Test
-  void aNodeIsBroughtBack() {
+  void aNodeIsUndrained() {
     try (FakeNode node = FakeNode.answering(200, DRAINED.replace("true", "false"))) {
       assertEquals(
           new CommandRun(0, "n2 serves again; the leader is n3\n", ""),
@@ -44,7 +44,7 @@ final class NodeCommandsTest {
   }
 
   @Test
-  void whatIsNotAsItShouldBeIsSaid() {
+  void aWarningFromTheNodeIsPrinted() {
     try (FakeNode node =
         FakeNode.answering(200, DRAINED.replace("null", "\"requests still waited\""))) {
       assertEquals(
@@ -55,8 +55,8 @@ final class NodeCommandsTest {
 
   @Test
   void theLastServingNodeIsAConflictAndAnUnknownNameAFailure() {
-    assertEquals(6, drainAnswered(409, "last_serving_member").exit());
-    CommandRun unknown = drainAnswered(404, "member_not_found");
+    assertEquals(6, drainWithResponse(409, "last_serving_member").exit());
+    CommandRun unknown = drainWithResponse(404, "member_not_found");
     assertEquals(1, unknown.exit());
     assertTrue(unknown.err().contains("it has [n1, n2, n3]"), unknown.err());
   }
@@ -95,7 +95,7 @@ final class NodeCommandsTest {
   }
 
   @Test
-  void aNodeThatCannotBeReachedByItsAddressIsRefusedBeforeAnythingIsPrintedOrAsked() {
+  void anUnreachableAddressIsRejectedBeforeAnyOutputOrRequest() {
     String cluster = "{\"cluster_id\":\"c\",\"configuration_index\":7,\"members\":[]}";
     String[][] wrong = {
       {"add n4 10.0.0.4", "'10.0.0.4' is not HOST:PORT", "for example n4 10.0.0.4:7400"},
@@ -119,7 +119,7 @@ final class NodeCommandsTest {
   }
 
   @Test
-  void aRollingRestartSaysWhomItWaitsFor() throws Exception {
+  void aRollingRestartReportsWhichNodesItWaitsFor() throws Exception {
     String cluster =
         """
         {"leader":"n1","members":[
@@ -152,7 +152,7 @@ final class NodeCommandsTest {
     assertEquals(waited, RollingRestartCommand.trouble(roster, "n1", 3));
   }
 
-  private static CommandRun drainAnswered(int status, String code) {
+  private static CommandRun drainWithResponse(int status, String code) {
     String problem = "{\"code\":\"%s\",\"detail\":\"it has [n1, n2, n3]\"}".formatted(code);
     try (FakeNode node = FakeNode.answering(status, problem)) {
       return CommandRun.run("node", "drain", "n9", "--endpoints", node.url());

@@ -23,7 +23,7 @@ final class StartInstructionsTest {
   }
 
   @Test
-  void aNewcomerIsToldOfTheTlsThatTheMembersTalk() throws Exception {
+  void theInstructionsIncludeThePeerTlsModeOfTheMembers() throws Exception {
     assertTrue(instructions("\"required\"").contains("TIDEMARK_PEER_TLS_MODE=required"));
     assertTrue(instructions("\"required\"").contains("tidemark certs issue n4"));
     assertFalse(instructions("\"off\"").contains("TLS"));

@@ -43,7 +43,7 @@ final class DebugBundleTest {
   }
 
   @Test
-  void whatEachNodeTellsIsInItAndWhoDoesNotAnswerIsNoted() throws IOException {
+  void theBundleHasEachNodesFilesAndListsUnreachableNodes() throws IOException {
     Path file = directory.resolve("bundle.tar.gz");
     try (FakeNode node = FakeNode.answering(200, CLUSTER)) {
       String endpoints = node.url() + "," + FakeNode.nobody();
@@ -74,7 +74,7 @@ final class DebugBundleTest {
   }
 
   @Test
-  void aFileThatExistsIsLeftAlone() throws IOException {
+  void anExistingFileIsNotOverwritten() throws IOException {
     Path file = Files.writeString(directory.resolve("precious"), "mine");
     try (FakeNode node = FakeNode.answering(200, CLUSTER)) {
       CommandRun run =

@@ -17,18 +17,18 @@ import org.junit.jupiter.api.Test;
 class HealthProbeTest {
 
   @Test
-  void theWholeAnswerOfTheNodeIsRead() throws IOException {
+  void theWholeResponseIsRead() throws IOException {
     try (FakeNode node = FakeNode.answering(503, "{\"status\":\"down\"}")) {
-      String answer = HealthProbe.fetch(new Socket(), addressOf(node), "/health/readiness");
+      String response = HealthProbe.fetch(new Socket(), addressOf(node), "/health/readiness");
 
-      assertTrue(answer.startsWith("HTTP/1.1 503 "), answer);
-      assertTrue(answer.endsWith("{\"status\":\"down\"}"), answer);
+      assertTrue(response.startsWith("HTTP/1.1 503 "), response);
+      assertTrue(response.endsWith("{\"status\":\"down\"}"), response);
       assertEquals(List.of("GET /health/readiness null"), node.calls());
     }
   }
 
   @Test
-  void aNodeThatDoesNotAnswerIsAnError() {
+  void anUnresponsiveNodeIsAnError() {
     FakeNode node = FakeNode.hangingUp();
     node.close();
 
@@ -38,7 +38,7 @@ class HealthProbeTest {
   }
 
   @Test
-  void theNodeIsLookedForWhereItServes() {
+  void theProbeConnectsToTheListenAddress() {
     assertEquals(
         new InetSocketAddress(InetAddress.getLoopbackAddress(), 8080),
         HealthProbe.address(Map.of()));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a node writes to standard error, by the configuration that is packed. */
+/** The format of a node's log, with the bundled logging configuration. */
 final class LogLineTest {
 
   private final LoggerContext context = new LoggerContext();
@@ -61,7 +61,7 @@ final class LogLineTest {
   }
 
   @Test
-  void aLineNamesTheRequestThatItIsAbout() {
+  void aLineIncludesTheRequestId() {
     assertEquals("done", line("done", null, Map.of()));
     assertEquals("done request=r-1", line("done", null, Map.of("request_id", "r-1")));
     assertEquals(
@@ -70,7 +70,7 @@ final class LogLineTest {
   }
 
   @Test
-  void textFromOutsideStaysTextOnOneLine() {
+  void untrustedTextIsEscapedOntoOneLine() {
     assertEquals("a | b?[31mred?c?d", line("a\n  b\u001B[31mred\u0007c\u202Ed", null, Map.of()));
     String thrown = line("x", new IllegalStateException("bad\u001B[2J"), Map.of("request_id", "r"));
     assertTrue(
@@ -78,7 +78,7 @@ final class LogLineTest {
   }
 
   @Test
-  void machinesGetTheSameAsJson() throws JoranException, JsonProcessingException {
+  void theJsonFormatHasTheSameFields() throws JoranException, JsonProcessingException {
     context.reset();
     context.putProperty("tidemark.log.format", "-json");
     configure();
@@ -94,7 +94,7 @@ final class LogLineTest {
   }
 
   @Test
-  void requestsAreLoggedWhenTheyAreAskedFor() throws JoranException {
+  void requestsAreLoggedIfEnabled() throws JoranException {
     assertEquals(Level.INFO, context.getLogger("io.tidemark.http.access").getEffectiveLevel());
     context.reset();
     context.putProperty("tidemark.log.requests", "DEBUG");

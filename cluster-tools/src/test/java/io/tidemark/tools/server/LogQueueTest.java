@@ -43,13 +43,13 @@ final class LogQueueTest {
   }
 
   @AfterEach
-  void giveBack() {
+  void restore() {
     System.setErr(error);
     context.stop();
   }
 
   @Test
-  void whatWasLoggedIsWrittenBeforeTheEnd() {
+  void queuedLinesAreWrittenBeforeExit() {
     ByteArrayOutputStream written = new ByteArrayOutputStream();
     System.setErr(new PrintStream(written, true, StandardCharsets.UTF_8));
     for (int i = 0; i < 1_000; i++) {
@@ -63,7 +63,7 @@ final class LogQueueTest {
   }
 
   @Test
-  void nobodyWaitsForOneWhoReadsNoMore() {
+  void loggingDoesNotBlockOnAStalledReader() {
     CountDownLatch read = new CountDownLatch(1);
     System.setErr(
         new PrintStream(
@@ -75,7 +75,7 @@ final class LogQueueTest {
                   try {
                     read.await();
                   } catch (InterruptedException e) {
-                    interrupted = true; // A write to a pipe goes on, too.
+                    interrupted = true; // A write to a pipe ignores interrupts too.
                   }
                 }
                 if (interrupted) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 final class RingOutputTest {
 
   @Test
-  void theRingKeepsTheEndInWholeLines() {
+  void theRingKeepsTheLatestWholeLines() {
     RingOutput ring = new RingOutput(16);
     ring.write("one\n".getBytes(StandardCharsets.UTF_8), 0, 4);
     assertEquals("one\n", ring.text());

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The life of a server process around a member that only holds its ports. */
+/** The lifecycle of a server process, with a fake member that only binds its ports. */
 @Tag("slow")
 final class ServerProcessTest {
   private static final String RUNS = "fake member n1 runs";
@@ -54,7 +54,7 @@ final class ServerProcessTest {
   }
 
   @Test
-  void aMemberThatMustNotRunSaysWhyInOneLineAndExitsWithTheCodeOfTheReason() throws Exception {
+  void aMemberThatMustNotRunLogsOneLineAndExitsWithTheMatchingCode() throws Exception {
     try (TestProcess server = server("refuse")) {
       assertEquals(6, server.exitCode());
       assertEquals(
@@ -63,7 +63,7 @@ final class ServerProcessTest {
   }
 
   @Test
-  void aWrongConfigurationIsSaidAndExitsTwo() throws Exception {
+  void anInvalidConfigurationIsReportedAndExitsTwo() throws Exception {
     try (TestProcess server = server("", "--limit", "hold_millis_max=never")) {
       assertEquals(2, server.exitCode());
       assertTrue(server.output().contains("limits.hold_millis_max (from --limit"), server::output);
@@ -72,7 +72,7 @@ final class ServerProcessTest {
   }
 
   @Test
-  void itEndsWithItsStandardInputIfToldSo() throws Exception {
+  void itExitsWhenStandardInputClosesIfConfigured() throws Exception {
     try (TestProcess server = server("", "--exit-on-stdin-close")) {
       server.awaitSaid(RUNS);
 
@@ -84,7 +84,7 @@ final class ServerProcessTest {
   }
 
   @Test
-  void itDoesNotEndWithItsStandardInputOtherwise() throws Exception {
+  void itIgnoresAClosedStandardInputByDefault() throws Exception {
     try (TestProcess server = server("")) {
       server.awaitSaid(RUNS);
 

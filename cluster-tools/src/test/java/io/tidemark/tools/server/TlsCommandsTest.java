@@ -81,7 +81,7 @@ final class TlsCommandsTest {
   }
 
   @Test
-  void commandsTalkToANodeWhoseCertificateTheyAreToldToTrust() {
+  void commandsConnectToANodeWithATrustedCertificate() {
     requireSuccess(run("cluster", "status"));
     requireSuccess(run("bench", "--duration", "1", "--warm-up", "0"));
     requireSuccess(run("snapshot", "save", directory.resolve("saved").toString()));
@@ -89,19 +89,19 @@ final class TlsCommandsTest {
   }
 
   @Test
-  void theHealthOfANodeIsSeenByItsOwnCertificate() throws Exception {
+  void theHealthProbeTrustsTheNodesOwnCertificate() throws Exception {
     Map<String, String> environment =
         Map.of(
             "TIDEMARK_HTTP", endpoint.substring("https://".length()),
             "TIDEMARK_TLS_CERTIFICATE", files.certificate().toString());
-    String answer =
+    String response =
         HealthProbe.fetch(
             HealthProbe.socket(environment), HealthProbe.address(environment), "/health/readiness");
-    assertTrue(answer.startsWith("HTTP/1.1 200 "), answer);
+    assertTrue(response.startsWith("HTTP/1.1 200 "), response);
   }
 
   @Test
-  void aCertificateThatNobodyVouchesForIsSaidToBeTheReason() {
+  void anUntrustedCertificateIsReportedAsTheCause() {
     CommandRun run = CommandRun.run("generate", "--endpoints", endpoint);
     assertEquals(3, run.exit());
     assertTrue(run.err().contains("its certificate is not accepted"), run.err());
@@ -109,7 +109,7 @@ final class TlsCommandsTest {
   }
 
   @Test
-  void whoWritesTheWrongSchemeIsToldTheRightOne() {
+  void theWrongSchemeGetsAHintAtTheRightOne() {
     String clearText = endpoint.replace("https://", "http://");
     for (String[] command :
         new String[][] {
@@ -126,9 +126,9 @@ final class TlsCommandsTest {
   }
 
   @Test
-  void whoWritesHttpsToANodeThatServesClearTextIsToldSo() throws IOException {
+  void httpsToAPlaintextNodeGetsAHint() throws IOException {
     try (ServerSocket node = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-      Thread.ofVirtual().start(() -> answerBadRequests(node));
+      Thread.ofVirtual().start(() -> respondWithBadRequest(node));
       String address = "127.0.0.1:" + node.getLocalPort();
       CommandRun run = CommandRun.run("generate", "--endpoints", "https://" + address);
       assertEquals(3, run.exit(), run.err());
@@ -138,8 +138,8 @@ final class TlsCommandsTest {
     }
   }
 
-  /** As a node does with what is no request that it can read. */
-  private static void answerBadRequests(ServerSocket node) {
+  /** Responds as a node does to a malformed request. */
+  private static void respondWithBadRequest(ServerSocket node) {
     while (!node.isClosed()) {
       try (Socket caller = node.accept()) {
         var _ = caller.getInputStream().read(new byte[4_096]);
@@ -149,13 +149,13 @@ final class TlsCommandsTest {
                 "HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
                     .getBytes(StandardCharsets.US_ASCII));
       } catch (IOException e) {
-        // The caller has gone, or the test is over.
+        // The client disconnected, or the test is over.
       }
     }
   }
 
   @Test
-  void aFileWithoutCertificatesIsAMistake() {
+  void aFileWithoutCertificatesIsRejected() {
     CommandRun run = CommandRun.run("generate", "--ca-certificate", files.key().toString());
     assertEquals(2, run.exit());
     assertTrue(run.err().contains("--ca-certificate"), run.err());

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a collector of OpenTelemetry gets. */
+/** The spans that an OpenTelemetry collector receives. */
 @Tag("slow")
 final class TraceExportTest {
 

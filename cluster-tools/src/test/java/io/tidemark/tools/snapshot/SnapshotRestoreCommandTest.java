@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of keys when a cluster is restored. */
+/** How a restore treats API keys. */
 final class SnapshotRestoreCommandTest {
 
   private static final NodeName NODE = new NodeName("n1");
@@ -51,7 +51,7 @@ final class SnapshotRestoreCommandTest {
 
   @TempDir Path home;
 
-  /** The backup of a cluster, which began closed or is open and knows no key. */
+  /** Returns the backup of a cluster that has either a root key or no keys at all. */
   private Path backup(boolean closed) {
     Path file = home.resolve("backup-" + closed);
     try (MemoryStore store = new MemoryStore()) {
@@ -111,7 +111,7 @@ final class SnapshotRestoreCommandTest {
     return new JsonMapper().readTree(run.out());
   }
 
-  /** The state that a restored node begins with. */
+  /** Returns the initial state of a restored node. */
   private MemoryStore stateOf(String node) throws IOException {
     try (Stream<Path> files = Files.walk(home.resolve(node))) {
       Path snapshot =
@@ -126,7 +126,7 @@ final class SnapshotRestoreCommandTest {
   }
 
   @Test
-  void allKeysEndAndEveryNodeBeginsWithTheSameNewOne() throws Exception {
+  void allKeysAreRevokedAndEveryNodeGetsTheSameNewRootKey() throws Exception {
     JsonNode first = json(restore(backup(true)));
     KeyText root = KeyText.parse(first.path("root_key").asText()).orElseThrow();
 
@@ -152,7 +152,7 @@ final class SnapshotRestoreCommandTest {
   }
 
   @Test
-  void aClusterThatKnewNoKeysBeginsOpen() throws Exception {
+  void aClusterWithoutKeysIsRestoredWithAccessControlOff() throws Exception {
     JsonNode first = json(restore(backup(false)));
     assertTrue(first.path("root_key").isMissingNode(), first.toString());
     assertFalse(first.path("commands").toString().contains("--root-key-hash"), first.toString());

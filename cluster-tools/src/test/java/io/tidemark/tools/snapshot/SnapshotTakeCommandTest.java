@@ -8,13 +8,13 @@ import io.tidemark.tools.FakeNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A snapshot on demand, against a node that answers as told. */
+/** A snapshot on demand, against a fake node. */
 final class SnapshotTakeCommandTest {
   private static final String TAKEN =
       "{\"node\":\"n2\",\"taken\":true,\"term\":3,\"index\":77,\"size_bytes\":649,\"millis\":12}";
 
   @Test
-  void aNodeIsAskedByItsNameThroughAnyEndpoint() {
+  void aNodeIsAddressedByNameThroughAnyEndpoint() {
     try (FakeNode node = FakeNode.answering(200, TAKEN)) {
       assertEquals(
           new CommandRun(
@@ -32,7 +32,7 @@ final class SnapshotTakeCommandTest {
   }
 
   @Test
-  void withoutANameItIsTheNodeThatAnswers() {
+  void withoutANameTheRespondingNodeTakesTheSnapshot() {
     try (FakeNode node =
         FakeNode.answering(200, TAKEN.replace("true", "false")).first("{\"self\":\"n2\"}")) {
       assertEquals(
@@ -50,7 +50,7 @@ final class SnapshotTakeCommandTest {
   }
 
   @Test
-  void oneThatGoesOnIsAConflictAndOneThatIsNotThroughIsUnknown() {
+  void aRunningSnapshotIsAConflictAndAnUnfinishedOneHasAnUnknownOutcome() {
     assertEquals(6, answered("\"outcome\":\"refused\"").exit());
     CommandRun late = answered("\"outcome\":\"unknown\"");
     assertEquals(7, late.exit());
