@@ -32,10 +32,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Every entry that a follower acknowledges is on its disk. */
 @Timeout(120)
 @Tag("slow")
+@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 class AcknowledgementTest {
 
   private static final long TERM = 1_000;

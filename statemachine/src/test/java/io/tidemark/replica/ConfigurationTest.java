@@ -17,8 +17,10 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A member joins as a listener, and is then promoted to voter. */
+@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 class ConfigurationTest {
 
   @TempDir Path home;

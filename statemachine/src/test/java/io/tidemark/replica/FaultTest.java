@@ -32,12 +32,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Faults that halt a node. The fault handler in these tests returns, so they can also check what
  * happens afterwards.
  */
 @Tag("slow")
+@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 class FaultTest {
 
   @TempDir Path home;

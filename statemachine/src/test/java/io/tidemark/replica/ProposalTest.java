@@ -18,8 +18,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** How a single member handles requests. */
+@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 class ProposalTest {
 
   @TempDir static Path home;

@@ -19,9 +19,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Replication among three members. */
 @Tag("slow")
+@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 class ReplicationTest {
 
   @TempDir static Path home;

@@ -33,9 +33,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A Raft group that starts from the state of a backup. */
 @Tag("slow")
+@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 class RestoredReplicaTest {
 
   private static final String OLD = "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab";

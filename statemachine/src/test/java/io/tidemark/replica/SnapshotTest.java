@@ -10,8 +10,10 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Snapshots are taken concurrently with the apply thread. */
+@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 class SnapshotTest {
 
   @TempDir Path home;

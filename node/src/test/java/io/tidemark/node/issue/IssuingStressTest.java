@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Two nodes issue from many threads, while the log delays, reorders, loses and refuses entries,
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(120)
 @Tag("slow")
+@Isolated("Keeps every core busy")
 final class IssuingStressTest {
 
   private static final int IDS_PER_CLIENT = 140_000;
