@@ -29,14 +29,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Nobody does anything that no key of theirs allows. */
+/** Permission checks, and the routes for keys, tenants and the access mode. */
 final class AccessTest {
 
   private static final Grants NOTHING = Grants.NONE;
   private static final TenantId ACME = new TenantId("acme");
 
-  /** What anybody may ask, so that balancers and a lost root key need no credential. */
-  private static final Set<String> FOR_ANYONE =
+  /** The routes that need no credential, for load balancers and root key recovery. */
+  private static final Set<String> PUBLIC_ROUTES =
       Set.of(
           "GET /.well-known/jwks.json",
           "GET /docs",
@@ -47,7 +47,7 @@ final class AccessTest {
           "GET /v1/access/proof",
           "POST /v1/access/root-key");
 
-  /** What gives the owner of any key a token for it, and refuses whoever shows none. */
+  /** The route that requires a valid key but no permission. */
   private static final String FOR_ANY_KEY = "POST /v1/tokens";
 
   private static RunningServer server;
@@ -82,9 +82,9 @@ final class AccessTest {
         method, path, BodyPublishers.ofString(body), "Authorization", "Bearer " + key);
   }
 
-  /** Walks all that the server has, so that a new route can't be forgotten. */
+  /** Checks every registered route, so that a new one can't be forgotten. */
   @Test
-  void everyRouteIsClosedToWhoeverHasNoPermission() throws Exception {
+  void everyNonPublicRouteRequiresAPermission() throws Exception {
     server.node.admission.make("nothing", TenantId.DEFAULT, NOTHING);
     Set<String> open = new TreeSet<>();
     Set<String> routes = routes();
@@ -93,7 +93,7 @@ final class AccessTest {
       String method = route.substring(0, route.indexOf(' '));
       String path = route.substring(route.indexOf(' ') + 1).replaceAll("\\{[^}]*}", "x1");
       Reply anonymous = server.send(method, path, BodyPublishers.noBody());
-      Reply barred = send(method, path, "nothing", "");
+      Reply forbidden = send(method, path, "nothing", "");
       Reply wrong = send(method, path, "wrong", "");
       if (route.equals(FOR_ANY_KEY)) {
         assertProblem(anonymous, 401, "credentials_required");
@@ -101,16 +101,16 @@ final class AccessTest {
         open.add(route);
       } else {
         assertProblem(anonymous, 401, "credentials_required");
-        assertProblem(barred, 403, "not_allowed");
+        assertProblem(forbidden, 403, "not_allowed");
         assertProblem(wrong, 401, "credentials_invalid");
         assertEquals("Bearer", anonymous.header("WWW-Authenticate"), route);
       }
     }
-    assertEquals(new TreeSet<>(FOR_ANYONE), open);
-    assertTrue(server.node.asked.isEmpty(), "the node was asked all the same");
+    assertEquals(new TreeSet<>(PUBLIC_ROUTES), open);
+    assertTrue(server.node.asked.isEmpty(), "a rejected request reached the node");
   }
 
-  /** All that the server has, as {@code GET /v1/keys/{id}}. */
+  /** Returns all routes, in the form {@code GET /v1/keys/{id}}. */
   static Set<String> routes() {
     try (ApplicationContext context = ApplicationContext.run()) {
       Set<String> routes =
@@ -120,7 +120,7 @@ final class AccessTest {
               .filter(route -> !route.getHttpMethodName().equals("HEAD"))
               .map(AccessTest::nameOf)
               .collect(Collectors.toCollection(TreeSet::new));
-      // It stands in front of the router.
+      // These routes are handled before the router.
       routes.add("POST /generate");
       routes.add("POST /v1/generate");
       return routes;
@@ -132,7 +132,7 @@ final class AccessTest {
   }
 
   @Test
-  void aKeyCountsForTheNamespacesOfItsGrants() throws Exception {
+  void aKeyIsValidOnlyForTheNamespacesOfItsGrants() throws Exception {
     server.node.admission.make("shop", TenantId.DEFAULT, grants(Role.ADMIN, "orders*"));
     assertEquals(201, send("PUT", "/v1/namespaces/orders", "shop", "{}").status());
     assertEquals(200, send("GET", "/v1/namespaces/orders", "shop", "").status());
@@ -145,9 +145,9 @@ final class AccessTest {
         "not_allowed");
   }
 
-  /** Whoever sends a head, and its body only after the key was revoked, gets nothing. */
+  /** The client sends the headers while its key is valid, and the body after the revocation. */
   @Test
-  void aKeyThatEndsBeforeTheBodyHasComeCountsNoMore() throws Exception {
+  void aKeyRevokedBeforeTheBodyArrivesIsRejected() throws Exception {
     server.node.admission.make("other", TenantId.DEFAULT, grants(Role.READER));
     server.node.admission.make("shop", TenantId.DEFAULT, grants(Role.ISSUER));
     try (Socket socket = new Socket("127.0.0.1", server.server.port())) {
@@ -155,7 +155,7 @@ final class AccessTest {
       OutputStream out = socket.getOutputStream();
       String head =
           "POST /generate HTTP/1.1\r\nHost: x\r\nConnection: close\r\nX-API-Key: shop\r\n";
-      // The interim answer tells that the head was judged.
+      // The interim response shows that the headers were checked.
       out.write((head + "Expect: 100-continue\r\nContent-Length: 2\r\n\r\n").getBytes(US_ASCII));
       BufferedReader in =
           new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
@@ -181,26 +181,31 @@ final class AccessTest {
   }
 
   @Test
-  void aKeyIsToldOnceAndThenOnlyWhatIsKnownOfIt() throws Exception {
-    Reply made =
+  void readsOfAKeyOmitItsSecret() throws Exception {
+    Reply created =
         server.post(
             "/v1/keys",
             """
             {"description":"shop","grants":[{"role":"issuer","namespaces":["orders*"]}],\
             "networks":["10.1.0.0/16"],"limits":{"ids_per_second":"50"},"expires_in":"90d"}\
             """);
-    assertEquals(201, made.status(), made::toString);
-    String key = made.json().path("key").asText();
-    String id = made.json().path("id").asText();
+    assertEquals(201, created.status(), created::toString);
+    String key = created.json().path("key").asText();
+    String id = created.json().path("id").asText();
     assertTrue(key.startsWith("tmk_" + id + "_"), key);
-    assertEquals("n1", made.json().path("in_force_on").path(0).asText());
-    assertEquals("n3", made.json().path("still_holding").path(0).path("node").asText());
+    assertEquals("n1", created.json().path("in_force_on").path(0).asText());
+    assertEquals("n3", created.json().path("still_holding").path(0).path("node").asText());
 
-    Reply known = server.get("/v1/keys/" + id);
-    assertFalse(known.body().contains(key.substring(21)), known::body);
-    assertEquals("2027-03-18T12:00:00Z", known.json().path("expires_at").asText());
-    assertEquals("orders*", known.json().path("grants").at("/0/namespaces/0").asText());
-    assertEquals(id, server.get("/v1/keys?limit=1").json().at("/keys/0/id").asText());
+    Reply stored = server.get("/v1/keys/" + id);
+    assertFalse(stored.body().contains(key.substring(21)), stored::body);
+    assertEquals("2027-03-18T12:00:00Z", stored.json().path("expires_at").asText());
+    assertEquals("orders*", stored.json().path("grants").at("/0/namespaces/0").asText());
+    // Other tests may have left keys behind.
+    Reply listed = server.get("/v1/keys");
+    List<String> ids = listed.json().findValuesAsText("id");
+    assertTrue(ids.contains(id), listed::body);
+    assertFalse(listed.body().contains(key.substring(21)), listed::body);
+    assertEquals(ids.subList(0, 1), server.get("/v1/keys?limit=1").json().findValuesAsText("id"));
     assertEquals(
         key,
         server
@@ -213,7 +218,7 @@ final class AccessTest {
   }
 
   @Test
-  void whatIsWrongWithAKeyIsToldFieldByField() throws Exception {
+  void allInvalidFieldsOfAKeyAreReported() throws Exception {
     Reply refused =
         server.post(
             "/v1/keys",
@@ -237,13 +242,13 @@ final class AccessTest {
 
   @Test
   void aTenantHasTheLimitsThatItWasGiven() throws Exception {
-    Reply made =
+    Reply created =
         server.send(
             "PUT",
             "/v1/tenants/acme",
             BodyPublishers.ofString(
                 "{\"limits\":{\"ids_per_second\":\"1000\",\"ids_per_day\":1000000,\"namespaces\":100}}"));
-    assertEquals(201, made.status(), made::toString);
+    assertEquals(201, created.status(), created::toString);
     assertEquals(
         "{\"ids_per_second\":\"1000\",\"ids_per_day\":\"1000000\",\"namespaces\":100}",
         server.get("/v1/tenants/acme").json().path("limits").toString());
@@ -259,7 +264,7 @@ final class AccessTest {
   }
 
   @Test
-  void accessIsReadAndChanged() throws Exception {
+  void theAccessModeCanBeReadAndChanged() throws Exception {
     assertEquals("off", server.get("/v1/access").json().path("mode").asText());
     Reply changed =
         server.send("PUT", "/v1/access", BodyPublishers.ofString("{\"mode\":\"report\"}"));

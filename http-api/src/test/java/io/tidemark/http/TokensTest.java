@@ -7,6 +7,7 @@ import io.tidemark.access.Grants;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
@@ -33,11 +34,11 @@ final class TokensTest {
   }
 
   @Test
-  void whoeverShowsAKeyGetsATokenForAsLongAsTheyWant() throws Exception {
-    Reply made = create("{\"expires_in\":\"2h\"}");
-    assertEquals(201, made.status(), made::toString);
-    assertEquals("token of k", made.json().path("token").asText());
-    assertEquals("2026-12-18T14:00:00Z", made.json().path("expires_at").asText());
+  void aKeyIsExchangedForATokenWithTheRequestedLifetime() throws Exception {
+    Reply created = create("{\"expires_in\":\"2h\"}");
+    assertEquals(201, created.status(), created::toString);
+    assertEquals("token of k", created.json().path("token").asText());
+    assertEquals("2026-12-18T14:00:00Z", created.json().path("expires_at").asText());
     assertEquals("2026-12-18T12:10:00Z", create("").json().path("expires_at").asText());
   }
 
@@ -57,7 +58,7 @@ final class TokensTest {
   }
 
   @Test
-  void aTokenNeedsAKeyAndCountsForADayAtMost() throws Exception {
+  void aTokenRequiresAKeyAndIsValidForAtMostADay() throws Exception {
     assertProblem(server.post("/v1/tokens", "{}"), 401, "credentials_required");
     assertProblem(create("{\"expires_in\":\"25h\"}"), 422, "request_invalid");
     assertProblem(create("{\"expires_in\":\"10ms\"}"), 422, "request_invalid");
@@ -65,7 +66,7 @@ final class TokensTest {
   }
 
   @Test
-  void anybodyMayHaveThePublicKeys() throws Exception {
+  void thePublicKeysNeedNoCredential() throws Exception {
     server.node.admission.make("somebody", TenantId.DEFAULT, Grants.NONE);
     assertEquals(
         "{\"keys\":[" + FakeTokens.PUBLIC_KEY + "]}", server.get("/.well-known/jwks.json").body());
@@ -77,7 +78,7 @@ final class TokensTest {
   }
 
   @Test
-  void anIssuerIsTrustedAsFarAsIsSaid() throws Exception {
+  void anIssuerCanBeTrustedReadAndDeleted() throws Exception {
     Reply put =
         put(
             """
@@ -99,11 +100,23 @@ final class TokensTest {
   }
 
   @Test
-  void nobodyIsTrustedByHalf() throws Exception {
+  void allInvalidFieldsOfAnIssuerAreReported() throws Exception {
     Reply refused = put("{\"algorithms\":[\"none\",\"HS256\"],\"grants\":[{\"role\":\"root\"}]}");
     assertProblem(refused, 422, "request_invalid");
     Set<String> fields = new TreeSet<>();
     refused.json().path("errors").forEach(error -> fields.add(error.path("field").asText()));
     assertEquals(Set.of("issuer", "audience", "algorithms", "jwks_uri", "grants"), fields);
+  }
+
+  @Test
+  void aPrivateKeyIsRejected() throws Exception {
+    Reply refused =
+        put(
+            """
+            {"issuer":"https://id.example.com","audience":"tidemark","algorithms":["ES256"],\
+            "grants":[{"role":"issuer"}],"jwks":{"keys":[{"kty":"EC","x5t#S256":"a","d":"b"}]}}\
+            """);
+    assertProblem(refused, 422, "request_invalid");
+    assertEquals(List.of("jwks.keys[0].d"), refused.json().findValuesAsText("field"));
   }
 }

@@ -1,7 +1,7 @@
 package io.tidemark.tools.access;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.api.access.AccessCheck;
+import io.tidemark.http.api.access.Verdict;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
@@ -42,16 +42,12 @@ final class AccessCheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ObjectNode body =
-        new JsonMapper().createObjectNode().put("key", key).put("permission", permission);
-    if (namespace != null) {
-      body.put("namespace", namespace);
-    }
-    ApiResult result = client.call(ApiCall.change("POST", "/v1/access/check", body.toString()));
+    AccessCheck body = new AccessCheck(key, permission, namespace);
+    ApiResult result = client.call(ApiCall.mutation("POST", "/v1/access/check", body));
     int code = Fields.print(spec, client, result);
     return result instanceof ApiResult.Response response
             && response.succeeded()
-            && response.field("allowed").equals("false")
+            && !response.as(Verdict.class).allowed()
         ? ExitCode.NOT_ALLOWED.code()
         : code;
   }

@@ -1,5 +1,6 @@
 package io.tidemark.tools.access;
 
+import io.tidemark.http.api.access.Key;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
@@ -15,13 +16,14 @@ final class IssuedOutput {
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
     }
-    String key = response.field("key");
+    Key issued = response.as(Key.class);
+    String key = issued.requireSecret();
     CommandOutput.print(
         spec,
         switch (client.output()) {
           case JSON -> response.text();
           case PLAIN -> key;
-          case TABLE -> "Key %s, shown this once:%n%n  %s%n".formatted(response.field("id"), key);
+          case TABLE -> "Key %s, shown this once:%n%n  %s%n".formatted(issued.id(), key);
         });
     return ExitCode.OK.code();
   }

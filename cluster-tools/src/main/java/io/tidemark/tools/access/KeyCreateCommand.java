@@ -1,9 +1,9 @@
 package io.tidemark.tools.access;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.access.KeyText;
+import io.tidemark.http.api.access.Key;
+import io.tidemark.http.api.access.KeyLimits;
+import io.tidemark.http.api.access.KeyRequest;
 import io.tidemark.node.config.KeyFile;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
@@ -94,38 +94,24 @@ final class KeyCreateCommand implements Callable<Integer> {
       CommandOutput.print(spec, "%s is there already".formatted(file));
       return ExitCode.OK.code();
     }
-    ObjectNode body = new JsonMapper().createObjectNode();
-    ArrayNode grants = body.putArray("grants");
-    for (String role : roles) {
-      ObjectNode grant = grants.addObject().put("role", role.strip());
-      if (!namespaces.isEmpty()) {
-        ArrayNode names = grant.putArray("namespaces");
-        namespaces.forEach(name -> names.add(name.strip()));
-      }
-    }
-    if (description != null) {
-      body.put("description", description);
-    }
-    if (expiresIn != null) {
-      body.put("expires_in", expiresIn);
-    }
-    if (!networks.isEmpty()) {
-      ArrayNode all = body.putArray("networks");
-      networks.forEach(network -> all.add(network.strip()));
-    }
-    if (idsPerSecond != null) {
-      body.putObject("limits").put("ids_per_second", idsPerSecond.toString());
-    }
-    ApiResult result = client.call(ApiCall.change("POST", "/v1/keys", body.toString()));
+    KeyRequest body =
+        new KeyRequest(
+            null,
+            description,
+            GrantOptions.grants(roles, namespaces),
+            networks.isEmpty() ? null : GrantOptions.stripped(networks),
+            idsPerSecond == null ? null : new KeyLimits(idsPerSecond),
+            expiresIn);
+    ApiResult result = client.call(ApiCall.mutation("POST", "/v1/keys", body));
     return file != null && result instanceof ApiResult.Response response && response.succeeded()
-        ? save(response, file)
+        ? save(response.as(Key.class), file)
         : IssuedOutput.print(spec, client, result);
   }
 
-  private int save(ApiResult.Response response, Path target) {
-    String id = response.field("id");
+  private int save(Key key, Path target) {
+    String id = key.id();
     try {
-      KeyFile.writeForGroup(target, KeyText.parse(response.field("key")).orElseThrow());
+      KeyFile.writeForGroup(target, KeyText.parse(key.requireSecret()).orElseThrow());
     } catch (IOException e) {
       return CommandOutput.fail(
           spec,

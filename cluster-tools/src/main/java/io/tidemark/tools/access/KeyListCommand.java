@@ -1,7 +1,8 @@
 package io.tidemark.tools.access;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.http.api.access.Key;
+import io.tidemark.http.api.access.KeyPage;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Pages;
 import java.util.ArrayList;
@@ -26,28 +27,16 @@ final class KeyListCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws JsonProcessingException {
-    return WarnedList.print(spec, client, "/v1/keys", "keys", HEADER, KeyListCommand::row);
+    return WarnedList.print(
+        spec, client, "/v1/keys", KeyPage.class, HEADER, KeyListCommand::row, Key::warnings);
   }
 
-  private static List<String> row(JsonNode key) {
-    return List.of(
-        Pages.cell(key.path("id")),
-        grants(key.path("grants")),
-        Pages.cell(key.path("description")),
-        Pages.cell(key.path("created_at")),
-        Pages.cell(key.path("expires_at")),
-        Pages.cell(key.path("last_used")));
-  }
-
-  static String grants(JsonNode grants) {
-    List<String> texts = new ArrayList<>();
-    for (JsonNode grant : grants) {
-      List<String> names = new ArrayList<>();
-      grant.path("namespaces").forEach(name -> names.add(name.asText()));
-      String role = grant.path("role").asText();
-      texts.add(
-          names.equals(List.of("*")) ? role : "%s:%s".formatted(role, String.join(",", names)));
-    }
-    return String.join(" ", texts);
+  private static List<String> row(Key key) {
+    List<String> cells =
+        new ArrayList<>(
+            Pages.cells(
+                key.id(), key.description(), key.createdAt(), key.expiresAt(), key.lastUsed()));
+    cells.add(HEADER.indexOf("MAY"), GrantOptions.cell(key.grants()));
+    return cells;
   }
 }

@@ -29,7 +29,7 @@ final class KeyRevokeCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     return consent.confirm("Requests with key %s will be rejected.".formatted(key), key)
-        ? Fields.print(spec, client, client.call(ApiCall.change("DELETE", KeyPath.of(key), null)))
+        ? Fields.print(spec, client, client.call(ApiCall.mutation("DELETE", KeyPath.of(key), null)))
         : ExitCode.FAILED.code();
   }
 }

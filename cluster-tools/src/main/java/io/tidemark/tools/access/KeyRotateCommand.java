@@ -1,7 +1,6 @@
 package io.tidemark.tools.access;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.api.access.RotateRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import java.util.concurrent.Callable;
@@ -35,13 +34,8 @@ final class KeyRotateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ObjectNode body = new JsonMapper().createObjectNode();
-    if (overlap != null) {
-      body.put("overlap", overlap);
-    }
-    return IssuedOutput.print(
-        spec,
-        client,
-        client.call(ApiCall.change("POST", KeyPath.of(key) + "/rotate", body.toString())));
+    ApiCall call =
+        ApiCall.mutation("POST", KeyPath.of(key) + "/rotate", new RotateRequest(overlap));
+    return IssuedOutput.print(spec, client, client.call(call));
   }
 }

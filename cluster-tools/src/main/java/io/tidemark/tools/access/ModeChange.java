@@ -1,8 +1,10 @@
 package io.tidemark.tools.access;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.api.access.Access;
+import io.tidemark.http.api.access.AccessRequest;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;
@@ -12,6 +14,7 @@ import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -40,7 +43,7 @@ final class ModeChange {
     if (!(status instanceof ApiResult.Response response)) {
       return CommandOutput.print(spec, status);
     }
-    if (!response.succeeded() || !response.field("root_keys").equals("0")) {
+    if (!response.succeeded() || response.as(Access.class).rootKeys() != 0) {
       return CommandOutput.fail(
           spec,
           Failure.of(
@@ -89,8 +92,7 @@ final class ModeChange {
   }
 
   private static ApiCall change(String mode) {
-    return ApiCall.change(
-        "PUT", PATH, new JsonMapper().createObjectNode().put("mode", mode).toString());
+    return ApiCall.mutation("PUT", PATH, new AccessRequest(mode));
   }
 
   private static String message(String mode) {
@@ -103,10 +105,9 @@ final class ModeChange {
     };
   }
 
-  private static String json(String body, @org.jspecify.annotations.Nullable String mode) {
-    JsonMapper mapper = new JsonMapper();
+  private static String json(String body, @Nullable String mode) {
     try {
-      ObjectNode json = (ObjectNode) mapper.readTree(body);
+      ObjectNode json = (ObjectNode) ApiJson.MAPPER.readTree(body);
       return json.put("mode", mode).toString();
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("the node's response is not JSON", e);

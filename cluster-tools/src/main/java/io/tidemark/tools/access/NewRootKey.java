@@ -1,6 +1,8 @@
 package io.tidemark.tools.access;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.http.api.access.Key;
+import io.tidemark.http.api.access.Proof;
+import io.tidemark.http.api.access.RootKeyRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;
@@ -56,7 +58,7 @@ final class NewRootKey {
       if (!response.succeeded()) {
         return new Result.Refused(Failure.of(response));
       }
-      Path file = Path.of(response.field("file"));
+      Path file = Path.of(response.as(Proof.class).file());
       String proof;
       try {
         proof = Files.readString(file);
@@ -64,13 +66,8 @@ final class NewRootKey {
         reasons.add("%s of %s can't be read here".formatted(file, endpoint));
         continue;
       }
-      return made(
-          endpoint,
-          node.call(
-              ApiCall.change(
-                  "POST",
-                  "/v1/access/root-key",
-                  new JsonMapper().createObjectNode().put("proof", proof.strip()).toString())));
+      RootKeyRequest body = new RootKeyRequest(proof.strip());
+      return toResult(endpoint, node.call(ApiCall.mutation("POST", "/v1/access/root-key", body)));
     }
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -81,10 +78,10 @@ final class NewRootKey {
     return new Result.Refused(new Failure(ExitCode.NOT_ALLOWED, lines));
   }
 
-  private static Result made(Endpoint endpoint, ApiResult result) {
+  private static Result toResult(Endpoint endpoint, ApiResult result) {
     return switch (result) {
       case ApiResult.Response response when response.succeeded() ->
-          new Result.Created(endpoint, response.field("key"), response.text());
+          new Result.Created(endpoint, response.as(Key.class).requireSecret(), response.text());
       case ApiResult.Response response -> new Result.Refused(Failure.of(response));
       case ApiResult.Unreachable unreachable -> new Result.Refused(Failure.of(unreachable));
       case ApiResult.Unknown unknown -> new Result.Refused(Failure.of(unknown));

@@ -1,7 +1,7 @@
 package io.tidemark.tools.access;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.api.access.Token;
+import io.tidemark.http.api.access.TokenRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
@@ -39,11 +39,8 @@ final class TokenCreateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ObjectNode body = new JsonMapper().createObjectNode();
-    if (expiresIn != null) {
-      body.put("expires_in", expiresIn);
-    }
-    ApiResult result = client.call(ApiCall.change("POST", "/v1/tokens", body.toString()));
+    ApiResult result =
+        client.call(ApiCall.mutation("POST", "/v1/tokens", new TokenRequest(expiresIn)));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
       return CommandOutput.print(spec, result);
     }
@@ -51,7 +48,7 @@ final class TokenCreateCommand implements Callable<Integer> {
         spec,
         switch (client.output()) {
           case JSON -> response.text();
-          case PLAIN, TABLE -> response.field("token");
+          case PLAIN, TABLE -> response.as(Token.class).token();
         });
     return ExitCode.OK.code();
   }

@@ -1,6 +1,8 @@
 package io.tidemark.tools.access;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.tidemark.http.api.access.TokenIssuerList;
+import io.tidemark.http.api.access.TokenIssuerResponse;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Pages;
 import java.util.List;
@@ -28,14 +30,18 @@ final class TokenIssuersCommand implements Callable<Integer> {
         spec,
         client,
         IssuerPath.ALL,
-        "token_issuers",
+        TokenIssuerList.class,
         HEADER,
-        issuer ->
-            List.of(
-                Pages.cell(issuer.path("name")),
-                Pages.cell(issuer.path("issuer")),
-                Pages.cell(issuer.path("audience")),
-                KeyListCommand.grants(issuer.path("grants")),
-                Pages.cell(issuer.path("keys_changed_at"))));
+        TokenIssuersCommand::row,
+        TokenIssuerResponse::warnings);
+  }
+
+  private static List<String> row(TokenIssuerResponse issuer) {
+    return Pages.cells(
+        issuer.name(),
+        issuer.issuer(),
+        issuer.audience(),
+        GrantOptions.cell(issuer.grants()),
+        issuer.keysChangedAt());
   }
 }

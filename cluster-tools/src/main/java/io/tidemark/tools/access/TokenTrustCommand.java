@@ -1,9 +1,9 @@
 package io.tidemark.tools.access;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.http.api.access.TokenIssuerRequest;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.JsonErrors;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
@@ -107,35 +107,27 @@ final class TokenTrustCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ObjectNode body = new JsonMapper().createObjectNode();
-    body.put("issuer", issuer).put("audience", audience);
-    add(body.putArray("algorithms"), algorithms);
-    add(body.putArray("subjects"), subjects);
-    ArrayNode grants = body.putArray("grants");
-    for (String role : roles) {
-      ObjectNode grant = grants.addObject().put("role", role.strip());
-      if (!namespaces.isEmpty()) {
-        add(grant.putArray("namespaces"), namespaces);
-      }
-    }
     Path file = keys.file;
-    if (file == null) {
-      body.put("jwks_uri", keys.uri);
-    } else {
-      try {
-        body.set("jwks", new JsonMapper().readTree(Files.readString(file)));
-      } catch (JsonProcessingException e) {
-        return fail("%s is not valid JSON: %s".formatted(file, JsonErrors.describe(e)));
-      } catch (IOException e) {
-        return fail("%s can't be read: %s".formatted(file, e));
-      }
+    JsonNode jwks;
+    try {
+      jwks = file == null ? null : ApiJson.MAPPER.readTree(Files.readString(file));
+    } catch (JsonProcessingException e) {
+      return fail("%s is not valid JSON: %s".formatted(file, JsonErrors.describe(e)));
+    } catch (IOException e) {
+      return fail("%s can't be read: %s".formatted(file, e));
     }
+    TokenIssuerRequest body =
+        new TokenIssuerRequest(
+            null,
+            issuer,
+            audience,
+            GrantOptions.stripped(algorithms),
+            GrantOptions.stripped(subjects),
+            GrantOptions.grants(roles, namespaces),
+            keys.uri,
+            jwks);
     return Fields.print(
-        spec, client, client.call(ApiCall.change("PUT", IssuerPath.of(name), body.toString())));
-  }
-
-  private static void add(ArrayNode array, List<String> texts) {
-    texts.forEach(text -> array.add(text.strip()));
+        spec, client, client.call(ApiCall.mutation("PUT", IssuerPath.of(name), body)));
   }
 
   private int fail(String line) {

@@ -1,12 +1,13 @@
 package io.tidemark.tools.access;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.http.api.Page;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Pages;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -18,26 +19,29 @@ final class WarnedList {
   private WarnedList() {}
 
   /** Works like {@link Pages#print}. A warning is labeled with the first cell of its row. */
-  static int print(
+  static <T, P extends Page<T>> int print(
       CommandSpec spec,
       ClientOptions client,
       String path,
-      String name,
+      Class<P> type,
       List<String> header,
-      Function<JsonNode, List<String>> row)
+      Function<T, List<String>> row,
+      Function<T, @Nullable List<String>> warningsOf)
       throws JsonProcessingException {
     StringBuilder warnings = new StringBuilder();
-    Function<JsonNode, List<String>> collecting =
+    Function<T, List<String>> collecting =
         item -> {
           List<String> cells = row.apply(item);
-          for (JsonNode warning : item.path("warnings")) {
-            warnings.append("warning: %s: %s".formatted(cells.getFirst(), Pages.cell(warning)));
-            warnings.append('\n');
+          List<String> texts = warningsOf.apply(item);
+          if (texts != null) {
+            for (String text : Pages.cells(texts.toArray())) {
+              warnings.append("warning: %s: %s".formatted(cells.getFirst(), text)).append('\n');
+            }
           }
           return cells;
         };
     int exit =
-        Pages.print(spec, client, path, name, header, collecting, page -> warnings.toString());
+        Pages.print(spec, client, path, type, header, collecting, page -> warnings.toString());
     if (client.output() == ClientOptions.Output.PLAIN) {
       PrintWriter err = spec.commandLine().getErr();
       err.print(warnings);

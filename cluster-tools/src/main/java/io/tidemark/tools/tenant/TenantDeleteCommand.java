@@ -25,6 +25,6 @@ final class TenantDeleteCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     return Fields.print(
-        spec, client, client.call(ApiCall.change("DELETE", TenantPath.of(name), null)));
+        spec, client, client.call(ApiCall.mutation("DELETE", TenantPath.of(name), null)));
   }
 }

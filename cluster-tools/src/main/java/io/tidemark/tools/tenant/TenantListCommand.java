@@ -1,7 +1,9 @@
 package io.tidemark.tools.tenant;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.http.api.access.Tenant;
+import io.tidemark.http.api.access.TenantList;
+import io.tidemark.http.api.access.TenantQuotas;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Pages;
 import java.util.List;
@@ -25,17 +27,18 @@ final class TenantListCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws JsonProcessingException {
-    return Pages.print(spec, client, TenantPath.ALL, "tenants", HEADER, TenantListCommand::row);
+    return Pages.print(
+        spec, client, TenantPath.ALL, TenantList.class, HEADER, TenantListCommand::row);
   }
 
-  private static List<String> row(JsonNode tenant) {
-    JsonNode limits = tenant.path("limits");
-    return List.of(
-        Pages.cell(tenant.path("name")),
-        Pages.cell(limits.path("ids_per_second")),
-        Pages.cell(limits.path("ids_per_day")),
-        Pages.cell(limits.path("namespaces")),
-        Pages.cell(tenant.path("keys")),
-        Pages.cell(tenant.path("created_at")));
+  private static List<String> row(Tenant tenant) {
+    TenantQuotas limits = tenant.limits();
+    return Pages.cells(
+        tenant.name(),
+        limits.idsPerSecond(),
+        limits.idsPerDay(),
+        limits.namespaces(),
+        tenant.keys(),
+        tenant.createdAt());
   }
 }

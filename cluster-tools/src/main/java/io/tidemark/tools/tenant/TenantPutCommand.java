@@ -1,7 +1,7 @@
 package io.tidemark.tools.tenant;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.api.access.TenantQuotas;
+import io.tidemark.http.api.access.TenantRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Fields;
@@ -46,18 +46,8 @@ final class TenantPutCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ObjectNode body = new JsonMapper().createObjectNode();
-    ObjectNode limits = body.putObject("limits");
-    if (idsPerSecond != null) {
-      limits.put("ids_per_second", idsPerSecond.toString());
-    }
-    if (idsPerDay != null) {
-      limits.put("ids_per_day", idsPerDay.toString());
-    }
-    if (namespaces != null) {
-      limits.put("namespaces", namespaces);
-    }
+    TenantRequest body = new TenantRequest(new TenantQuotas(idsPerSecond, idsPerDay, namespaces));
     return Fields.print(
-        spec, client, client.call(ApiCall.change("PUT", TenantPath.of(name), body.toString())));
+        spec, client, client.call(ApiCall.mutation("PUT", TenantPath.of(name), body)));
   }
 }

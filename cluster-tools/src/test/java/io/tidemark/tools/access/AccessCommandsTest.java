@@ -16,23 +16,23 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands about access, keys and tenants, against nodes that answer as told. */
+/** The access, key and tenant commands, against nodes with canned responses. */
 final class AccessCommandsTest {
   private static final String KEY =
       "tmk_cxwk7qccmf3984eq_IVruk6DC9TJboompMqnnxRpSRXIceAX2tiH32fr55px_2JkxBY";
-  private static final String MADE =
+  private static final String CREATED =
       "{\"id\":\"cxwk7qccmf3984eq\",\"key\":\"%s\",\"in_force_on\":[\"n1\"]}".formatted(KEY);
 
   @TempDir private Path directory;
 
-  private static String asked(FakeNode node, int place) {
-    return node.calls().get(place).replace(" application/json", "");
+  private static String request(FakeNode node, int index) {
+    return node.calls().get(index).replace(" application/json", "");
   }
 
   @Test
-  void createSendsWhatTheKeyMayDoAndShowsItOnce() {
-    try (FakeNode node = FakeNode.answering(201, MADE)) {
-      CommandRun made =
+  void createSendsTheGrantsAndPrintsTheSecret() {
+    try (FakeNode node = FakeNode.answering(201, CREATED)) {
+      CommandRun created =
           run(
               "key",
               "create",
@@ -44,15 +44,16 @@ final class AccessCommandsTest {
               "--ids-per-second=50",
               "--endpoints",
               node.url());
-      assertEquals(0, made.exit(), made.err());
-      assertTrue(made.out().contains(KEY), made.out());
+      assertEquals(0, created.exit(), created.err());
+      assertTrue(created.out().contains(KEY), created.out());
       assertEquals(
-          "POST /v1/keys"
-              + " {\"grants\":[{\"role\":\"issuer\",\"namespaces\":[\"orders*\",\"refunds\"]},"
-              + "{\"role\":\"reader\",\"namespaces\":[\"orders*\",\"refunds\"]}],\"description\":\"the"
-              + " shop\",\"expires_in\":\"90d\",\"networks\":[\"10.1.0.0/16\"],"
-              + "\"limits\":{\"ids_per_second\":\"50\"}}",
-          asked(node, 0));
+          """
+          POST /v1/keys {"description":"the shop",\
+          "grants":[{"role":"issuer","namespaces":["orders*","refunds"]},\
+          {"role":"reader","namespaces":["orders*","refunds"]}],"networks":["10.1.0.0/16"],\
+          "limits":{"ids_per_second":"50"},"expires_in":"90d"}\
+          """,
+          request(node, 0));
       assertEquals(
           KEY + "\n",
           run("key", "create", "--role=monitor", "-o", "plain", "--endpoints", node.url()).out());
@@ -61,20 +62,20 @@ final class AccessCommandsTest {
 
   @Test
   void rotateAndRevokeNameTheKeyById() {
-    try (FakeNode node = FakeNode.answering(200, MADE)) {
+    try (FakeNode node = FakeNode.answering(200, CREATED)) {
       String url = node.url();
       assertTrue(
           run("key", "rotate", "cxwk7qccmf3984eq", "--overlap=24h", "--endpoints", url)
               .out()
               .contains(KEY));
       assertEquals(0, run("key", "revoke", "cxwk7qccmf3984eq", "--yes", "--endpoints", url).exit());
-      assertEquals("POST /v1/keys/cxwk7qccmf3984eq/rotate {\"overlap\":\"24h\"}", asked(node, 0));
-      assertEquals("DELETE /v1/keys/cxwk7qccmf3984eq", asked(node, 1));
+      assertEquals("POST /v1/keys/cxwk7qccmf3984eq/rotate {\"overlap\":\"24h\"}", request(node, 0));
+      assertEquals("DELETE /v1/keys/cxwk7qccmf3984eq", request(node, 1));
     }
   }
 
   @Test
-  void listFollowsThePagesAndNamesNoSecret() {
+  void listFetchesAllPages() {
     String page =
         "{\"keys\":[{\"id\":\"cxwk7qccmf3984eq\",\"description\":\"the shop\",\"grants\":"
             + "[{\"role\":\"issuer\",\"namespaces\":[\"orders*\"]},{\"role\":\"monitor\","
@@ -85,12 +86,12 @@ final class AccessCommandsTest {
       assertEquals(0, listed.exit(), listed.err());
       assertEquals(3, listed.out().lines().count());
       assertTrue(listed.out().contains("issuer:orders* monitor"), listed.out());
-      assertEquals("GET /v1/keys?limit=1000&page_token=a", asked(node, 1));
+      assertEquals("GET /v1/keys?limit=1000&page_token=a", request(node, 1));
     }
   }
 
   @Test
-  void aTenantGetsTheLimitsThatAreNamed() {
+  void tenantPutSendsOnlyTheGivenLimits() {
     try (FakeNode node = FakeNode.answering(201, "{\"name\":\"acme\"}")) {
       assertEquals(
           0,
@@ -105,20 +106,20 @@ final class AccessCommandsTest {
               .exit());
       assertEquals(
           "PUT /v1/tenants/acme {\"limits\":{\"ids_per_day\":\"1000000\",\"namespaces\":100}}",
-          asked(node, 0));
+          request(node, 0));
     }
   }
 
   @Test
-  void aRootKeyMayLookAfterAnotherTenant() {
+  void theTenantOptionIsSentAsAQueryParameter() {
     try (FakeNode node = FakeNode.answering(200, "{\"keys\":[]}")) {
       assertEquals(0, run("key", "list", "--tenant=acme", "--endpoints", node.url()).exit());
-      assertTrue(asked(node, 0).contains("tenant=acme"), asked(node, 0));
+      assertTrue(request(node, 0).contains("tenant=acme"), request(node, 0));
     }
   }
 
   @Test
-  void whatAKeyMayNotDoIsAnExitCode() {
+  void checkExitsWith4IfThePermissionIsMissing() {
     try (FakeNode node = FakeNode.answering(200, "{\"allowed\":false,\"detail\":\"no\"}")) {
       assertEquals(
           4,
@@ -127,27 +128,27 @@ final class AccessCommandsTest {
     }
   }
 
-  /** The node says where its proof lies; who can read that gets the key. */
+  /** The node returns the path of its proof file, whose content is exchanged for the key. */
   @Test
-  void enableMakesARootKeyAndShowsItWhateverBecomesOfTheMode() throws IOException {
+  void enablePrintsTheNewRootKeyEvenIfTheModeChangeFails() throws IOException {
     Path proof = Files.writeString(directory.resolve("access.proof"), "the proof\n");
     String file = "{\"file\":\"%s\"}".formatted(proof);
     for (String last : List.of("{\"mode\":\"enforce\"}", "")) {
       try (FakeNode node =
           FakeNode.answering(last.isEmpty() ? 503 : 200, last)
               .first(200, "{\"mode\":\"off\",\"root_keys\":0}")) {
-        var _ = node.first(200, file).first(201, MADE);
+        var _ = node.first(200, file).first(201, CREATED);
         CommandRun enabled = run("access", "enable", "--endpoints", node.url());
         assertTrue(enabled.out().contains(KEY), enabled::toString);
         assertEquals(last.isEmpty(), enabled.exit() != 0, enabled::toString);
-        assertEquals("POST /v1/access/root-key {\"proof\":\"the proof\"}", asked(node, 2));
-        assertEquals("PUT /v1/access {\"mode\":\"enforce\"}", asked(node, 3));
+        assertEquals("POST /v1/access/root-key {\"proof\":\"the proof\"}", request(node, 2));
+        assertEquals("PUT /v1/access {\"mode\":\"enforce\"}", request(node, 3));
       }
     }
   }
 
   @Test
-  void enableNeedsAKeyOnceThereIsOne() {
+  void enableRequiresAKeyIfARootKeyExists() {
     try (FakeNode node = FakeNode.answering(200, "{\"mode\":\"off\",\"root_keys\":1}")) {
       CommandRun refused = run("access", "enable", "--endpoints", node.url());
       assertEquals(4, refused.exit(), refused::toString);
@@ -157,7 +158,7 @@ final class AccessCommandsTest {
   }
 
   @Test
-  void whoeverCannotReadTheDirectoryGetsNoKey() {
+  void resetFailsIfTheProofFileIsUnreadable() {
     String file = "{\"file\":\"%s\"}".formatted(directory.resolve("absent"));
     try (FakeNode node = FakeNode.answering(200, file)) {
       CommandRun refused = run("access", "reset", "--yes", "--endpoints", node.url());
@@ -167,13 +168,13 @@ final class AccessCommandsTest {
   }
 
   @Test
-  void aDrawnKeyIsItsOwnersAndNeverReplaced() throws IOException {
+  void aGeneratedKeyFileIsPrivateAndNeverOverwritten() throws IOException {
     Path file = directory.resolve("root.key");
     assertEquals(0, run("access", "draw", file.toString()).exit());
-    String drawn = Files.readString(file).strip();
-    assertTrue(KeyText.parse(drawn).isPresent(), drawn);
+    String generated = Files.readString(file).strip();
+    assertTrue(KeyText.parse(generated).isPresent(), generated);
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     assertFalse(run("access", "draw", file.toString()).exit() == 0);
-    assertEquals(drawn, Files.readString(file).strip());
+    assertEquals(generated, Files.readString(file).strip());
   }
 }

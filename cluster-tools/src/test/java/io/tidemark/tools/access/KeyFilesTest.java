@@ -21,12 +21,12 @@ final class KeyFilesTest {
   @TempDir Path directory;
 
   @Test
-  void aDrawnKeyIsShownAndNeverDrawnAgain() {
+  void aGeneratedKeyCanBeShownAndIsNeverReplaced() {
     String file = directory.resolve("root.key").toString();
-    CommandRun drawn = CommandRun.run("access", "draw", file);
-    assertEquals(0, drawn.exit(), drawn.err());
-    assertTrue(drawn.out().contains("wrote " + file), drawn.out());
-    assertFalse(drawn.out().contains(KeyText.PREFIX), drawn.out());
+    CommandRun generated = CommandRun.run("access", "draw", file);
+    assertEquals(0, generated.exit(), generated.err());
+    assertTrue(generated.out().contains("wrote " + file), generated.out());
+    assertFalse(generated.out().contains(KeyText.PREFIX), generated.out());
 
     CommandRun shown = CommandRun.run("access", "show-key", file);
     assertTrue(KeyText.parse(shown.out().strip()).isPresent(), shown.out());
@@ -36,7 +36,7 @@ final class KeyFilesTest {
   }
 
   @Test
-  void aFileWithoutAKeyIsNamed() {
+  void showKeyReportsAMissingFile() {
     String file = directory.resolve("none").toString();
     CommandRun shown = CommandRun.run("access", "show-key", file);
     assertEquals(1, shown.exit());
@@ -44,17 +44,17 @@ final class KeyFilesTest {
   }
 
   @Test
-  void aKeyIsMadeForAFileOnlyOnce() throws Exception {
+  void saveCreatesNoKeyIfTheFileExists() throws Exception {
     KeyText key = KeyText.of(new KeyId("m".repeat(16)), new byte[KeyText.SECRET_BYTES]);
     Path file = directory.resolve("monitor.key");
-    String answer = "{\"key\":\"%s\",\"id\":\"%s\"}".formatted(key.reveal(), key.id());
-    try (FakeNode node = FakeNode.answering(200, answer)) {
+    String response = "{\"key\":\"%s\",\"id\":\"%s\"}".formatted(key.reveal(), key.id());
+    try (FakeNode node = FakeNode.answering(200, response)) {
       String[] create = {
         "key", "create", "--role", "monitor", "--save", file.toString(), "--endpoints", node.url()
       };
-      CommandRun made = CommandRun.run(create);
-      assertEquals(0, made.exit(), made.err());
-      assertFalse(made.out().contains(key.reveal()), made.out());
+      CommandRun created = CommandRun.run(create);
+      assertEquals(0, created.exit(), created.err());
+      assertFalse(created.out().contains(key.reveal()), created.out());
       assertEquals(List.of(key.reveal()), Files.readAllLines(file));
       assertEquals("rw-r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
       assertEquals(0, CommandRun.run(create).exit());

@@ -8,17 +8,17 @@ import org.junit.jupiter.api.Test;
 
 final class TokenCommandsTest {
 
-  private static final String MADE =
+  private static final String CREATED =
       "{\"token\":\"eyJ.a.b\",\"expires_at\":\"2026-12-18T12:10:00Z\"}";
 
   @Test
-  void aTokenIsPrintedAloneSoThatItCanBePassedOn() {
-    try (FakeNode node = FakeNode.answering(201, MADE)) {
+  void createPrintsOnlyTheToken() {
+    try (FakeNode node = FakeNode.answering(201, CREATED)) {
       assertEquals(
           new CommandRun(0, "eyJ.a.b\n", ""),
           CommandRun.run("token", "create", "--endpoints", node.url()));
       assertEquals(
-          new CommandRun(0, MADE + "\n", ""),
+          new CommandRun(0, CREATED + "\n", ""),
           CommandRun.run(
               "token", "create", "--expires-in", "2h", "-o", "json", "--endpoints", node.url()));
       assertEquals("POST /v1/tokens application/json {}", node.calls().getFirst());
@@ -28,7 +28,7 @@ final class TokenCommandsTest {
   }
 
   @Test
-  void anIssuerIsTrustedByItsNameAndWhatItsTokensSay() {
+  void trustAndDistrustAddressTheIssuerByName() {
     try (FakeNode node = FakeNode.answering(200, "{\"name\":\"ci\"}")) {
       CommandRun run =
           CommandRun.run(
@@ -61,7 +61,7 @@ final class TokenCommandsTest {
   }
 
   @Test
-  void whoIsTrustedIsATable() {
+  void issuersPrintsOneRowPerIssuer() {
     String issuers =
         "{\"token_issuers\":[{\"name\":\"ci\",\"issuer\":\"https://id\",\"audience\":\"a\","
             + "\"grants\":[{\"role\":\"reader\",\"namespaces\":[\"*\"]}]}]}";

@@ -106,16 +106,6 @@ public final class Requests {
     return new TenantId(text);
   }
 
-  /** Parses the field {@code tenant}, and records a field error if it is invalid. */
-  public static Optional<TenantId> tenantField(JsonFields fields) {
-    Optional<String> text = fields.text("tenant");
-    if (text.isPresent() && !NamespaceName.isValid(text.get())) {
-      fields.addError("tenant", NAME_GRAMMAR.replace("namespace", "tenant"));
-      return Optional.empty();
-    }
-    return text.map(TenantId::new);
-  }
-
   /** Parses a duration such as {@code 90d}, and records a field error if it is invalid. */
   public static Optional<Duration> duration(JsonFields fields, String name) {
     Optional<String> given = fields.document(name);
@@ -124,16 +114,6 @@ public final class Requests {
       fields.addError(name, DurationText.FAULT);
     }
     return millis.isEmpty() ? Optional.empty() : Optional.of(Duration.ofMillis(millis.getAsLong()));
-  }
-
-  /** Parses a limit. Returns 0, meaning unlimited, if the field is omitted. */
-  public static long limit(JsonFields fields, String name) {
-    boolean given = fields.has(name);
-    long limit = fields.wideInteger(name, given ? 1 : 0);
-    if (given && limit < 1) {
-      fields.addError(name, "must be at least 1; null for no limit");
-    }
-    return limit;
   }
 
   /** Parses the page size from the query parameter {@code limit}. */

@@ -35,8 +35,6 @@ final class LegacyDocument {
           new Subject(
               "Namespaces", "Manage the rules by which IDs are generated.", NamespaceRoutes.ALL),
           new Subject(
-              "Access", "Manage API keys, tokens, tenants and the access mode.", AccessRoutes.ALL),
-          new Subject(
               "Cluster",
               "Inspect the cluster, change its members and take snapshots.",
               ClusterRoutes.ALL),

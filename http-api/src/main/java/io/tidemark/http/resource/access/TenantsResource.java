@@ -1,146 +1,98 @@
 package io.tidemark.http.resource.access;
 
-import io.micronaut.http.HttpRequest;
+import static io.tidemark.http.problem.ApiError.valueOrThrow;
+
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Delete;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Put;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
-import io.tidemark.core.access.TenantLimits;
-import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.api.Deleted;
+import io.tidemark.http.api.access.Conversions;
+import io.tidemark.http.api.access.Tenant;
+import io.tidemark.http.api.access.TenantList;
+import io.tidemark.http.api.access.TenantRequest;
+import io.tidemark.http.edge.Errors;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.RequestRunner;
+import io.tidemark.http.edge.MayCreate;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.edge.RequiresPermission;
-import io.tidemark.http.edge.ResponseFactory;
-import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
+import io.tidemark.node.service.AccessControl;
 import io.tidemark.node.service.AccessControl.Changed;
 import io.tidemark.node.service.AccessControl.TenantChange;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletionStage;
+import io.tidemark.node.service.request.Problem.Code;
 
 /** {@code /v1/tenants}: the owners of namespaces and keys, and their quotas. */
 @Controller(value = "/v1/tenants", consumes = MediaType.ALL, produces = MediaType.ALL)
+@Tag(name = "Access")
 final class TenantsResource {
 
-  private static final List<String> OFFERS = List.of(ResponseFactory.JSON);
-
   private final Services services;
-  private final RequestRunner exchanges;
-  private final ResponseFactory responses;
 
-  TenantsResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
+  TenantsResource(Services services) {
     this.services = services;
-    this.exchanges = exchanges;
-    this.responses = responses;
   }
 
+  /** List tenants. */
   @Get
   @RequiresPermission(Permission.ROOT)
-  CompletionStage<HttpResponse<byte[]>> list(HttpRequest<?> request) {
-    return exchanges.blocking(
-        request,
-        exchange -> {
-          responses.negotiate(exchange, OFFERS);
-          List<TenantRecord> tenants =
-              responses.valueOrThrow(services.open().access().tenants(exchange.context()));
-          return responses.json(
-              exchange,
-              json -> {
-                json.writeArrayFieldStart("tenants");
-                for (TenantRecord tenant : tenants) {
-                  json.writeStartObject();
-                  AccessJson.write(json, tenant);
-                  json.writeEndObject();
-                }
-                json.writeEndArray();
-              });
-        });
+  TenantList listTenants(Exchange exchange) throws ApiErrorException {
+    return new TenantList(
+        valueOrThrow(access().tenants(exchange.context())).stream()
+            .map(stored -> Tenant.of(stored, null))
+            .toList());
   }
 
+  /** Get a tenant. */
   @Get("/{tenant}")
   @RequiresPermission(Permission.ROOT)
-  CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request, @PathVariable String tenant) {
-    return exchanges.blocking(
-        request,
-        exchange -> {
-          responses.negotiate(exchange, OFFERS);
-          TenantRecord record =
-              responses.valueOrThrow(
-                  services
-                      .open()
-                      .access()
-                      .tenant(exchange.context(), Requests.tenant("tenant", tenant)));
-          return responses.json(exchange, json -> AccessJson.write(json, record));
-        });
+  @Errors(Code.TENANT_NOT_FOUND)
+  Tenant getTenant(Exchange exchange, @PathVariable String tenant) throws ApiErrorException {
+    return Tenant.of(valueOrThrow(access().tenant(exchange.context(), name(tenant))), null);
   }
 
+  /** Create a tenant or change its quotas. */
   @Put("/{tenant}")
   @RequiresPermission(Permission.ROOT)
-  CompletionStage<HttpResponse<byte[]>> put(HttpRequest<?> request, @PathVariable String tenant) {
-    return exchanges.withBody(request, (exchange, body) -> put(exchange, tenant, body));
-  }
-
-  private HttpResponse<byte[]> put(Exchange exchange, String path, byte[] body)
+  @MayCreate
+  @RequestBody(content = @Content(schema = @Schema(implementation = TenantRequest.class)))
+  HttpResponse<Tenant> putTenant(Exchange exchange, @PathVariable String tenant, @Body byte[] body)
       throws ApiErrorException {
-    responses.negotiate(exchange, OFFERS);
-    TenantId name = Requests.tenant("tenant", path);
-    JsonFields fields = Requests.fields(body);
-    Optional<JsonFields> given = fields.object("limits");
-    TenantLimits limits = given.map(TenantsResource::limits).orElse(TenantLimits.NONE);
-    Requests.check(fields);
+    TenantId name = name(tenant); // An invalid name is reported before an invalid body.
+    TenantRequest request = Requests.bind(Requests.fields(body), TenantRequest.class);
     TenantChange change =
-        responses.valueOrThrow(
-            services.open().access().putTenant(exchange.context(), name, limits));
-    return responses.json(
-        exchange,
-        change.created() ? HttpStatus.CREATED : HttpStatus.OK,
-        json -> {
-          AccessJson.write(json, change.tenant());
-          AccessJson.writePropagation(json, change.inForce());
-        });
+        valueOrThrow(access().putTenant(exchange.context(), name, request.toLimits()));
+    return HttpResponse.status(change.created() ? HttpStatus.CREATED : HttpStatus.OK)
+        .body(Tenant.of(change.tenant(), change.inForce()));
   }
 
+  /** Delete a tenant. */
   @Delete("/{tenant}")
   @RequiresPermission(Permission.ROOT)
-  CompletionStage<HttpResponse<byte[]>> delete(
-      HttpRequest<?> request, @PathVariable String tenant) {
-    return exchanges.blocking(
-        request,
-        exchange -> {
-          responses.negotiate(exchange, OFFERS);
-          Changed<TenantId> deleted =
-              responses.valueOrThrow(
-                  services
-                      .open()
-                      .access()
-                      .deleteTenant(exchange.context(), Requests.tenant("tenant", tenant)));
-          return responses.json(
-              exchange,
-              json -> {
-                json.writeStringField("name", deleted.value().value());
-                json.writeBooleanField("deleted", true);
-                AccessJson.writePropagation(json, deleted.inForce());
-              });
-        });
+  @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE})
+  Deleted deleteTenant(Exchange exchange, @PathVariable String tenant) throws ApiErrorException {
+    Changed<TenantId> deleted =
+        valueOrThrow(access().deleteTenant(exchange.context(), name(tenant)));
+    return Conversions.deleted(deleted.value().value(), deleted.inForce());
   }
 
-  private static TenantLimits limits(JsonFields fields) {
-    long namespaces = Requests.limit(fields, "namespaces");
-    if (namespaces > TenantLimits.NAMESPACES_MAX) {
-      fields.addError("namespaces", "must not be above %d".formatted(TenantLimits.NAMESPACES_MAX));
-    }
-    return new TenantLimits(
-        Requests.limit(fields, "ids_per_second"),
-        Requests.limit(fields, "ids_per_day"),
-        namespaces);
+  private AccessControl access() throws ApiErrorException {
+    return services.open().access();
+  }
+
+  private static TenantId name(String text) throws ApiErrorException {
+    return Requests.tenant("tenant", text);
   }
 }

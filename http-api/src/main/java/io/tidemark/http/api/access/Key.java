@@ -1,0 +1,92 @@
+package io.tidemark.http.api.access;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+import static io.tidemark.http.json.ApiJson.emptyToNull;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.tidemark.core.access.ClusterRoles;
+import io.tidemark.core.access.KeyRecord;
+import io.tidemark.http.api.HoldingNode;
+import io.tidemark.node.service.AccessControl.Issued;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An API key.
+ *
+ * @param key the secret API key, returned only once
+ * @param id the key id
+ * @param tenant the tenant that owns the key
+ * @param description free-form text
+ * @param grants the roles granted, and their namespaces
+ * @param networks networks from which the key is valid; empty means any
+ * @param limits the key's rate limit
+ * @param createdAt when the key was created
+ * @param createdBy the principal that created the key
+ * @param expiresAt when the key expires
+ * @param lastUsed when the key was last used
+ * @param formerSecretUntil when the previous secret expires, after a rotation
+ * @param warnings issues that an operator should fix; omitted if there are none
+ * @param inForceOn nodes that have applied the change
+ * @param stillHolding nodes that may still use the previous state
+ */
+public record Key(
+    @JsonInclude(NON_NULL) @Nullable String key,
+    String id,
+    String tenant,
+    String description,
+    List<RoleGrant> grants,
+    List<String> networks,
+    KeyLimits limits,
+    @Nullable Instant createdAt,
+    @Nullable String createdBy,
+    @Nullable Instant expiresAt,
+    @Nullable Instant lastUsed,
+    @JsonInclude(NON_NULL) @Nullable Instant formerSecretUntil,
+    @JsonInclude(NON_EMPTY) @Nullable List<String> warnings,
+    @JsonInclude(NON_NULL) @Nullable List<String> inForceOn,
+    @JsonInclude(NON_NULL) @Nullable List<HoldingNode> stillHolding) {
+
+  /** Converts a key's metadata. */
+  public static Key of(KeyRecord stored) {
+    return of(stored, null);
+  }
+
+  /** Converts a new or rotated key. This is the only response that contains the secret. */
+  public static Key withSecret(Issued issued) {
+    return of(issued.record(), issued);
+  }
+
+  private static Key of(KeyRecord stored, @Nullable Issued issued) {
+    return new Key(
+        issued == null ? null : issued.key().reveal(),
+        stored.id().value(),
+        stored.tenant().value(),
+        stored.description(),
+        RoleGrant.of(stored.grants()),
+        stored.networks(),
+        new KeyLimits(Limits.toApi(stored.idsPerSecond())),
+        Conversions.time(stored.createdMillis()),
+        emptyToNull(stored.createdBy()),
+        Conversions.time(stored.endMillis()),
+        Conversions.time(stored.usedMillis()),
+        stored.former() == null ? null : Conversions.time(stored.formerEndMillis()),
+        ClusterRoles.warnings(stored.tenant(), stored.grants()),
+        issued == null ? null : Conversions.inForceOn(issued.inForce()),
+        issued == null ? null : Conversions.stillHolding(issued.inForce()));
+  }
+
+  /** Returns the secret of a new or rotated key. */
+  public String requireSecret() {
+    return Objects.requireNonNull(key, "the response has no key");
+  }
+
+  /** Omits the secret. */
+  @Override
+  public String toString() {
+    return "Key[%s]".formatted(id);
+  }
+}

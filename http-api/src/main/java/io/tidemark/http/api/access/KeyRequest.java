@@ -1,0 +1,54 @@
+package io.tidemark.http.api.access;
+
+import io.tidemark.access.Grants;
+import io.tidemark.core.access.KeyRecord;
+import io.tidemark.http.json.DurationString;
+import io.tidemark.http.json.FieldErrors;
+import io.tidemark.node.access.Network;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The request that creates an API key.
+ *
+ * @param tenant the owning tenant; defaults to the caller's
+ * @param description free-form text
+ * @param grants the roles granted, and their namespaces
+ * @param networks networks from which the key is valid, such as 10.1.0.0/16
+ * @param limits the key's rate limit
+ * @param expiresIn the key's lifetime, such as 90d
+ */
+public record KeyRequest(
+    @Nullable String tenant,
+    @Size(max = KeyRecord.DESCRIPTION_LENGTH_MAX) @Nullable String description,
+    @NotNull(message = GRANTS_REQUIRED) @Size(max = Grants.COUNT_MAX) List<RoleGrant> grants,
+    @Size(max = KeyRecord.NETWORKS_MAX) @Nullable List<String> networks,
+    @Nullable KeyLimits limits,
+    @DurationString @Nullable String expiresIn)
+    implements GrantingRequest {
+
+  @Override
+  public void validate(FieldErrors errors) {
+    GrantingRequest.super.validate(errors);
+    if (networks != null && networks.stream().map(Network::parse).anyMatch(Optional::isEmpty)) {
+      errors.addError(
+          "networks",
+          "must be addresses or networks, such as 10.1.2.3, 10.1.0.0/16 or 2001:db8::/32");
+    }
+  }
+
+  /** Returns the networks of a valid request in their canonical form. */
+  public List<String> toNetworks() {
+    return networks == null
+        ? List.of()
+        : networks.stream().map(text -> Network.parse(text).orElseThrow().toString()).toList();
+  }
+
+  /** Returns the rate limit; 0 for none. */
+  public long toIdsPerSecond() {
+    return limits == null ? 0 : Limits.toNode(limits.idsPerSecond());
+  }
+}

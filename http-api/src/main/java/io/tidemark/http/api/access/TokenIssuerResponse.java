@@ -1,0 +1,71 @@
+package io.tidemark.http.api.access;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+import static io.tidemark.http.json.ApiJson.emptyToNull;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.core.access.TokenIssuer;
+import io.tidemark.core.access.TokenIssuerRecord;
+import io.tidemark.http.api.HoldingNode;
+import io.tidemark.node.service.AccessControl.Propagation;
+import io.tidemark.node.service.TokenIssuers;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An external issuer whose tokens the cluster accepts.
+ *
+ * @param name the name under which the issuer is registered
+ * @param tenant the tenant that its tokens give access to
+ * @param issuer the {@code iss} of its tokens
+ * @param audience the {@code aud} of tokens for this cluster
+ * @param algorithms accepted signature algorithms
+ * @param subjects accepted subjects; empty means any
+ * @param jwksUri the URL from which its public keys are fetched
+ * @param jwks its public keys
+ * @param grants the roles granted, and their namespaces
+ * @param keysChangedAt when its public keys last changed
+ * @param warnings issues that an operator should fix; omitted if there are none
+ * @param inForceOn nodes that have applied the change
+ * @param stillHolding nodes that may still use the previous state
+ */
+@Schema(name = "TokenIssuer")
+public record TokenIssuerResponse(
+    String name,
+    String tenant,
+    String issuer,
+    String audience,
+    List<String> algorithms,
+    List<String> subjects,
+    @Nullable String jwksUri,
+    KeySet jwks,
+    List<RoleGrant> grants,
+    @Nullable Instant keysChangedAt,
+    @JsonInclude(NON_EMPTY) @Nullable List<String> warnings,
+    @JsonInclude(NON_NULL) @Nullable List<String> inForceOn,
+    @JsonInclude(NON_NULL) @Nullable List<HoldingNode> stillHolding) {
+
+  /** Converts the node's result. The propagation is null for a read. */
+  public static TokenIssuerResponse of(
+      TokenIssuers.Entry entry, @Nullable Propagation propagation) {
+    TokenIssuerRecord stored = entry.issuer();
+    TokenIssuer trusted = stored.trusted();
+    return new TokenIssuerResponse(
+        stored.name().value(),
+        stored.tenant().value(),
+        trusted.issuer(),
+        trusted.audience(),
+        trusted.algorithms(),
+        trusted.subjects(),
+        emptyToNull(trusted.keysFrom()),
+        KeySet.of(stored.keys()),
+        RoleGrant.of(trusted.grants()),
+        Conversions.time(stored.keysMillis()),
+        entry.warnings(),
+        propagation == null ? null : Conversions.inForceOn(propagation),
+        propagation == null ? null : Conversions.stillHolding(propagation));
+  }
+}
