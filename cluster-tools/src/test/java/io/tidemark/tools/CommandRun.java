@@ -6,10 +6,10 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;
 
-/** A command that has been run, and what it left behind. */
+/** The exit code and output of a command. */
 public record CommandRun(int exit, String out, String err) {
 
-  /** Runs {@code tidemark ARGUMENTS} in this process; no server can be started so. */
+  /** Runs {@code tidemark ARGUMENTS} in this process. It can't start a server. */
   public static CommandRun run(String... arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();

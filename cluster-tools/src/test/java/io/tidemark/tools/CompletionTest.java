@@ -18,7 +18,7 @@ final class CompletionTest {
 
   @TempDir private Path directory;
 
-  /** What bash completes the last of the words to. */
+  /** Returns bash's completions for the last word. */
   private List<String> completed(String... words) throws IOException, InterruptedException {
     Path script = directory.resolve("completion");
     Files.writeString(script, CommandRun.run("completion", "bash").out());
@@ -40,7 +40,7 @@ final class CompletionTest {
   }
 
   @Test
-  void zshGetsTheSameWithWhatItNeedsFirst() {
+  void zshGetsTheSameScriptWithAPreamble() {
     CommandRun zsh = CommandRun.run("completion", "zsh");
     assertEquals(0, zsh.exit());
     assertTrue(zsh.out().startsWith("autoload -U +X compinit"), zsh.out());

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/operations/compliance.md} claims nothing that no test shows. */
+/** Checks that every claim in {@code docs/operations/compliance.md} cites an existing test. */
 final class ComplianceDocumentTest {
 
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();

@@ -11,7 +11,7 @@ final class ContainerEntryTest {
   private static final Path JAR = Path.of("/opt/tidemark/tidemark");
 
   @Test
-  void optionsOfTheUserComeAfterThoseOfTheImage() {
+  void userOptionsFollowTheImageOptions() {
     assertEquals(
         List.of(
             "/opt/tidemark/runtime/bin/java",
@@ -29,7 +29,7 @@ final class ContainerEntryTest {
   }
 
   @Test
-  void anotherCollectorReplacesOurs() {
+  void aUserChosenCollectorReplacesTheDefault() {
     List<String> words =
         ContainerEntry.command(JAVA, JAR, List.of("-XX:+UseG1GC"), List.of("server"));
 

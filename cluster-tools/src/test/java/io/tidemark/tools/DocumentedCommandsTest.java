@@ -19,22 +19,22 @@ import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.ParameterException;
 
-/** Whoever types what a document or a help text shows is understood. */
+/** Checks that the commands in documents and help texts parse. */
 final class DocumentedCommandsTest {
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
-  /** A line that is typed: alone, behind a prompt, or in an example of a help text. */
+  /** A command line: on its own, after a prompt, or in the example of a help text. */
   private static final Pattern TYPED = Pattern.compile("\\s*(?:\\$ )?(?:\\./)?(tidemark .*)");
 
-  /** A command in running text; {@code tidemark COMMAND} is none. */
+  /** A command in prose, except for the placeholder {@code tidemark COMMAND}. */
   private static final Pattern MENTIONED = Pattern.compile("`(?:\\./)?(tidemark [a-z-][^`:]*)`");
 
   private static final Pattern CHOICE = Pattern.compile("[a-z-]+(?:\\|[a-z-]+)+");
 
-  /** What a command says on standard error. */
+  /** A message that a command prints on standard error. */
   private static final Pattern SAID = Pattern.compile("tidemark(?: [a-z-]+)*: .*");
 
-  /** What the launcher does by itself, and the first line of a file. */
+  /** Commands that the launcher handles, and the first line of a file. */
   private static final Set<String> NO_COMMANDS = Set.of("tidemark aot-cache", "tidemark witness 2");
 
   private static final Member.Start NOTHING =
@@ -52,7 +52,7 @@ final class DocumentedCommandsTest {
     }
   }
 
-  /** The commands in blocks, with what continues a line joined to it. */
+  /** Returns the commands in code blocks, with continuation lines joined. */
   private static List<String> typed(String document) {
     List<String> typed = new ArrayList<>();
     boolean inBlock = false;
@@ -89,7 +89,7 @@ final class DocumentedCommandsTest {
         : List.of(command);
   }
 
-  /** Why a command line is not understood; empty if it is. */
+  /** Returns why a command line doesn't parse; empty if it does. */
   private static String fault(String line, boolean whole) {
     List<String> words = ShellLine.words(line);
     String[] arguments = words.subList(1, words.size()).toArray(String[]::new);
@@ -104,7 +104,7 @@ final class DocumentedCommandsTest {
   }
 
   @Test
-  void whatDocumentsShowAsTypedIsUnderstood() throws IOException {
+  void commandsInCodeBlocksParse() throws IOException {
     List<String> faults = new ArrayList<>();
     int commands = 0;
     for (Path document : documents()) {
@@ -121,7 +121,7 @@ final class DocumentedCommandsTest {
   }
 
   @Test
-  void whatDocumentsMentionExists() throws IOException {
+  void commandsMentionedInProseExist() throws IOException {
     List<String> faults = new ArrayList<>();
     for (Path document : documents()) {
       for (String line : mentioned(Files.readString(document))) {
@@ -135,7 +135,7 @@ final class DocumentedCommandsTest {
   }
 
   @Test
-  void examplesInHelpTextsAreUnderstood() {
+  void examplesInHelpTextsParse() {
     List<String> faults = new ArrayList<>();
     collect(Tidemark.commandLine(NOTHING, Map.of()), faults);
     assertEquals(List.of(), faults);
@@ -154,7 +154,7 @@ final class DocumentedCommandsTest {
   }
 
   @Test
-  void whatIsNotUnderstoodIsNoticed() {
+  void invalidCommandsAreDetected() {
     assertEquals("", fault("tidemark member add n4 10.0.0.4:7400 --wait 30s", true));
     assertTrue(fault("tidemark member add n4", true).contains("HOST:PORT"));
     assertEquals("", fault("tidemark member add", false));

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * The whole {@code tidemark} command around a member that only holds its ports. The variable {@code
- * FAKE} tells it to misbehave.
+ * Runs the {@code tidemark} command with a member that only binds its ports. The environment
+ * variable {@code FAKE} selects a failure.
  */
 public final class FakeServer {
   private FakeServer() {}

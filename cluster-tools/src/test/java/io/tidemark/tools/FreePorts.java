@@ -8,9 +8,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /**
- * Rows of loopback ports that nobody uses. From below the range that the system itself hands out,
- * so that no outgoing connection takes one before the test does. {@code -Dtidemark.test.ports=N}
- * moves the first.
+ * Finds ranges of free loopback ports. They lie below the ephemeral range, so that no outgoing
+ * connection takes one before the test does. {@code -Dtidemark.test.ports=N} sets the first port.
  */
 public final class FreePorts {
   private static final int FIRST = Integer.getInteger("tidemark.test.ports", 24_000);
@@ -20,7 +19,7 @@ public final class FreePorts {
 
   private FreePorts() {}
 
-  /** The first of so many neighbouring ports. */
+  /** Returns the first of {@code length} consecutive ports. */
   public static int row(int length) {
     for (int tried = 0; tried < SPAN; tried++) {
       int first = FIRST + NEXT.getAndAdd(length) % (SPAN - length);
@@ -32,7 +31,7 @@ public final class FreePorts {
         "no %d free ports in a row from %d on".formatted(length, FIRST));
   }
 
-  /** Whether nobody listens there. */
+  /** Returns whether nothing listens on the port. */
   public static boolean isFree(int port) {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.HelpCommand;
 
-/** Every command says how it is used. */
+/** Tests the help text of every command. */
 final class HelpTest {
   private static final int LINE_LENGTH_MAX = 120;
 
@@ -36,7 +36,7 @@ final class HelpTest {
   }
 
   @Test
-  void everyHelpHasAnExampleThatIsAboutTheCommand() {
+  void everyHelpHasAnExampleOfItsCommand() {
     List<CommandLine> all = all();
     assertTrue(all.size() > 30, () -> all.size() + " commands");
     for (CommandLine command : all) {
@@ -72,13 +72,13 @@ final class HelpTest {
   }
 
   @Test
-  void theExampleOfARollingRestartCanBeTypedAsItStands() {
+  void theRollingRestartExampleCanBeCopiedVerbatim() {
     String help = CommandRun.run("cluster", "rolling-restart", "--help").out();
     assertTrue(help.contains("'ssh \"${TIDEMARK_NODE_RAFT%:*}\" systemctl restart"), help);
   }
 
   @Test
-  void everyCommandIsFoundByItsOwnNameAlone() {
+  void everyCommandIsFoundByItsName() {
     for (CommandLine command : all()) {
       String[] path = command.getCommandSpec().qualifiedName().split(" ", -1);
       if (path.length == 2) {
@@ -114,7 +114,7 @@ final class HelpTest {
   }
 
   @Test
-  void helpAndMistakesKnowAllCommands() {
+  void helpAndUsageErrorsCoverAllCommands() {
     String all = CommandRun.run().out();
     assertTrue(all.contains("namespace") && all.contains("snapshot"), all);
     assertEquals(all, CommandRun.run("help").out());
@@ -125,7 +125,7 @@ final class HelpTest {
   }
 
   @Test
-  void everyHelpIsPrintedOnStandardOutputAndIsNoFailure() {
+  void everyHelpIsPrintedOnStandardOutputAndSucceeds() {
     for (CommandLine command : all()) {
       String[] path = command.getCommandSpec().qualifiedName().split(" ", -1);
       String[] arguments = new String[path.length];

@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Dependencies point inward: HTTP to node to state machine to the core, which sees the JDK alone.
+ * Dependencies point inward: HTTP to node to state machine to the core, which uses only the JDK.
  */
 @AnalyzeClasses(packages = "io.tidemark", importOptions = DoNotIncludeTests.class)
 final class LayeringTest {
@@ -82,7 +82,7 @@ final class LayeringTest {
   private static final DescribedPredicate<JavaClass> PRIMITIVES =
       describe("arrays of primitives", of -> of.getBaseComponentType().isPrimitive());
 
-  /** Whatever differs between two machines, or between two runs on one. */
+  /** Sources of nondeterminism between machines or between runs. */
   private static final DescribedPredicate<JavaClass> OUTSIDE_WORLD =
       resideInAnyPackage(
               "java.io..",
@@ -133,7 +133,7 @@ final class LayeringTest {
               });
 
   @ArchTest
-  static final ArchRule theCoreAndTheLayoutsSeeTheJdkAlone =
+  static final ArchRule theCoreAndTheLayoutsDependOnlyOnTheJdk =
       noClasses()
           .that()
           .resideInAnyPackage(PURE)
@@ -144,9 +144,9 @@ final class LayeringTest {
                       .or(resideInAnyPackage(PURE))
                       .or(PRIMITIVES)));
 
-  /** Whoever uses it gets no other library with it. */
+  /** Applications get no transitive dependencies from the client. */
   @ArchTest
-  static final ArchRule theClientSeesTheJdkAlone =
+  static final ArchRule theClientDependsOnlyOnTheJdk =
       noClasses()
           .that()
           .resideInAPackage(CLIENT)
@@ -157,11 +157,11 @@ final class LayeringTest {
                       .or(PRIMITIVES)));
 
   @ArchTest
-  static final ArchRule theCoreAndTheLayoutsKnowNoOutsideWorld =
+  static final ArchRule theCoreAndTheLayoutsDoNotAccessTheEnvironment =
       noClasses().that().resideInAnyPackage(PURE).should().dependOnClassesThat(OUTSIDE_WORLD);
 
   @ArchTest
-  static final ArchRule theCoreAndTheLayoutsReadNoClockAndDrawNoRandomNumber =
+  static final ArchRule theCoreAndTheLayoutsUseNoClockOrRandomness =
       noClasses()
           .that()
           .resideInAnyPackage(PURE)
@@ -170,7 +170,7 @@ final class LayeringTest {
               describe("the target " + AMBIENT.getDescription(), c -> AMBIENT.test(c.getTarget())));
 
   @ArchTest
-  static final ArchRule whatFacesCallersKnowsNeitherRaftNorLmdb =
+  static final ArchRule clientFacingCodeDependsOnNeitherRaftNorLmdb =
       noClasses()
           .that()
           .resideInAnyPackage(HTTP, REDIS)
@@ -179,7 +179,7 @@ final class LayeringTest {
           .resideInAnyPackage(RAFT, LMDB);
 
   @ArchTest
-  static final ArchRule lmdbIsKnownToTheStoreAlone =
+  static final ArchRule onlyTheStoreDependsOnLmdb =
       noClasses()
           .that()
           .resideOutsideOfPackage(STORE)
@@ -188,7 +188,7 @@ final class LayeringTest {
           .resideInAPackage(LMDB);
 
   @ArchTest
-  static final ArchRule portsDoNotKnowRaft =
+  static final ArchRule portsDoNotDependOnRaft =
       noClasses()
           .that()
           .resideInAnyPackage(PORTS)
@@ -196,9 +196,9 @@ final class LayeringTest {
           .dependOnClassesThat()
           .resideInAPackage(RAFT);
 
-  /** A node may one day issue without voting. */
+  /** This keeps it possible for a node to issue IDs without voting. */
   @ArchTest
-  static final ArchRule issuingKnowsPortsOnly =
+  static final ArchRule issuingDependsOnlyOnPorts =
       noClasses()
           .that()
           .resideInAPackage(ISSUING)
@@ -277,9 +277,9 @@ final class LayeringTest {
     }
   }
 
-  /** A rule says nothing of a package that was renamed. */
+  /** A rule passes vacuously if its package was renamed. */
   @ArchTest
-  static void everyPackageThatARuleNamesIsThere(JavaClasses classes) {
+  static void everyPackageNamedInARuleExists(JavaClasses classes) {
     Set<String> there = new HashSet<>();
     for (JavaClass known : classes) {
       there.add(known.getPackageName());

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node takes what was issued for it, and nothing else. */
+/** A node accepts only the certificate that was issued for it. */
 final class PeerTlsSettingsTest {
 
   @TempDir private Path root;
@@ -68,14 +68,14 @@ final class PeerTlsSettingsTest {
   }
 
   @Test
-  void whatWasIssuedForANodeIsTaken() {
+  void aNodeAcceptsItsOwnCertificate() {
     LoadedConfig.Valid valid = assertInstanceOf(LoadedConfig.Valid.class, load("n1", "n1"));
     assertEquals(List.of(), valid.warnings());
     assertEquals(PeerTlsMode.REQUIRED, valid.config().peerTls().mode());
   }
 
   @Test
-  void settingsThatDontFitAreRefusedWithTheWayOut() {
+  void mismatchedSettingsAreRefusedWithAFix() {
     assertTrue(
         fault(load("n1", "n2")).contains("is the certificate of node n2, and this is node n1"));
     assertTrue(fault(load("n1", "n1", "peer_tls.mode", "")).contains("peer_tls.mode is not"));

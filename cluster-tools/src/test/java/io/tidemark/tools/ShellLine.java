@@ -3,13 +3,13 @@ package io.tidemark.tools;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A line of text as a shell parts it into words: enough of it for what documents show. */
+/** Splits a line into words like a shell, as far as the examples in documents need. */
 public final class ShellLine {
   private static final String ENDS_COMMAND = "|;&><)";
 
   private ShellLine() {}
 
-  /** The words of the first command; a comment, a pipe or a redirection ends it. */
+  /** Returns the words of the first command, up to a comment, a pipe or a redirection. */
   public static List<String> words(String line) {
     List<String> words = new ArrayList<>();
     StringBuilder word = new StringBuilder();

@@ -11,14 +11,14 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Base64;
 
-/** Makes certificates for this machine's loopback address that none but themselves vouch for. */
+/** Creates self-signed certificates for the loopback address. */
 public final class TestCertificate {
 
   private static final String PASSWORD = "password";
 
   private TestCertificate() {}
 
-  /** Makes one, in {@code node.crt} and {@code node.key}. */
+  /** Writes {@code node.crt} and {@code node.key}. */
   public static TlsFiles in(Path directory)
       throws IOException, GeneralSecurityException, InterruptedException {
     Path file = directory.resolve("node.p12");

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 
-/** A JVM with the classes of this test, whose output goes to a file. Killed when closed. */
+/** A JVM on the test class path, with its output in a file. Closing it kills the process. */
 public final class TestProcess implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -43,7 +43,7 @@ public final class TestProcess implements AutoCloseable {
     return new TestProcess(builder.start(), output);
   }
 
-  /** The command line that runs a class of this test. */
+  /** Returns the command line that runs a class from the test class path. */
   public static List<String> java(Class<?> main, String... flags) {
     List<String> command =
         new ArrayList<>(

@@ -21,7 +21,7 @@ final class TrainCommandTest {
     }
   }
 
-  /** Root makes the AOT cache of the image and of the packages, and another user reads it. */
+  /** Root creates the AOT cache in the image and the packages, and another user reads it. */
   @Test
   void theCacheDoesNotGetTheUmaskOfAServer(@TempDir Path folder) throws IOException {
     String cache = folder.resolve("tidemark.aot").toString();

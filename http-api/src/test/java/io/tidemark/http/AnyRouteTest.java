@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What holds for every route that there is, whoever adds one. */
+/** Rules that apply to every route, including future ones. */
 final class AnyRouteTest {
 
   private static RunningServer server;
@@ -29,7 +29,7 @@ final class AnyRouteTest {
     server.close();
   }
 
-  /** A method and a path, of every route that takes a body. */
+  /** A route that takes a body. */
   record Route(String method, String path) {}
 
   private static List<Route> withBody() {
@@ -51,10 +51,10 @@ final class AnyRouteTest {
     }
   }
 
-  /** As {@code curl -d} sends it. */
+  /** {@code curl -d} labels JSON as a form. */
   @ParameterizedTest
   @MethodSource("withBody")
-  void aBodyIsJsonWhateverItsTypeSays(Route route) throws Exception {
+  void aBodyIsParsedAsJsonRegardlessOfItsContentType(Route route) throws Exception {
     Reply json = send(route, "application/json");
     for (String type :
         List.of(

@@ -26,7 +26,7 @@ final class CompensationsTest {
   }
 
   @Test
-  void aTransactionBeginsWithCompensationsAndGetsMore() throws Exception {
+  void compensationsAreGivenAtOpeningAndAddedLater() throws Exception {
     server.put(
         "/v1/transactions/t1",
         "{\"reserve\":[{\"namespace\":\"invoices\"}],\"compensations\":["
@@ -47,7 +47,7 @@ final class CompensationsTest {
   }
 
   @Test
-  void deadOnesAreListedRetriedAndDismissed() throws Exception {
+  void deadCompensationsAreListedRetriedAndDismissed() throws Exception {
     Reply dead = server.get("/v1/compensations?state=dead");
     assertEquals(Phase.DEAD, server.node.compensations.listed);
     assertEquals("dead", dead.json().path("compensations").path(0).path("state").asText());
@@ -60,7 +60,7 @@ final class CompensationsTest {
   }
 
   @Test
-  void theSecretOfADestinationIsToldWithItsChangeOnly() throws Exception {
+  void aDestinationSecretIsReturnedOnlyWhenItChanges() throws Exception {
     Reply put = server.put("/v1/destinations/shop", "{\"url\":\"https://shop.example/undo\"}");
     assertEquals(201, put.status());
     assertTrue(put.json().path("secret").asText().startsWith("whsec_"));
@@ -80,7 +80,7 @@ final class CompensationsTest {
         "/v1/destinations/shop             | {\"url\":\"https://a.example/?b=1\"}     | url",
         "/v1/destinations/shop | {\"url\":\"https://a.example\",\"secret\":\"whsec_x\"} | secret",
       })
-  void aFieldThatCanNotBeIsNamed(String path, String body, String field) throws Exception {
+  void anInvalidFieldIsNamed(String path, String body, String field) throws Exception {
     Reply refused =
         path.contains("destinations") ? server.put(path, body) : server.post(path, body);
     assertProblem(refused, 422, "request_invalid");

@@ -25,16 +25,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Holds whatever the tests of this package send and get to the OpenAPI document. */
+/** Validates the requests and responses of this package's tests against the OpenAPI document. */
 final class Contract {
 
-  /** The document, as every server gives it. */
+  /** The document, which is the same for every server. */
   static final JsonNode DOCUMENT = document();
 
   private static final String ADDRESS = "https://tidemark.test/openapi.json";
   private static final String PROBLEM = "application/problem+json";
 
-  /** Values may be written in more ways than one, so a request is only held to its fields. */
+  /** Values have several accepted forms, so only the field names of a request are checked. */
   private static final Set<String> OF_REQUESTS = Set.of("additionalProperties", "required");
 
   private static final SchemaRegistry SCHEMAS =
@@ -47,14 +47,14 @@ final class Contract {
   private Contract() {}
 
   /**
-   * What the document says of a route.
+   * A route in the document.
    *
-   * @param literals how many characters of the path are not the caller's
+   * @param literals the number of path characters outside of variables
    */
   private record Operation(String method, Pattern path, int literals, JsonNode json) {}
 
-  /** An answer is described if it is granted, and a refusal is a problem. */
-  static void checkAnswer(String method, String target, Reply reply) {
+  /** Checks that a successful response is documented, and that an error is a problem. */
+  static void checkResponse(String method, String target, Reply reply) {
     String type = reply.header("Content-Type").replaceAll(";.*", "");
     Optional<Operation> operation = operation(method, target);
     if (type.equals(PROBLEM)) {
@@ -71,7 +71,7 @@ final class Contract {
     }
   }
 
-  /** The fields of a body that was accepted are described. */
+  /** Checks that the fields of an accepted body are documented. */
   static void checkRequest(String method, String target, String body, Reply reply) {
     String schema =
         operation(method, target)
@@ -117,12 +117,12 @@ final class Contract {
     return operations;
   }
 
-  /** The last variable may have slashes. */
+  /** The last variable may contain slashes. */
   private static Pattern pattern(String path) {
     return Pattern.compile(path.replaceAll("\\{\\w+}$", ".+").replaceAll("\\{\\w+}", "[^/]+"));
   }
 
-  /** The same document, but answers have no fields that it does not describe. */
+  /** Returns a copy of the document that forbids undocumented response fields. */
   private static JsonNode closed(JsonNode document) {
     JsonNode schemas = document.deepCopy().path("components");
     for (JsonNode schema : schemas.path("schemas")) {
@@ -130,7 +130,7 @@ final class Contract {
         ((ObjectNode) schema).put("additionalProperties", false);
       }
     }
-    // Left out on purpose.
+    // Deliberately undocumented.
     ((ObjectNode) schemas.at("/schemas/Version/properties")).putObject("java");
     return JsonNodeFactory.instance.objectNode().set("components", schemas);
   }

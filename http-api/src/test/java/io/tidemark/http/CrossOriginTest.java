@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Calls of web pages, as browsers send them. */
+/** Tests cross-origin requests as browsers send them. */
 final class CrossOriginTest {
 
   private static final String PAGE = "https://app.example.com";
@@ -35,13 +35,13 @@ final class CrossOriginTest {
     server.close();
   }
 
-  /** A request as it goes over the wire: the client of the JDK sets no Origin. */
+  /** Sends a raw request, because the JDK's client doesn't set Origin. */
   private static String call(RunningServer server, String line, String headers) throws Exception {
     return server.raw(
         (line + " HTTP/1.1|Host: a|" + headers + "Content-Length: 0||").replace("|", "\r\n"));
   }
 
-  /** Its answer has no body, and no length that would say so. */
+  /** The response has neither a body nor a Content-Length. */
   private static String preflight(RunningServer server, String path, String origin)
       throws Exception {
     return server.rawUntilClosed(
@@ -61,17 +61,18 @@ final class CrossOriginTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/generate", "/v1/generate?count=2", "/v1/namespaces/orders", "/nope"})
-  void aBrowserIsToldBeforeACallThatThePageMayMakeIt(String path) throws Exception {
-    String answer = preflight(server, path, PAGE);
-    assertTrue(answer.startsWith("HTTP/1.1 204 "), answer);
-    assertTrue(answer.contains("Access-Control-Allow-Origin: " + PAGE + "\r\n"), answer);
-    assertTrue(answer.contains("Vary: Origin\r\n"), answer);
+  void aPreflightFromAnAllowedOriginSucceeds(String path) throws Exception {
+    String response = preflight(server, path, PAGE);
+    assertTrue(response.startsWith("HTTP/1.1 204 "), response);
+    assertTrue(response.contains("Access-Control-Allow-Origin: " + PAGE + "\r\n"), response);
+    assertTrue(response.contains("Vary: Origin\r\n"), response);
     assertTrue(
-        answer.contains("Access-Control-Allow-Methods: GET, HEAD, POST, PUT, PATCH, DELETE\r\n"),
-        answer);
-    assertTrue(answer.contains("Access-Control-Allow-Headers: content-type,x-trace\r\n"), answer);
-    assertTrue(answer.contains("Access-Control-Max-Age: 600\r\n"), answer);
-    assertFalse(answer.toLowerCase(Locale.ROOT).contains("content-length"), answer);
+        response.contains("Access-Control-Allow-Methods: GET, HEAD, POST, PUT, PATCH, DELETE\r\n"),
+        response);
+    assertTrue(
+        response.contains("Access-Control-Allow-Headers: content-type,x-trace\r\n"), response);
+    assertTrue(response.contains("Access-Control-Max-Age: 600\r\n"), response);
+    assertFalse(response.toLowerCase(Locale.ROOT).contains("content-length"), response);
   }
 
   @ParameterizedTest
@@ -84,35 +85,35 @@ final class CrossOriginTest {
     "POST /version,405",
     "POST /v1/ids/decode,422"
   })
-  void everyAnswerCanBeReadByThePage(String line, int status) throws Exception {
+  void everyResponseHasCorsHeaders(String line, int status) throws Exception {
     for (int i = 0; i < 2; i++) {
-      String answer = call(server, line, "Origin: " + PAGE + "|");
-      assertTrue(answer.startsWith("HTTP/1.1 " + status + " "), answer);
-      assertTrue(answer.contains("Access-Control-Allow-Origin: " + PAGE + "\r\n"), answer);
+      String response = call(server, line, "Origin: " + PAGE + "|");
+      assertTrue(response.startsWith("HTTP/1.1 " + status + " "), response);
+      assertTrue(response.contains("Access-Control-Allow-Origin: " + PAGE + "\r\n"), response);
       assertTrue(
-          answer.contains(
+          response.contains(
               "Access-Control-Expose-Headers: Allow, Content-Disposition, ETag, Retry-After,"
                   + " X-Request-Id\r\n"),
-          answer);
+          response);
     }
   }
 
   @Test
-  void aFileCanBeReadByThePageToo() throws Exception {
+  void aFileResponseHasCorsHeaders() throws Exception {
     Reply file = server.get("/v1/cluster/snapshot", "Origin", PAGE);
     assertEquals(200, file.status());
     assertEquals(PAGE, file.header("Access-Control-Allow-Origin"));
   }
 
-  /** Also where the same bytes come again, which are answered without being decoded. */
+  /** Covers repeated identical requests, which are served without being decoded. */
   @Test
-  void aConnectionThatRepeatsItselfIsToldEachTime() throws Exception {
+  void repeatedRequestsOnAConnectionAllGetCorsHeaders() throws Exception {
     String one = "POST /generate HTTP/1.1\r\nHost: a\r\nOrigin: " + PAGE + "\r\n\r\n";
-    String answers =
+    String responses =
         server.rawUntilClosed(
             (one.repeat(3) + one.replace("\r\n\r\n", "\r\nConnection: close\r\n\r\n"))
                 .getBytes(StandardCharsets.US_ASCII));
-    assertEquals(5, answers.split("Access-Control-Allow-Origin: ", -1).length, answers);
+    assertEquals(5, responses.split("Access-Control-Allow-Origin: ", -1).length, responses);
   }
 
   @ParameterizedTest
@@ -124,54 +125,54 @@ final class CrossOriginTest {
         "https://app.example.com.evil.example",
         "null"
       })
-  void aPageOfAnotherOriginIsToldNothing(String origin) throws Exception {
+  void anotherOriginGetsNoCorsHeaders(String origin) throws Exception {
     assertTrue(preflight(server, "/generate", origin).startsWith("HTTP/1.1 405 "));
     assertTrue(preflight(server, "/version", origin).startsWith("HTTP/1.1 405 "));
     for (String line : new String[] {"POST /generate", "GET /version"}) {
-      String answer = call(server, line, "Origin: " + origin + "|");
-      assertTrue(answer.startsWith("HTTP/1.1 200 "), answer);
-      assertFalse(answer.contains("Access-Control"), answer);
+      String response = call(server, line, "Origin: " + origin + "|");
+      assertTrue(response.startsWith("HTTP/1.1 200 "), response);
+      assertFalse(response.contains("Access-Control"), response);
     }
   }
 
-  /** Whoever looks at a page must not lend it the way to a node on his own machine. */
+  /** A web page must not be able to reach a node on its visitor's machine. */
   @Test
-  void aPageReachesANodeOnTheMachineOfItsReaderOnlyIfItIsAllowed() throws Exception {
+  void aPageReachesALocalNodeOnlyIfItsOriginIsAllowed() throws Exception {
     assertEquals(200, server.get("/version", "Origin", PAGE).status());
     assertEquals(200, server.get("/version", "Origin", "http://localhost:3000").status());
     assertEquals(403, server.get("/version", "Origin", "https://evil.example").status());
   }
 
   @Test
-  void everyPageMayCallWhereAllOriginsAreAllowed() throws Exception {
+  void theWildcardAllowsEveryOrigin() throws Exception {
     try (RunningServer open = new RunningServer(null, new CorsPolicy(Set.of(CorsPolicy.ANY)))) {
-      for (String answer :
+      for (String response :
           new String[] {
             preflight(open, "/generate", "null"),
             call(open, "POST /generate", "Origin: https://any.example|"),
             call(open, "GET /version", "Origin: https://any.example|")
           }) {
-        assertTrue(answer.contains("Access-Control-Allow-Origin: *\r\n"), answer);
+        assertTrue(response.contains("Access-Control-Allow-Origin: *\r\n"), response);
       }
       assertFalse(call(open, "POST /generate", "").contains("Access-Control"));
     }
   }
 
   @Test
-  void byDefaultNoPageMay() throws Exception {
+  void noOriginIsAllowedByDefault() throws Exception {
     try (RunningServer closed = new RunningServer()) {
       for (String path : new String[] {"/generate", "/version"}) {
-        String answer = preflight(closed, path, PAGE);
-        assertTrue(answer.startsWith("HTTP/1.1 405 "), answer);
-        assertFalse(answer.contains("Access-Control"), answer);
+        String response = preflight(closed, path, PAGE);
+        assertTrue(response.startsWith("HTTP/1.1 405 "), response);
+        assertFalse(response.contains("Access-Control"), response);
       }
-      String answer = call(closed, "POST /generate", "Origin: " + PAGE + "|");
-      assertFalse(answer.contains("Access-Control"), answer);
+      String response = call(closed, "POST /generate", "Origin: " + PAGE + "|");
+      assertFalse(response.contains("Access-Control"), response);
     }
   }
 
   @Test
-  void aMethodThatIsAskedForOutsideABrowserIsRefusedAsEver() throws Exception {
+  void optionsFromOutsideABrowserIsStillRefused() throws Exception {
     Reply reply = server.send("OPTIONS", "/generate", BodyPublishers.noBody());
     assertProblem(reply, 405, "method_not_allowed");
   }

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** Errors of the framework and of Netty, and what every answer has. */
+/** Tests errors from Micronaut and Netty, and what all responses have in common. */
 final class ErrorsTest {
 
   private static final int BODY_BYTES_MAX = 1 << 20;
@@ -57,7 +57,7 @@ final class ErrorsTest {
 
   @ParameterizedTest
   @EnumSource(Problem.Code.class)
-  void everyCodeOfTheNodeHasAnAnswer(Problem.Code code) throws Exception {
+  void everyProblemCodeHasAResponse(Problem.Code code) throws Exception {
     server.node.problem = Problem.refused(code, "detail of it");
     Reply reply = server.get("/v1/namespaces");
     assertProblem(reply, reply.status(), code.name().toLowerCase(Locale.ROOT));
@@ -82,7 +82,7 @@ final class ErrorsTest {
   }
 
   @Test
-  void whoWritesAPlusIntoAPathIsToldHowToEncodeIt() throws Exception {
+  void aPlusInAPathGetsAnEncodingHint() throws Exception {
     assertEquals(
         "there is nothing at /v1/transactions/a+b; write +, & and ; in a name as %2B, %26 and %3B",
         server.get("/v1/transactions/a+b").json().path("detail").asText());
@@ -100,7 +100,8 @@ final class ErrorsTest {
         "GET|/v1/namespaces/a/raise|POST",
         "TRACE|/health|GET, HEAD"
       })
-  void aWrongMethodIsToldTheRightOnes(String method, String path, String allowed) throws Exception {
+  void aWrongMethodGetsTheAllowedMethods(String method, String path, String allowed)
+      throws Exception {
     Reply reply = server.send(method, path, BodyPublishers.noBody());
     assertProblem(reply, 405, "method_not_allowed");
     assertEquals(allowed, reply.header("Allow"));
@@ -125,16 +126,16 @@ final class ErrorsTest {
   }
 
   @Test
-  void aBodyThatAnnouncesTooMuchIsRefusedBeforeItComes() throws Exception {
-    String answer =
+  void anExcessiveContentLengthIsRefusedBeforeTheBodyArrives() throws Exception {
+    String response =
         server.raw("POST /generate HTTP/1.1\r\nHost: a\r\nContent-Length: 5000000000\r\n\r\n");
-    assertTrue(answer.startsWith("HTTP/1.1 413 "), answer);
-    assertTrue(answer.contains("body_too_large"), answer);
+    assertTrue(response.startsWith("HTTP/1.1 413 "), response);
+    assertTrue(response.contains("body_too_large"), response);
   }
 
   @ParameterizedTest
   @CsvSource({"POST,/generate", "PUT,/v1/namespaces/a", "POST,/v1/cluster/commit"})
-  void aCompressedBodyIsRefusedByTheNameOfItsCoding(String method, String path) throws Exception {
+  void aCompressedBodyIsRefusedWithItsEncodingNamed(String method, String path) throws Exception {
     for (String coding : List.of("gzip", "br", "Zstd", "identity, deflate")) {
       for (String body : List.of("{}", "\u001f\u008b\u0008")) {
         Reply reply =
@@ -155,7 +156,7 @@ final class ErrorsTest {
 
   @ParameterizedTest
   @CsvSource({"POST,/generate", "PUT,/v1/namespaces/a"})
-  void whereNothingIsCompressedTheHeaderMeansNothing(String method, String path) throws Exception {
+  void contentEncodingIsIgnoredIfNothingIsCompressed(String method, String path) throws Exception {
     for (String body : List.of("", "{}")) {
       String coding = body.isEmpty() ? "gzip" : "identity";
       Reply reply =
@@ -164,7 +165,7 @@ final class ErrorsTest {
     }
   }
 
-  /** What follows was meant as a body, perhaps, or was slipped past a proxy. */
+  /** The remaining bytes may be a body, or a request smuggled past a proxy. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -184,20 +185,20 @@ final class ErrorsTest {
         "Host: a:b",
         "Host: user@a"
       })
-  void whatAProxyMayHaveReadOtherwiseEndsTheConnection(String headers) throws Exception {
+  void ambiguousFramingClosesTheConnection(String headers) throws Exception {
     for (String line : List.of("POST /generate", "GET /version", "PUT /v1/namespaces/a")) {
-      String answer =
+      String response =
           server.rawUntilClosed(
               (line + " HTTP/1.1|" + headers + "||")
                   .concat(
                       "POST /generate HTTP/1.1|Host: a||DELETE /v1/namespaces/a HTTP/1.1|Host: a||")
                   .replace("|", "\r\n")
                   .getBytes(StandardCharsets.ISO_8859_1));
-      assertTrue(answer.startsWith("HTTP/1.1 400 "), answer);
-      assertTrue(answer.contains("\"code\":\"request_malformed\""), answer);
-      assertTrue(answer.toLowerCase(Locale.ROOT).contains("connection: close"), answer);
-      assertEquals(answer.indexOf("HTTP/1.1 "), answer.lastIndexOf("HTTP/1.1 4"), answer);
-      assertTrue(server.node.issued.isEmpty() && server.node.changes.isEmpty(), answer);
+      assertTrue(response.startsWith("HTTP/1.1 400 "), response);
+      assertTrue(response.contains("\"code\":\"request_malformed\""), response);
+      assertTrue(response.toLowerCase(Locale.ROOT).contains("connection: close"), response);
+      assertEquals(response.indexOf("HTTP/1.1 "), response.lastIndexOf("HTTP/1.1 4"), response);
+      assertTrue(server.node.issued.isEmpty() && server.node.changes.isEmpty(), response);
     }
   }
 
@@ -212,10 +213,10 @@ final class ErrorsTest {
         "HTTP/1.1|Host: [fe80::1%25eth0]|",
         "HTTP/1.1|host: a|Transfer-Encoding: Chunked||0|"
       })
-  void whatIsWellFormedIsServed(String rest) throws Exception {
+  void wellFormedRequestsAreServed(String rest) throws Exception {
     for (String line : List.of("POST /generate ", "POST /v1/cluster/commit ")) {
-      String answer = server.raw((line + rest + "|").replace("|", "\r\n"));
-      assertTrue(answer.matches("(?s)HTTP/1\\.[01] 200 .*"), answer);
+      String response = server.raw((line + rest + "|").replace("|", "\r\n"));
+      assertTrue(response.matches("(?s)HTTP/1\\.[01] 200 .*"), response);
     }
   }
 
@@ -234,19 +235,19 @@ final class ErrorsTest {
         "PUT /v1/namespaces/a HTTP/1.1|Host: a|Transfer-Encoding: chunked||2|{}|zz||",
         "\u0016\u0003\u0001\u0002||"
       })
-  void aRequestThatIsNotHttpIsMalformedAndTheConnectionEnds(String lines) throws Exception {
+  void invalidHttpIsMalformedAndClosesTheConnection(String lines) throws Exception {
     byte[] request = lines.replace("|", "\r\n").getBytes(StandardCharsets.ISO_8859_1);
-    String answer = server.rawUntilClosed(request);
-    assertTrue(answer.matches("(?s)HTTP/1\\.[01] 400 .*"), answer);
-    assertTrue(answer.contains("application/problem+json"), answer);
-    assertTrue(answer.contains("\"code\":\"request_malformed\""), answer);
-    assertTrue(answer.contains("X-Request-Id: "), answer);
+    String response = server.rawUntilClosed(request);
+    assertTrue(response.matches("(?s)HTTP/1\\.[01] 400 .*"), response);
+    assertTrue(response.contains("application/problem+json"), response);
+    assertTrue(response.contains("\"code\":\"request_malformed\""), response);
+    assertTrue(response.contains("X-Request-Id: "), response);
     assertTrue(server.node.issued.isEmpty() && server.node.changes.isEmpty());
   }
 
-  /** It is the caller's fault, and callers must not fill the log of a node. */
+  /** It is a client error, and clients must not be able to flood a node's log. */
   @Test
-  void aBrokenBodyIsNoErrorOfTheNode() throws Exception {
+  void aBrokenBodyIsNotLoggedAsAServerError() throws Exception {
     List<ILoggingEvent> logged =
         logged(
             "io.micronaut.http.server.netty",
@@ -257,9 +258,9 @@ final class ErrorsTest {
                   String request =
                       "%s HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: %s\r\n\r\nzz\r\n\r\n"
                           .formatted(line, coding);
-                  String answer =
+                  String response =
                       server.rawUntilClosed(request.getBytes(StandardCharsets.US_ASCII));
-                  assertTrue(answer.startsWith("HTTP/1.1 400 "), answer);
+                  assertTrue(response.startsWith("HTTP/1.1 400 "), response);
                 }
               }
             });
@@ -269,29 +270,30 @@ final class ErrorsTest {
   @ParameterizedTest
   @ValueSource(strings = {"/v1/ids/%zz", "/version?a=%zz", "/v1/ids/%"})
   void aPathThatIsNotAUriIsMalformed(String path) throws Exception {
-    String answer = server.raw("GET " + path + " HTTP/1.1\r\nHost: a\r\n\r\n");
-    assertTrue(answer.startsWith("HTTP/1.1 400 "), answer);
-    assertTrue(answer.contains("\"code\":\"request_malformed\""), answer);
+    String response = server.raw("GET " + path + " HTTP/1.1\r\nHost: a\r\n\r\n");
+    assertTrue(response.startsWith("HTTP/1.1 400 "), response);
+    assertTrue(response.contains("\"code\":\"request_malformed\""), response);
   }
 
   @Test
-  void aRequestLineThatIsTooLongIsToldSo() throws Exception {
-    String answer = server.raw("GET /v1/ids/" + "1".repeat(9_000) + " HTTP/1.1\r\nHost: a\r\n\r\n");
-    assertTrue(answer.matches("(?s)HTTP/1\\.[01] 414 .*"), answer);
-    assertTrue(answer.contains("\"code\":\"uri_too_long\""), answer);
+  void anOverlongRequestLineIsReported() throws Exception {
+    String response =
+        server.raw("GET /v1/ids/" + "1".repeat(9_000) + " HTTP/1.1\r\nHost: a\r\n\r\n");
+    assertTrue(response.matches("(?s)HTTP/1\\.[01] 414 .*"), response);
+    assertTrue(response.contains("\"code\":\"uri_too_long\""), response);
   }
 
   @Test
-  void headersThatAreTooLongAreToldSo() throws Exception {
-    String answer =
+  void overlongHeadersAreReported() throws Exception {
+    String response =
         server.raw("GET /version HTTP/1.1\r\nHost: a\r\nX: " + "1".repeat(20_000) + "\r\n\r\n");
-    assertTrue(answer.startsWith("HTTP/1.1 431 "), answer);
-    assertTrue(answer.contains("\"code\":\"headers_too_large\""), answer);
+    assertTrue(response.startsWith("HTTP/1.1 431 "), response);
+    assertTrue(response.contains("\"code\":\"headers_too_large\""), response);
   }
 
   @ParameterizedTest
   @CsvSource({"POST,/generate,true,unknown", "GET,/v1/namespaces,true,refused"})
-  void aFaultIsToldWithoutItsInsidesAndLoggedWithTheRequestId(
+  void anInternalErrorHidesItsDetailsAndIsLoggedWithTheRequestId(
       String method, String path, boolean retryable, String outcome) throws Exception {
     server.node.fault = new IllegalStateException("the secret inside");
     List<ILoggingEvent> logged =
@@ -313,7 +315,7 @@ final class ErrorsTest {
   }
 
   @Test
-  void aFaultOfAChangeLeavesItsOutcomeUnknown() throws Exception {
+  void anInternalErrorInAMutationHasAnUnknownOutcome() throws Exception {
     server.node.fault = new IllegalStateException("broken");
     Reply reply = server.put("/v1/namespaces/a", "{}");
     assertProblem(reply, 500, "internal_error");
@@ -324,13 +326,13 @@ final class ErrorsTest {
   @Test
   void aServerErrorLeavesTheConnectionOpen() throws Exception {
     server.node.problem = Problem.unavailable(Problem.Code.NO_QUORUM, "no leader");
-    String answer = server.raw("POST /generate HTTP/1.1\r\nHost: a\r\n\r\n");
-    assertTrue(answer.startsWith("HTTP/1.1 503 "), answer);
-    assertFalse(answer.toLowerCase(Locale.ROOT).contains("connection: close"), answer);
+    String response = server.raw("POST /generate HTTP/1.1\r\nHost: a\r\n\r\n");
+    assertTrue(response.startsWith("HTTP/1.1 503 "), response);
+    assertFalse(response.toLowerCase(Locale.ROOT).contains("connection: close"), response);
   }
 
   @Test
-  void aRequestIdIsTakenAndEchoed() throws Exception {
+  void aRequestIdIsAcceptedAndEchoed() throws Exception {
     for (String id : List.of("a", "Az09._~:/+=@-", "x".repeat(128))) {
       assertEquals(id, server.get("/version", "X-Request-Id", id).header("X-Request-Id"));
       assertEquals(id, server.get("/nope", "X-Request-Id", id).header("X-Request-Id"));
@@ -338,7 +340,7 @@ final class ErrorsTest {
   }
 
   @Test
-  void aRequestIdThatCouldDoHarmIsReplaced() throws Exception {
+  void anUnsafeRequestIdIsReplaced() throws Exception {
     for (String id : List.of("a b", "x".repeat(129), "<script>", "a\"b", "a;b")) {
       String given = server.get("/version", "X-Request-Id", id).header("X-Request-Id");
       assertTrue(given.matches("[0-9a-f]{16}-[0-9a-f]+"), given);
@@ -346,14 +348,14 @@ final class ErrorsTest {
   }
 
   @Test
-  void requestIdsThatAreMadeDiffer() throws Exception {
+  void generatedRequestIdsDiffer() throws Exception {
     assertNotEquals(
         server.get("/version").header("X-Request-Id"),
         server.get("/version").header("X-Request-Id"));
   }
 
   @Test
-  void theAccessLogAtDebugTellsRequestIdAndTraceparent() throws Exception {
+  void theDebugAccessLogIncludesRequestIdAndTraceparent() throws Exception {
     String traceparent = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
     List<ILoggingEvent> logged =
         logged(
@@ -372,11 +374,11 @@ final class ErrorsTest {
     assertEquals(Set.of("request_id"), logged.getLast().getMDCPropertyMap().keySet());
     assertFalse(
         LoggerFactory.getLogger("io.tidemark.http.access").isDebugEnabled(),
-        "silent unless asked for");
+        "silent unless enabled");
   }
 
   @Test
-  void aRefusalByTheServersFaultIsLoggedWithItsRequestAndOneByTheCallersIsNot() throws Exception {
+  void serverErrorsAreLoggedWithTheirRequestButClientErrorsAreNot() throws Exception {
     server.node.problem = Problem.unavailable(Problem.Code.CLOCK_OUT_OF_BOUNDS, "it is off");
     List<ILoggingEvent> logged =
         logged(
@@ -398,7 +400,7 @@ final class ErrorsTest {
         logged.stream().map(event -> event.getMDCPropertyMap().get("request_id")).toList());
   }
 
-  /** A piece of a test. */
+  /** A test step that may throw. */
   private interface Action {
     void run() throws Exception;
   }

@@ -27,7 +27,7 @@ final class EventsTest {
   }
 
   @Test
-  void eventsAreLinesThatGoOnWhereAReaderLeftOff() throws Exception {
+  void eventsAreLinesThatResumeAfterACursor() throws Exception {
     String first = FakeEvents.FIRST.line();
     String second = FakeEvents.SECOND.line();
     assertEquals(lines(first, second), server.get("/v1/events").body());
@@ -40,7 +40,7 @@ final class EventsTest {
   }
 
   @Test
-  void aBrowserGetsAStreamAndGoesOnWithItsLastEvent() throws Exception {
+  void aBrowserGetsAStreamAndResumesWithLastEventId() throws Exception {
     Reply stream =
         server.get(
             "/v1/events?after=c-0",
@@ -54,7 +54,7 @@ final class EventsTest {
   }
 
   @Test
-  void aCheckpointVouchesForTheLastEvent() throws Exception {
+  void aCheckpointSignsTheLastEvent() throws Exception {
     Reply checkpoint = server.get("/v1/events/checkpoint");
     assertEquals("c-2", checkpoint.json().path("event").asText());
     assertEquals("eyJ.eyJ.sig", checkpoint.json().path("signature").asText());
@@ -80,7 +80,7 @@ final class EventsTest {
   }
 
   @Test
-  void aKeyThatIsLimitedToSomeNamespacesReadsNoEvents() throws Exception {
+  void aKeyLimitedToSomeNamespacesCannotReadEvents() throws Exception {
     Grant some = new Grant(Role.AUDITOR, List.of(new NamePattern("orders*")));
     server.node.admission.make("some", TenantId.DEFAULT, grants(some));
     assertProblem(server.get("/v1/events", "Authorization", "Bearer some"), 403, "not_allowed");

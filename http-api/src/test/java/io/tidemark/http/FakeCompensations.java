@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One compensation that stands as it was last asked for, and one destination. */
+/** Holds one compensation, in the state of the last request, and one destination. */
 final class FakeCompensations implements Compensations, Destinations {
 
   static final String ID = "cp_00112233445566778899aabb_1";
@@ -23,31 +23,31 @@ final class FakeCompensations implements Compensations, Destinations {
 
   private final Function<RequestContext, @Nullable Problem> denial;
   private CompensationStatus known =
-      standing(Phase.DEAD, new Compensation("https://a.example", "{}"), "");
+      status(Phase.DEAD, new Compensation("https://a.example", "{}"), "");
 
-  /** Which ones were asked for last. */
+  /** The filter of the last list request. */
   volatile @Nullable Phase listed;
 
-  /** The secret that was given last. */
+  /** The secret of the last request. */
   volatile Optional<WebhookSecret> given = Optional.empty();
 
   FakeCompensations(Function<RequestContext, @Nullable Problem> denial) {
     this.denial = denial;
   }
 
-  private static CompensationStatus standing(Phase phase, Compensation call, String reason) {
+  private static CompensationStatus status(Phase phase, Compensation call, String reason) {
     return new CompensationStatus(
         ID, "t1", 1, phase, call, 30, Optional.empty(), 503, reason, TIME, "", false);
   }
 
-  private <T> Result<T> answer(RequestContext context, T value) {
+  private <T> Result<T> respond(RequestContext context, T value) {
     Problem problem = denial.apply(context);
     return problem == null ? Result.of(value) : Result.failure(problem);
   }
 
-  private Result<CompensationStatus> stands(RequestContext context, CompensationStatus now) {
+  private Result<CompensationStatus> store(RequestContext context, CompensationStatus now) {
     known = now;
-    return answer(context, now);
+    return respond(context, now);
   }
 
   /** The attempt that the last added compensation named. */
@@ -57,22 +57,22 @@ final class FakeCompensations implements Compensations, Destinations {
   public Result<CompensationStatus> register(
       RequestContext context, String transaction, Compensation call, long named) {
     attempt = named;
-    return stands(context, standing(Phase.REGISTERED, call, ""));
+    return store(context, status(Phase.REGISTERED, call, ""));
   }
 
   @Override
   public Result<CompensationStatus> get(RequestContext context, String id) {
-    return answer(context, known);
+    return respond(context, known);
   }
 
   @Override
   public Result<CompensationStatus> retry(RequestContext context, String id) {
-    return stands(context, standing(Phase.PENDING, known.call(), ""));
+    return store(context, status(Phase.PENDING, known.call(), ""));
   }
 
   @Override
   public Result<CompensationStatus> dismiss(RequestContext context, String id, String reason) {
-    return stands(context, standing(Phase.DISMISSED, known.call(), reason));
+    return store(context, status(Phase.DISMISSED, known.call(), reason));
   }
 
   @Override
@@ -88,7 +88,7 @@ final class FakeCompensations implements Compensations, Destinations {
       int limit,
       Optional<String> pageToken) {
     listed = phase;
-    return answer(context, new Page(List.of(known), Optional.of(ID)));
+    return respond(context, new Page(List.of(known), Optional.of(ID)));
   }
 
   private static Destination destination(NamespaceName name, String url) {
@@ -100,24 +100,24 @@ final class FakeCompensations implements Compensations, Destinations {
       RequestContext context, NamespaceName name, String url, Optional<WebhookSecret> secret) {
     given = secret;
     WebhookSecret now = secret.orElse(WebhookSecret.of(new byte[24]));
-    return answer(context, new Put(destination(name, url), Optional.of(now), true));
+    return respond(context, new Put(destination(name, url), Optional.of(now), true));
   }
 
   @Override
   public Result<Put> rotate(RequestContext context, NamespaceName name) {
     WebhookSecret now = WebhookSecret.of(new byte[24]);
-    return answer(
+    return respond(
         context, new Put(destination(name, "https://a.example"), Optional.of(now), false));
   }
 
   @Override
   public Result<NamespaceName> delete(RequestContext context, NamespaceName name) {
-    return answer(context, name);
+    return respond(context, name);
   }
 
   @Override
   public Result<List<Destination>> all(RequestContext context) {
-    return answer(
+    return respond(
         context, List.of(destination(new NamespaceName("shop"), "https://shop.example/undo")));
   }
 }

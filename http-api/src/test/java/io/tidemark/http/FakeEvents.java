@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Two events; whoever names one of another cluster learns that there was a fork. */
+/** Holds two events. A cursor from another cluster is reported as a fork. */
 final class FakeEvents implements Events {
 
   static final Event FIRST = new Event("c-1", "{\"id\":\"c-1\",\"action\":\"namespace.created\"}");
@@ -23,7 +23,7 @@ final class FakeEvents implements Events {
     this.denial = denial;
   }
 
-  private <T> Result<T> answer(RequestContext context, T value) {
+  private <T> Result<T> respond(RequestContext context, T value) {
     Problem problem = denial.apply(context);
     return problem == null ? Result.of(value) : Result.failure(problem);
   }
@@ -31,7 +31,7 @@ final class FakeEvents implements Events {
   @Override
   public Result<Page> after(
       RequestContext context, Optional<String> after, int limit, Duration wait) {
-    return answer(
+    return respond(
         context,
         switch (after.orElse("")) {
           case "" ->
@@ -49,17 +49,17 @@ final class FakeEvents implements Events {
 
   @Override
   public Result<String> person(RequestContext context, String name) {
-    return answer(context, "token:corp:ann");
+    return respond(context, "token:corp:ann");
   }
 
   @Override
   public Result<Boolean> erase(RequestContext context, String name) {
-    return answer(context, true);
+    return respond(context, true);
   }
 
   @Override
   public Result<Checkpoint> checkpoint(RequestContext context, Optional<String> event) {
-    return answer(
+    return respond(
         context, new Checkpoint("c-2", "ab", Instant.parse("2026-12-22T10:00:00Z"), "eyJ.eyJ.sig"));
   }
 }

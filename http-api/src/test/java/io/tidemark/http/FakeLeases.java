@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One lease, which whoever asks last has. */
+/** Holds one lease, which goes to the latest caller. */
 final class FakeLeases implements Leases {
 
   private final Function<RequestContext, @Nullable Problem> denial;
@@ -21,7 +21,7 @@ final class FakeLeases implements Leases {
     this.denial = denial;
   }
 
-  private <T> Result<T> answer(RequestContext context, T value) {
+  private <T> Result<T> respond(RequestContext context, T value) {
     Problem problem = denial.apply(context);
     return problem == null ? Result.of(value) : Result.failure(problem);
   }
@@ -31,30 +31,30 @@ final class FakeLeases implements Leases {
       RequestContext context, NamespaceName lease, String holder, Duration life) {
     Held now = new Held(holder, 42, life, false);
     held = Optional.of(now);
-    return answer(context, now);
+    return respond(context, now);
   }
 
   @Override
   public Result<Boolean> release(RequestContext context, NamespaceName lease, long token) {
     held = held.filter(now -> now.token() != token);
-    return answer(context, true);
+    return respond(context, true);
   }
 
   @Override
   public Result<Optional<Held>> holder(RequestContext context, NamespaceName lease) {
-    return answer(context, held);
+    return respond(context, held);
   }
 
   @Override
   public Result<Optional<Held>> watch(
       RequestContext context, NamespaceName lease, long token, Duration wait) {
-    return answer(context, held.filter(now -> now.token() != token));
+    return respond(context, held.filter(now -> now.token() != token));
   }
 
   @Override
   public Result<WorkerNumber> claimNumber(
       RequestContext context, NamespaceName pool, String holder, int bits, Duration life) {
     Instant begin = Instant.parse("2026-12-21T10:00:00Z");
-    return answer(context, new WorkerNumber(7, begin, begin.plus(life), 43));
+    return respond(context, new WorkerNumber(7, begin, begin.plus(life), 43));
   }
 }

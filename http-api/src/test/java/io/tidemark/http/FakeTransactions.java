@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Transactions that are kept in a map; each number is 17. */
+/** Keeps transactions in a map. Every number is 17. */
 final class FakeTransactions implements Transactions, Gaps {
 
   static final Instant TIME = Instant.parse("2026-12-21T10:00:00Z");
@@ -25,10 +25,10 @@ final class FakeTransactions implements Transactions, Gaps {
   private final Function<RequestContext, @Nullable Problem> denial;
   private final Map<String, TransactionStatus> known = new TreeMap<>();
 
-  /** What was asked for last. */
+  /** The last request to open a transaction. */
   volatile @Nullable OpenRequest opening;
 
-  /** Whether the last commit was said to be right after a restore. */
+  /** Whether the last commit set {@code after_restore}. */
   volatile boolean afterRestore;
 
   /** The attempt that the last commit or void named. */
@@ -40,19 +40,19 @@ final class FakeTransactions implements Transactions, Gaps {
     this.denial = denial;
   }
 
-  private Result<TransactionStatus> stands(
+  private Result<TransactionStatus> store(
       RequestContext context, String id, TransactionState state, String reason) {
     Problem problem = denial.apply(context);
     if (problem != null) {
       return Result.failure(problem);
     }
     TransactionStatus before = known.get(id);
-    OpenRequest asked = opening;
+    OpenRequest request = opening;
     boolean committed = state == TransactionState.COMMITTED;
     List<Numbers> numbers =
-        asked == null
+        request == null
             ? List.of()
-            : asked.items().stream()
+            : request.items().stream()
                 .map(
                     item ->
                         new Numbers(
@@ -67,7 +67,7 @@ final class FakeTransactions implements Transactions, Gaps {
             id,
             ATTEMPT,
             state,
-            asked == null ? "" : asked.ref(),
+            request == null ? "" : request.ref(),
             TIME,
             state == TransactionState.OPEN ? Optional.of(TIME.plusSeconds(900)) : Optional.empty(),
             state == TransactionState.OPEN ? Optional.empty() : Optional.of(TIME),
@@ -80,15 +80,15 @@ final class FakeTransactions implements Transactions, Gaps {
   }
 
   @Override
-  public Result<TransactionStatus> reserve(RequestContext context, OpenRequest asked) {
-    opening = asked;
+  public Result<TransactionStatus> reserve(RequestContext context, OpenRequest request) {
+    opening = request;
     String id =
-        switch (asked.name()) {
+        switch (request.name()) {
           case Name.Given(String given) -> given;
           case Name.ByKey(String key) -> "of-" + key;
           case Name.Generated _ -> "drawn";
         };
-    return stands(context, id, TransactionState.OPEN, "");
+    return store(context, id, TransactionState.OPEN, "");
   }
 
   @Override
@@ -96,24 +96,24 @@ final class FakeTransactions implements Transactions, Gaps {
       RequestContext context, String id, boolean sure, long named) {
     attempt = named;
     afterRestore = sure;
-    return stands(context, id, TransactionState.COMMITTED, "");
+    return store(context, id, TransactionState.COMMITTED, "");
   }
 
   @Override
   public Result<TransactionStatus> annul(
       RequestContext context, String id, String reason, long named) {
     attempt = named;
-    return stands(context, id, TransactionState.VOIDED, reason);
+    return store(context, id, TransactionState.VOIDED, reason);
   }
 
   @Override
   public Result<TransactionStatus> cancel(RequestContext context, String id, String reason) {
-    return stands(context, id, TransactionState.CANCELLED, reason);
+    return store(context, id, TransactionState.CANCELLED, reason);
   }
 
   @Override
   public Result<TransactionStatus> get(RequestContext context, String id) {
-    return stands(context, id, TransactionState.OPEN, "");
+    return store(context, id, TransactionState.OPEN, "");
   }
 
   @Override

@@ -26,9 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * HTTP/2 on the port of HTTP/1.1, in clear text. The client's first request asks for the change.
- */
+/** Tests cleartext HTTP/2 on the HTTP/1.1 port. The client's first request triggers the upgrade. */
 final class Http2Test {
 
   private static final int CALLS = 100;
@@ -56,11 +54,13 @@ final class Http2Test {
         .build();
   }
 
-  private String answer(String method, String path, String body, String accept) throws Exception {
-    return answer(client.send(request(method, path, body, accept), BodyHandlers.ofString()));
+  private String successfulBody(String method, String path, String body, String accept)
+      throws Exception {
+    return successfulBody(
+        client.send(request(method, path, body, accept), BodyHandlers.ofString()));
   }
 
-  private static String answer(HttpResponse<String> response) {
+  private static String successfulBody(HttpResponse<String> response) {
     assertEquals(HttpClient.Version.HTTP_2, response.version());
     assertEquals(200, response.statusCode(), response.body());
     return response.body();
@@ -69,61 +69,62 @@ final class Http2Test {
   @Test
   void idsAreIssuedFromTheFirstRequestOn() throws Exception {
     for (int i = 0; i < 3; i++) {
-      String id = answer("POST", "/generate", "{}", "*/*");
+      String id = successfulBody("POST", "/generate", "{}", "*/*");
       assertTrue(id.startsWith("{\"id\":\""), id);
     }
-    String ids = answer("POST", "/generate", "{\"count\":10000}", "text/plain");
+    String ids = successfulBody("POST", "/generate", "{\"count\":10000}", "text/plain");
     assertEquals(10_000, ids.lines().distinct().count());
   }
 
   @Test
   void otherRoutesAreServedToo() throws Exception {
-    assertTrue(answer("GET", "/version", "", "*/*").contains("1.2.3"));
-    assertTrue(answer("GET", "/v1/cluster", "", "*/*").contains("members"));
+    assertTrue(successfulBody("GET", "/version", "", "*/*").contains("1.2.3"));
+    assertTrue(successfulBody("GET", "/v1/cluster", "", "*/*").contains("members"));
   }
 
   @Test
-  void manyRequestsOfOneConnectionAreAnsweredAtOnce() throws Exception {
-    answer("GET", "/version", "", "*/*");
-    List<CompletableFuture<HttpResponse<String>>> answers = new ArrayList<>();
+  void concurrentRequestsShareOneConnection() throws Exception {
+    successfulBody("GET", "/version", "", "*/*");
+    List<CompletableFuture<HttpResponse<String>>> responses = new ArrayList<>();
     for (int i = 0; i < CALLS; i++) {
-      answers.add(
+      responses.add(
           client.sendAsync(
               request("POST", "/generate", "{\"count\":2}", "text/plain"),
               BodyHandlers.ofString()));
     }
     Set<String> ids = new HashSet<>();
-    for (CompletableFuture<HttpResponse<String>> answer : answers) {
-      answer(answer.get()).lines().forEach(ids::add);
+    for (CompletableFuture<HttpResponse<String>> response : responses) {
+      successfulBody(response.get()).lines().forEach(ids::add);
     }
     assertEquals(2 * CALLS, ids.size());
   }
 
   @Test
   void theFirstRequestMayBeAsLargeAsAnyOther() throws Exception {
-    assertTrue(answer("POST", "/generate", " ".repeat(500_000) + "{}", "*/*").startsWith("{"));
+    assertTrue(
+        successfulBody("POST", "/generate", " ".repeat(500_000) + "{}", "*/*").startsWith("{"));
   }
 
   @Test
-  void refusalsAreAnswersLikeOthers() throws Exception {
-    answer("GET", "/version", "", "*/*");
+  void errorResponsesAreServedToo() throws Exception {
+    successfulBody("GET", "/version", "", "*/*");
     for (String body : List.of("{", " ".repeat(2_000_000) + "{}")) {
       HttpResponse<String> refused =
           client.send(request("POST", "/generate", body, "*/*"), BodyHandlers.ofString());
       assertEquals(body.length() > 1 ? 413 : 400, refused.statusCode());
       assertTrue(refused.body().contains("\"code\""), refused.body());
     }
-    answer("POST", "/generate", "{}", "*/*");
+    successfulBody("POST", "/generate", "{}", "*/*");
   }
 
   @Test
-  void aHeadIsAnsweredWithoutABody() throws Exception {
-    answer("GET", "/version", "", "*/*");
+  void aHeadResponseHasNoBody() throws Exception {
+    successfulBody("GET", "/version", "", "*/*");
     assertEquals(405, head("/generate"));
     assertEquals(404, head("/nope"));
     assertEquals(405, head("/v1/cluster/snapshot"));
     assertEquals(200, head("/version"));
-    answer("POST", "/generate", "{}", "*/*");
+    successfulBody("POST", "/generate", "{}", "*/*");
   }
 
   private int head(String path) throws Exception {
@@ -140,39 +141,39 @@ final class Http2Test {
   }
 
   @Test
-  void aClientMaySpeakItAtOnce() throws Exception {
+  void aClientMayConnectWithPriorKnowledge() throws Exception {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.server.port())) {
       socket.setSoTimeout(RunningServer.REQUEST_MILLIS_MAX);
       ByteArrayOutputStream request = new ByteArrayOutputStream();
       request.writeBytes(ascii("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"));
-      request.writeBytes(new byte[] {0, 0, 0, 4, 0, 0, 0, 0, 0}); // SETTINGS, none
-      // HEADERS of stream 1, the last of it: POST http, :path /generate, :authority a
+      request.writeBytes(new byte[] {0, 0, 0, 4, 0, 0, 0, 0, 0}); // An empty SETTINGS frame.
+      // HEADERS with END_STREAM on stream 1: POST http, :path /generate, :authority a
       request.writeBytes(new byte[] {0, 0, 16, 1, 5, 0, 0, 0, 1, (byte) 0x83, (byte) 0x86, 4, 9});
       request.writeBytes(ascii("/generate"));
       request.writeBytes(new byte[] {1, 1, 'a'});
       socket.getOutputStream().write(request.toByteArray());
-      StringBuilder answer = new StringBuilder();
-      while (answer.indexOf("\"}") < 0) {
+      StringBuilder response = new StringBuilder();
+      while (response.indexOf("\"}") < 0) {
         int next = socket.getInputStream().read();
-        assertTrue(next >= 0, () -> "the connection ended after " + answer);
-        answer.append((char) next);
+        assertTrue(next >= 0, () -> "the connection ended after " + response);
+        response.append((char) next);
       }
-      assertTrue(answer.indexOf("{\"id\":\"") > 0, answer.toString());
+      assertTrue(response.indexOf("{\"id\":\"") > 0, response.toString());
     }
   }
 
   @Test
-  void anIdleConnectionDoesNotHoldUpTheStop() throws Exception {
-    answer("GET", "/version", "", "*/*");
+  void anIdleConnectionDoesNotDelayShutdown() throws Exception {
+    successfulBody("GET", "/version", "", "*/*");
     long start = System.nanoTime();
     server.server.stop(TimeUnit.MINUTES.toMillis(5));
-    // The client would keep it for 30 s.
+    // The client would keep the connection open for 30 s.
     assertTrue(System.nanoTime() - start < TimeUnit.SECONDS.toNanos(15));
   }
 
   @Test
-  void aRequestThatRunsIsFinishedBeforeTheServerStops() throws Exception {
-    answer("GET", "/version", "", "*/*");
+  void anInFlightRequestCompletesBeforeShutdown() throws Exception {
+    successfulBody("GET", "/version", "", "*/*");
     CountDownLatch running = new CountDownLatch(1);
     CountDownLatch release = new CountDownLatch(1);
     server.node.waiting =
@@ -180,14 +181,14 @@ final class Http2Test {
           running.countDown();
           await(release);
         };
-    CompletableFuture<HttpResponse<String>> answer =
+    CompletableFuture<HttpResponse<String>> response =
         client.sendAsync(request("POST", "/generate", "{}", "*/*"), BodyHandlers.ofString());
     await(running);
     Thread stop =
         Thread.ofVirtual().start(() -> server.server.stop(RunningServer.DRAIN_MILLIS_MAX));
     assertFalse(stop.join(Duration.ofMillis(200)), "it waits for the request");
     release.countDown();
-    answer(answer.get());
+    successfulBody(response.get());
     assertTrue(stop.join(Duration.ofMillis(RunningServer.REQUEST_MILLIS_MAX)));
   }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 final class HttpServerTest {
 
   @Test
-  void aTakenPortIsToldInOneLine() throws Exception {
+  void aPortInUseIsReportedInOneLine() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       HostPort address = new HostPort("127.0.0.1", taken.getLocalPort());
       IOException e = assertThrows(IOException.class, () -> start(address));
@@ -36,14 +36,14 @@ final class HttpServerTest {
   }
 
   @Test
-  void anAddressOfAnotherMachineIsToldInOneLine() {
+  void aNonLocalAddressIsReportedInOneLine() {
     IOException e = assertThrows(IOException.class, () -> start(new HostPort("192.0.2.1", 23_001)));
     String message = String.valueOf(e.getMessage());
     assertTrue(message.startsWith("can't serve HTTP on 192.0.2.1:23001: "), message);
   }
 
   @Test
-  void aRequestThatRunsIsFinishedBeforeTheServerStops() throws Exception {
+  void anInFlightRequestCompletesBeforeShutdown() throws Exception {
     CountDownLatch running = new CountDownLatch(1);
     CountDownLatch release = new CountDownLatch(1);
     RunningServer server = new RunningServer();
@@ -71,7 +71,7 @@ final class HttpServerTest {
   }
 
   @Test
-  void aRequestThatDoesNotEndIsInterruptedAndItsAnswerStillGetsOut() throws Exception {
+  void aStuckRequestIsInterruptedAndStillGetsAResponse() throws Exception {
     CountDownLatch running = new CountDownLatch(1);
     CountDownLatch interrupted = new CountDownLatch(1);
     RunningServer server = new RunningServer();
@@ -93,7 +93,7 @@ final class HttpServerTest {
   }
 
   @Test
-  void anIdleConnectionDoesNotHoldUpTheStop() throws Exception {
+  void anIdleConnectionDoesNotDelayShutdown() throws Exception {
     RunningServer server = new RunningServer();
     int port = server.server.port();
     server.get("/version");

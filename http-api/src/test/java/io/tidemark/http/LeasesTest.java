@@ -17,7 +17,7 @@ final class LeasesTest {
   }
 
   @Test
-  void aLeaseIsTakenSeenAndGivenBack() throws Exception {
+  void aLeaseIsAcquiredReadAndReleased() throws Exception {
     assertProblem(server.get("/v1/leases/till"), 404, "lease_not_found");
     Reply held = server.put("/v1/leases/till", "{\"holder\":\"pod-7\",\"ttl\":\"30s\"}");
     assertEquals(200, held.status());
@@ -31,7 +31,7 @@ final class LeasesTest {
   }
 
   @Test
-  void whatCanNotBeLeasedSoIsRefused() throws Exception {
+  void invalidLeaseRequestsAreRefused() throws Exception {
     for (String body :
         new String[] {
           "{}",
@@ -47,7 +47,7 @@ final class LeasesTest {
   }
 
   @Test
-  void aGeneratorGetsAWorkerNumberAndTheTimesThatItMayStamp() throws Exception {
+  void aGeneratorGetsAWorkerNumberAndATimestampRange() throws Exception {
     Reply claimed = server.put("/v1/worker-pools/orders/leases/pod-7", "{\"bits\":10}");
     assertEquals(7, claimed.json().path("worker").asInt());
     assertEquals("2026-12-21T10:00:00Z", claimed.json().path("not_before").asText());

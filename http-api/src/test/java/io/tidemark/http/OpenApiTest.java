@@ -23,13 +23,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The document itself. {@link Contract} holds what a server does to it. */
+/** Tests the document itself. {@link Contract} checks the server against it. */
 final class OpenApiTest {
 
-  /** The schema of version 3.1, with the dialect that it has for schemas. */
+  /** The OpenAPI 3.1 schema, including its JSON Schema dialect. */
   private static final String OFFICIAL = "https://spec.openapis.org/oas/3.1/schema-base/2022-10-07";
 
-  /** What makes generated clients fail on an answer of a later release. */
+  /** Keywords that make generated clients fail on a response from a later release. */
   private static final Set<String> BRITTLE =
       Set.of("enum", "const", "minimum", "maximum", "maxLength", "maxItems", "pattern");
 
@@ -74,7 +74,7 @@ final class OpenApiTest {
     }
   }
 
-  /** A route that is missing here needs a {@code Call} in {@code io.tidemark.http.openapi}. */
+  /** A route that is missing here needs a {@code @Tag} on its resource. */
   @Test
   void everyRouteIsDescribed() {
     Set<String> described = new TreeSet<>();
@@ -113,7 +113,7 @@ final class OpenApiTest {
   }
 
   @Test
-  void clientsBearWhatComesLater() {
+  void generatedClientsTolerateLaterReleases() {
     List<String> references = new ArrayList<>(List.of("#/components/schemas/Problem"));
     for (JsonNode responses : Contract.DOCUMENT.findValues("responses")) {
       references.addAll(responses.findValuesAsText("$ref"));
@@ -133,7 +133,7 @@ final class OpenApiTest {
   }
 
   @Test
-  void theLimitsOfPagesAreThoseOfTheServer() throws Exception {
+  void pageLimitsMatchTheServer() throws Exception {
     int limited = 0;
     for (var path : Contract.DOCUMENT.path("paths").properties()) {
       for (JsonNode parameter : path.getValue().at("/get/parameters")) {
@@ -150,7 +150,7 @@ final class OpenApiTest {
   }
 
   @Test
-  void peopleGetAPageWithoutScripts() throws Exception {
+  void browsersGetAPageWithoutScripts() throws Exception {
     Reply page = server.get("/docs", "Accept", "text/html,*/*;q=0.8");
     assertEquals("text/html; charset=utf-8", page.header("Content-Type"));
     assertTrue(page.header("Content-Security-Policy").startsWith("default-src 'none'"));

@@ -15,8 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code docs/reference/permissions.md} says of every route which role may call it. With {@code
- * -Dgolden.write=true} its table is written anew.
+ * Checks the roles that {@code docs/reference/permissions.md} lists for each route. Run it with
+ * {@code -Dgolden.write=true} to regenerate the table.
  */
 final class PermissionsPageTest {
 
@@ -36,7 +36,7 @@ final class PermissionsPageTest {
           Role.ROOT);
 
   @Test
-  void theTableIsWhatRequestsFind() throws Exception {
+  void theTableMatchesTheServer() throws Exception {
     List<String> rows = new ArrayList<>();
     rows.add("| call | no key | " + String.join(" | ", ROLES.stream().map(Role::word).toList()));
     rows.add("| ---" + " | :-:".repeat(ROLES.size() + 1));
@@ -63,7 +63,7 @@ final class PermissionsPageTest {
     assertEquals(text + table, page, "if this is meant, write it with -Dgolden.write=true");
   }
 
-  /** Whether a request passes that shows this key. */
+  /** Returns the table cell for whether a request with this key is allowed. */
   private static String mark(RunningServer server, String route, String key) throws Exception {
     String path = route.substring(route.indexOf(' ') + 1).replaceAll("\\{[^}]*}", "x1");
     String method = route.substring(0, route.indexOf(' '));

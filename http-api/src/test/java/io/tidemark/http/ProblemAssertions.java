@@ -9,7 +9,7 @@ import io.tidemark.http.RunningServer.Reply;
 import java.util.List;
 import java.util.stream.StreamSupport;
 
-/** What every refusal must look like (RFC 9457 and our own members). */
+/** Assertions on error responses: RFC 9457 and Tidemark's extension members. */
 final class ProblemAssertions {
 
   private ProblemAssertions() {}
@@ -35,7 +35,7 @@ final class ProblemAssertions {
     assertFalse(reply.body().contains("at io."), "a stack trace is nobody's business");
   }
 
-  /** Asserts that a refusal names exactly these fields. */
+  /** Asserts that an error names exactly these fields. */
   static void assertFaults(Reply reply, String... fields) {
     assertEquals(List.of(fields), faults(reply), reply.body());
   }

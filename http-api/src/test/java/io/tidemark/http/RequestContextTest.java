@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The node is always told on whose behalf it is asked. */
+/** Every call to the node carries the context of its request. */
 final class RequestContextTest {
 
   private static RunningServer server;
@@ -94,17 +94,17 @@ final class RequestContextTest {
         "POST   | /v1/cluster/members/n2/undrain     | {}",
         "POST   | /v1/cluster/members/n2/snapshot    | {}",
       })
-  void everyCallNamesItsRequest(String method, String path, @Nullable String body)
+  void everyCallCarriesTheRequestId(String method, String path, @Nullable String body)
       throws Exception {
     BodyPublisher sent = body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body);
     Reply reply = server.send(method, path, sent, "X-Request-Id", "r-1");
-    assertFalse(server.node.asked.isEmpty(), () -> path + " asked nothing: " + reply);
+    assertFalse(server.node.asked.isEmpty(), () -> path + " did not call the node: " + reply);
     assertEquals(
         Set.of(new RequestContext(TenantId.DEFAULT, "", "r-1")), Set.copyOf(server.node.asked));
   }
 
   @Test
-  void aNodeThatDoesNotServeIsNotAsked() throws Exception {
+  void aNodeThatIsNotReadyIsNotCalled() throws Exception {
     server.node.closed = Problem.unavailable(Problem.Code.NOT_READY, "it is registering");
     for (String path : List.of("/v1/namespaces", "/v1/ids/17", "/v1/cluster/snapshot")) {
       assertProblem(server.get(path), 503, "not_ready");
@@ -114,7 +114,7 @@ final class RequestContextTest {
   }
 
   @Test
-  void onlyARequestForIdsThatHasToWaitIsNamed() throws Exception {
+  void generateCarriesTheRequestIdOnlyIfItHasToWait() throws Exception {
     server.post("/generate", "", "X-Request-Id", "r-1");
     server.node.waiting = () -> {};
     server.post("/generate", "", "X-Request-Id", "r-2");

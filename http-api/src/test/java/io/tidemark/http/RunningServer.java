@@ -26,7 +26,7 @@ import java.util.Locale;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** A server on a free port of this machine, with a {@link FakeNode} behind it. */
+/** A server on a free local port, backed by a {@link FakeNode}. */
 final class RunningServer implements AutoCloseable {
 
   static final long DRAIN_MILLIS_MAX = 5_000;
@@ -70,7 +70,7 @@ final class RunningServer implements AutoCloseable {
     server.stop(DRAIN_MILLIS_MAX);
   }
 
-  /** What came back. */
+  /** A response. */
   record Reply(HttpResponse<String> response) {
 
     int status() {
@@ -126,7 +126,7 @@ final class RunningServer implements AutoCloseable {
       request.headers(headers);
     }
     Reply reply = new Reply(client.send(request.build(), BodyHandlers.ofString()));
-    Contract.checkAnswer(method, path, reply);
+    Contract.checkResponse(method, path, reply);
     return reply;
   }
 
@@ -137,43 +137,43 @@ final class RunningServer implements AutoCloseable {
     return reply;
   }
 
-  /** Sends a request as it is and reads one answer. */
+  /** Sends a raw request and reads one response. */
   String raw(String request) throws IOException {
     return exchange(request.getBytes(StandardCharsets.ISO_8859_1), true);
   }
 
-  /** Sends bytes as they are and reads until the server closes the connection. */
+  /** Sends raw bytes and reads until the server closes the connection. */
   String rawUntilClosed(byte[] request) throws IOException {
     return exchange(request, false);
   }
 
-  private String exchange(byte[] request, boolean oneAnswer) throws IOException {
+  private String exchange(byte[] request, boolean oneResponse) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
       socket.setSoTimeout(REQUEST_MILLIS_MAX);
       socket.getOutputStream().write(request);
       socket.getOutputStream().flush();
-      ByteArrayOutputStream answer = new ByteArrayOutputStream();
+      ByteArrayOutputStream response = new ByteArrayOutputStream();
       byte[] chunk = new byte[8192];
-      while (!(oneAnswer && isWhole(answer.toString(StandardCharsets.UTF_8)))) {
+      while (!(oneResponse && isWhole(response.toString(StandardCharsets.UTF_8)))) {
         int length = socket.getInputStream().read(chunk);
         if (length < 0) {
           break;
         }
-        answer.write(chunk, 0, length);
+        response.write(chunk, 0, length);
       }
-      return answer.toString(StandardCharsets.UTF_8);
+      return response.toString(StandardCharsets.UTF_8);
     }
   }
 
-  private static boolean isWhole(String answer) {
-    int end = answer.indexOf("\r\n\r\n");
+  private static boolean isWhole(String response) {
+    int end = response.indexOf("\r\n\r\n");
     if (end < 0) {
       return false;
     }
-    for (String line : answer.substring(0, end).split("\r\n", -1)) {
+    for (String line : response.substring(0, end).split("\r\n", -1)) {
       if (line.toLowerCase(Locale.ROOT).startsWith("content-length:")) {
         int length = Integer.parseInt(line.substring(line.indexOf(':') + 1).strip());
-        return answer.substring(end + 4).getBytes(StandardCharsets.UTF_8).length >= length;
+        return response.substring(end + 4).getBytes(StandardCharsets.UTF_8).length >= length;
       }
     }
     return false;

@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 
-/** The server behind a certificate. */
+/** Tests the server with TLS. */
 final class TlsTest {
 
   private static final Pattern REQUEST_ID = Pattern.compile("X-Request-Id: (\\w+)\r\n");
@@ -69,7 +69,9 @@ final class TlsTest {
     trusting.init(null, trust.getTrustManagers(), null);
   }
 
-  /** That of a node whose name is this machine's: Java's clients take it for the host's. */
+  /**
+   * Creates a node certificate named after this machine, which Java clients accept for the host.
+   */
   private static TlsFiles certificate(Path directory) throws IOException {
     Instant now = Instant.now();
     Duration life = Duration.ofDays(1);
@@ -99,7 +101,7 @@ final class TlsTest {
             .sslParameters(parameters)
             .build()) {
       for (String path : List.of("/generate", "/v1/ids/decode")) {
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
             client.send(
                 HttpRequest.newBuilder(
                         URI.create("https://localhost:" + server.server.port() + path))
@@ -107,15 +109,15 @@ final class TlsTest {
                     .POST(BodyPublishers.ofString("{}"))
                     .build(),
                 BodyHandlers.ofString());
-        assertEquals(version, answer.version());
-        assertEquals(path.equals("/generate") ? 200 : 422, answer.statusCode(), answer.body());
-        assertEquals(protocol, answer.sslSession().orElseThrow().getProtocol());
+        assertEquals(version, response.version());
+        assertEquals(path.equals("/generate") ? 200 : 422, response.statusCode(), response.body());
+        assertEquals(protocol, response.sslSession().orElseThrow().getProtocol());
       }
     }
   }
 
   @Test
-  void pipelinedRequestsAreAnsweredInTheirOrder() throws Exception {
+  void pipelinedResponsesKeepTheirOrder() throws Exception {
     List<String> ids = IntStream.range(0, 200).mapToObj(i -> "r" + i).toList();
     StringBuilder requests = new StringBuilder();
     for (String id : ids) {
@@ -128,20 +130,20 @@ final class TlsTest {
         (SSLSocket) trusting.getSocketFactory().createSocket("127.0.0.1", server.server.port())) {
       socket.setSoTimeout(RunningServer.REQUEST_MILLIS_MAX);
       socket.getOutputStream().write(requests.toString().getBytes(StandardCharsets.US_ASCII));
-      String answers =
+      String responses =
           new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
       assertEquals(
-          ids, REQUEST_ID.matcher(answers).results().map(found -> found.group(1)).toList());
+          ids, REQUEST_ID.matcher(responses).results().map(found -> found.group(1)).toList());
     }
   }
 
   @Test
-  void clearTextIsNotServedBeside() {
+  void cleartextIsNotServed() {
     assertThrows(IOException.class, () -> server.get("/version"));
   }
 
   @Test
-  void aFileThatCannotBeUsedIsToldInOneLine() {
+  void anUnusableFileIsReportedInOneLine() {
     Path missing = directory.resolve("missing.crt");
     IOException e =
         assertThrows(
@@ -150,7 +152,7 @@ final class TlsTest {
   }
 
   @Test
-  void aNewCertificateIsTakenUpOnceBothFilesAreThere(@TempDir Path renewed) throws Exception {
+  void aNewCertificateIsLoadedWhenBothFilesArePresent(@TempDir Path renewed) throws Exception {
     TlsFiles first = certificate(renewed);
     BlockingQueue<KeyStore> served = new LinkedBlockingQueue<>();
     Disposable serving =

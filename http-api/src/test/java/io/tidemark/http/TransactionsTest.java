@@ -37,11 +37,11 @@ final class TransactionsTest {
   }
 
   @Test
-  void aTransactionIsOpenedOnceAndTellsItsNumbersWhenItIsCommitted() throws Exception {
-    String asked =
+  void openingIsIdempotentAndCommitReturnsTheNumbers() throws Exception {
+    String request =
         "{\"reserve\":[{\"namespace\":\"invoices\"},{\"namespace\":\"parcels\",\"count\":3,"
             + "\"number_at\":\"reserve\"}],\"ttl\":\"2h\",\"ref\":\"order-8812\"}";
-    Reply opened = put("t1", asked);
+    Reply opened = put("t1", request);
     assertEquals(201, opened.status());
     assertEquals("open", opened.json().path("state").asText());
     assertEquals("2026-12-21T10:15:00Z", opened.json().path("expires_at").asText());
@@ -51,7 +51,7 @@ final class TransactionsTest {
     assertEquals("17", opened.json().path("reserved").path(1).path("ids").path(0).asText());
     assertEquals(Duration.ofHours(2), server.node.transactions.opening.life());
 
-    Reply again = put("t1", asked);
+    Reply again = put("t1", request);
     assertEquals(200, again.status());
     assertEquals("true", again.header("Idempotent-Replayed"));
 
@@ -97,7 +97,7 @@ final class TransactionsTest {
   }
 
   @Test
-  void theKeyOfTheRequestNamesTheTransaction() throws Exception {
+  void theIdempotencyKeyDeterminesTheTransactionId() throws Exception {
     server.post("/v1/transactions", ONE, "Idempotency-Key", "\"k-1\"");
     assertEquals(new Name.ByKey("k-1"), server.node.transactions.opening.name());
     server.post("/v1/transactions", ONE);
@@ -118,7 +118,7 @@ final class TransactionsTest {
         "{\"reserve\":[{\"namespace\":\"a\"}],\"ttl\":900}               | ttl",
         "{\"reserve\":[{\"namespace\":\"a\"}],\"timeout\":\"1m\"}        | timeout",
       })
-  void aFieldThatCanNotBeIsNamed(String body, String field) throws Exception {
+  void anInvalidFieldIsNamed(String body, String field) throws Exception {
     Reply refused = put("t1", body);
     assertProblem(refused, 422, "request_invalid");
     assertEquals(field, refused.json().path("errors").path(0).path("field").asText());
@@ -126,7 +126,7 @@ final class TransactionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"900", "\"900\"", "\"PT15M\"", "\"0s\""})
-  void aTimeThatCanNotBeReadIsAnsweredWithOneThatCan(String time) throws Exception {
+  void anInvalidDurationIsRefusedWithAnExample(String time) throws Exception {
     Reply refused = put("t1", "{\"reserve\":[{\"namespace\":\"a\"}],\"ttl\":%s}".formatted(time));
     assertEquals(
         "must be a positive whole number and a unit (s, m, h or d), such as \"15m\"",
@@ -134,13 +134,13 @@ final class TransactionsTest {
   }
 
   @Test
-  void anIdThatCanNotBeIsRefused() throws Exception {
+  void anInvalidIdIsRefused() throws Exception {
     assertProblem(put("a%20b", ONE), 422, "request_invalid");
     assertProblem(put("a".repeat(65), ONE), 422, "request_invalid");
   }
 
   @Test
-  void gapsAreToldAsJsonAndAsAFileInWhichTextStaysText() throws Exception {
+  void gapsAreReturnedAsJsonAndAsCsvWithFormulasEscaped() throws Exception {
     server.node.transactions.gaps =
         List.of(
             new Gap("INV-7", "INV-8", 2, "voided", "=1+1, \"x\"", FakeTransactions.TIME, "", "t1"));
@@ -156,7 +156,7 @@ final class TransactionsTest {
   }
 
   @Test
-  void aRaiseWithAKeyIsDoneOnce() throws Exception {
+  void aRaiseWithAKeyIsIdempotent() throws Exception {
     Reply raised =
         server.post("/v1/namespaces/default/raise", "{\"to\":7}", "Idempotency-Key", "k-1");
     assertEquals("true", raised.header("Idempotent-Replayed"));

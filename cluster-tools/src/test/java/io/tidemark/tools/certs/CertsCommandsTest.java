@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An authority and what it issues, in a folder. */
+/** Tests the commands that manage a CA and its certificates in a folder. */
 final class CertsCommandsTest {
 
   @TempDir private Path root;
@@ -43,7 +43,7 @@ final class CertsCommandsTest {
   }
 
   @Test
-  void onlyTheirOwnersReadKeys() throws IOException {
+  void keysAreReadableOnlyByTheirOwner() throws IOException {
     assertEquals(0, run("init").exit());
     CommandRun issue = run("issue", "n1", "n2");
     assertEquals(0, issue.exit(), issue.err());
@@ -60,7 +60,7 @@ final class CertsCommandsTest {
   }
 
   @Test
-  void whatExistsIsNeverOverwritten() throws IOException {
+  void existingFilesAreNeverOverwritten() throws IOException {
     run("init");
     run("issue", "n1");
     byte[] authority = Files.readAllBytes(folder().resolve("authority.crt"));
@@ -75,7 +75,7 @@ final class CertsCommandsTest {
   }
 
   @Test
-  void renewingKeepsTheKeySoThatOneFileIsAllToCopy() throws IOException {
+  void renewalKeepsTheKeySoOnlyOneFileNeedsCopying() throws IOException {
     run("init");
     run("issue", "n1", "n2", "--days", "3");
     TlsFiles files = new TlsFiles(folder().resolve("n1/node.crt"), folder().resolve("n1/node.key"));

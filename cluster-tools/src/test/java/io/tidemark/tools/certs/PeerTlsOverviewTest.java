@@ -9,10 +9,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Test;
 
-/** What the status and the checks say of TLS between nodes. */
+/** Tests how the status and check commands report TLS between nodes. */
 public final class PeerTlsOverviewTest {
 
-  /** Two members; modes as JSON. */
+  /** Returns a cluster of two members, whose modes are given as JSON. */
   private static String cluster(String first, String second, Instant end) {
     return """
     {"leader":"n1","millis":1,"members":[
@@ -52,7 +52,7 @@ public final class PeerTlsOverviewTest {
   }
 
   @Test
-  void theStatusIsQuietAtBothEndsOfTheWay() {
+  void theStatusIsQuietBeforeAndAfterTheMigration() {
     assertEquals(3, status("\"required\"", "\"required\"").lines().count());
     String off = status("\"off\"", "\"off\"");
     assertEquals(3, off.lines().count());
@@ -60,7 +60,7 @@ public final class PeerTlsOverviewTest {
   }
 
   @Test
-  void aCertificateThatEndsWithinAMonthIsSaidAndWorthAWarning() {
+  void aCertificateThatExpiresWithinAMonthCausesAWarning() {
     String soon = cluster("\"required\"", "\"required\"", inDays(12));
     CommandRun status = run(soon, "cluster", "status");
     assertEquals(0, status.exit());

@@ -54,7 +54,7 @@ final class ConfigCommandsTest {
   }
 
   @Test
-  void whatIsWrongIsSaidALineEachAndTheRestIsPrinted() throws IOException {
+  void errorsAreReportedOnePerLineAndTheRestIsPrinted() throws IOException {
     String file = file("name: n1\nlimits: {hold_millis_max: 5}\n");
     CommandRun refused = CommandRun.run("config", "validate", "--config", file);
     assertEquals(2, refused.exit());
@@ -67,7 +67,7 @@ final class ConfigCommandsTest {
   }
 
   @Test
-  void whatIsValidIsSaidInALine() throws IOException {
+  void aValidConfigurationIsConfirmedInOneLine() throws IOException {
     assertEquals(
         new CommandRun(0, "valid: node n1, one of 1, data in /var/lib/tidemark\n", ""),
         CommandRun.run("config", "validate", "--config", whole()));

@@ -15,7 +15,7 @@ import io.tidemark.core.state.EventHead;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Events as a cluster tells them, with the answers that vouch for them. */
+/** A sample chain of events, with the responses that sign it. */
 public final class EventChainSample {
 
   private static final String CLUSTER = "7c9e6679-7425-40de-944b-e07fc1f90ae7";
@@ -23,7 +23,7 @@ public final class EventChainSample {
   private final List<String> lines = new ArrayList<>();
   private final ECKey key;
 
-  /** One event for each time. */
+  /** Creates one event for each time. */
   public EventChainSample(String... times) throws JOSEException {
     this.key =
         new ECKeyGenerator(Curve.P_256)
@@ -45,22 +45,22 @@ public final class EventChainSample {
     return lines.size();
   }
 
-  /** The id of an event; the first one is 0. */
+  /** Returns the id of the event at a zero-based index. */
   public String id(int place) {
     return EventChain.id(CLUSTER, place + 1);
   }
 
-  /** Some events, each with the end of its line. */
+  /** Returns a range of events as newline-terminated lines. */
   public String lines(int from, int to) {
     return String.join("\n", lines.subList(from, to)) + "\n";
   }
 
-  /** The public keys, as a cluster publishes them. */
+  /** Returns the key set as a cluster publishes it. */
   public String keys() {
     return "{\"keys\":[%s]}".formatted(key.toPublicJWK().toJSONString());
   }
 
-  /** The answer that vouches for an event. */
+  /** Returns the checkpoint response for an event. */
   public String checkpoint(int place) throws JOSEException {
     SignedJWT signed =
         new SignedJWT(

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands about events, against a node that has a few. */
+/** Tests the event commands against a fake node. */
 final class EventCommandsTest {
 
   private static final int EVENTS = 20;
@@ -33,7 +33,7 @@ final class EventCommandsTest {
     this.sample = new EventChainSample(times);
   }
 
-  /** What was changed since the checkpoint stays out of the file. */
+  /** Events after the checkpoint are left out of the file. */
   @BeforeEach
   void export() throws JOSEException {
     file = folder.resolve("events.jsonl");
@@ -56,7 +56,7 @@ final class EventCommandsTest {
   }
 
   @Test
-  void aWholeExportIsVerifiedWithoutACluster() throws IOException {
+  void aCompleteExportIsVerifiedWithoutACluster() throws IOException {
     assertEquals(0, verify().exit(), verify()::err);
     Path known = Files.writeString(folder.resolve("jwks.json"), sample.keys());
     assertEquals(0, verify("--keys", known.toString()).exit());
@@ -65,7 +65,7 @@ final class EventCommandsTest {
   }
 
   @Test
-  void everyChangedByteIsFound() throws IOException {
+  void everyChangedByteIsDetected() throws IOException {
     byte[] whole = Files.readAllBytes(file);
     Random random = new Random(28);
     for (int i = 0; i < 200; i++) {
@@ -79,7 +79,7 @@ final class EventCommandsTest {
   }
 
   @Test
-  void whatIsMissingIsNamed() throws IOException {
+  void missingEventsAreReported() throws IOException {
     List<String> all = Files.readAllLines(file);
     all.remove(4);
     Files.write(file, all);
@@ -103,7 +103,7 @@ final class EventCommandsTest {
   }
 
   @Test
-  void aListShowsWhoDidWhat() {
+  void theListShowsActionsAndObjects() {
     try (FakeNode node = FakeNode.answering(200, "")) {
       node.first(sample.lines(0, EVENTS));
       CommandRun list = run("events", "list", "--endpoints", node.url());

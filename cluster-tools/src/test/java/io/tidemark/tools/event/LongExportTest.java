@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Verifies an export as long as wished, and has every change to it named. */
+/** Verifies an export of configurable length, and checks that every change is reported. */
 final class LongExportTest {
 
   private static final int EVENTS = Integer.getInteger("tidemark.test.events", 1_000);
@@ -50,7 +50,7 @@ final class LongExportTest {
   }
 
   @Test
-  void everyChangedLineIsNamed() throws IOException, JOSEException {
+  void everyChangedLineIsReported() throws IOException, JOSEException {
     Path file = export();
     Modes.assertPrivate(file);
     long begin = System.nanoTime();
@@ -63,7 +63,7 @@ final class LongExportTest {
     Random random = new Random(28);
     for (int round = 0; round < ROUNDS; round++) {
       List<String> changed = new ArrayList<>(lines);
-      // No two neighbours, one of which might hide the other.
+      // Skip adjacent lines, because one change might hide the other.
       int apart = EVENTS / CHANGES;
       for (int i = 0; i < CHANGES; i++) {
         int place = i * apart + random.nextInt(apart - 1);

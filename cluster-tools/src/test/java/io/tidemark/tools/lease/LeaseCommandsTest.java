@@ -7,15 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.tools.FakeNode;
 import org.junit.jupiter.api.Test;
 
-/** The commands about leases, against nodes that answer as told. */
+/** Tests the lease commands against a fake node. */
 final class LeaseCommandsTest {
 
-  private static String asked(FakeNode node, int place) {
-    return node.calls().get(place).replace(" application/json", "");
+  private static String request(FakeNode node, int index) {
+    return node.calls().get(index).replace(" application/json", "");
   }
 
   @Test
-  void eachCommandMakesItsCall() {
+  void eachCommandSendsItsRequest() {
     try (FakeNode node = FakeNode.answering(200, "{\"holder\":\"h\",\"token\":\"42\"}")) {
       String url = node.url();
       assertTrue(
@@ -28,10 +28,10 @@ final class LeaseCommandsTest {
           0,
           run("lease", "worker", "orders", "--holder=pod 7", "--bits=5", "--endpoints", url)
               .exit());
-      assertEquals("PUT /v1/leases/till {\"holder\":\"h\",\"ttl\":\"1m\"}", asked(node, 0));
-      assertEquals("GET /v1/leases/till", asked(node, 1));
-      assertEquals("DELETE /v1/leases/till?token=42", asked(node, 2));
-      assertEquals("PUT /v1/worker-pools/orders/leases/pod%207 {\"bits\":5}", asked(node, 3));
+      assertEquals("PUT /v1/leases/till {\"holder\":\"h\",\"ttl\":\"1m\"}", request(node, 0));
+      assertEquals("GET /v1/leases/till", request(node, 1));
+      assertEquals("DELETE /v1/leases/till?token=42", request(node, 2));
+      assertEquals("PUT /v1/worker-pools/orders/leases/pod%207 {\"bits\":5}", request(node, 3));
       assertEquals(2, run("lease", "acquire", "till", "--endpoints", url).exit());
     }
   }

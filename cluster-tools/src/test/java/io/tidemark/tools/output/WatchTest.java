@@ -29,7 +29,7 @@ final class WatchTest {
   }
 
   @Test
-  void framesFollowOneAnotherInAFile() throws InterruptedException {
+  void framesAreAppendedInAFile() throws InterruptedException {
     assertEquals("a\nb\nc\n", shown(false));
   }
 

@@ -12,17 +12,17 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands about compensations and destinations, against nodes that answer as told. */
+/** Tests the compensation and destination commands against a fake node. */
 final class SagaCommandsTest {
 
   private static final String ONE = "{\"id\":\"cp_1\",\"transaction\":\"t1\",\"state\":\"dead\"}";
 
-  private static String asked(FakeNode node, int place) {
-    return node.calls().get(place).replace(" application/json", "");
+  private static String request(FakeNode node, int index) {
+    return node.calls().get(index).replace(" application/json", "");
   }
 
   @Test
-  void eachThingThatAPersonDecidesIsACallOfItsOwn() {
+  void eachSagaCommandSendsItsRequest() {
     try (FakeNode node = FakeNode.answering(200, ONE)) {
       String url = node.url();
       String to = "https://a.example";
@@ -34,22 +34,23 @@ final class SagaCommandsTest {
       assertEquals(
           "POST /v1/transactions/t%201/compensations"
               + " {\"url\":\"https://a.example\",\"body\":\"{}\"}",
-          asked(node, 0));
-      assertEquals("GET /v1/compensations/cp_1", asked(node, 1));
-      assertEquals("POST /v1/compensations/cp_1/retry {}", asked(node, 2));
-      assertEquals("POST /v1/compensations/cp_1/dismiss {\"reason\":\"by hand\"}", asked(node, 3));
+          request(node, 0));
+      assertEquals("GET /v1/compensations/cp_1", request(node, 1));
+      assertEquals("POST /v1/compensations/cp_1/retry {}", request(node, 2));
+      assertEquals(
+          "POST /v1/compensations/cp_1/dismiss {\"reason\":\"by hand\"}", request(node, 3));
     }
     try (FakeNode node = FakeNode.answering(200, "{\"compensations\":[%s]}".formatted(ONE))) {
       assertTrue(
           run("saga", "list", "--state=dead", "--transaction=t1", "--endpoints", node.url())
               .out()
               .contains("cp_1"));
-      assertEquals("GET /v1/compensations?state=dead&transaction=t1&limit=1000", asked(node, 0));
+      assertEquals("GET /v1/compensations?state=dead&transaction=t1&limit=1000", request(node, 0));
     }
   }
 
   @Test
-  void aDestinationIsPutWithASecretThatNobodySeesInTheListOfProcesses(@TempDir Path directory)
+  void destinationCommandsSendTheirRequestsAndReadTheSecretFromAFile(@TempDir Path directory)
       throws IOException {
     Path secret = Files.writeString(directory.resolve("secret"), "whsec_a\n");
     try (FakeNode node = FakeNode.answering(200, "{\"name\":\"shop\"}")) {
@@ -74,8 +75,8 @@ final class SagaCommandsTest {
       assertEquals("shop\thttps://a.example\t2026-12-22T10:00:00Z\t-\n", list.out());
       assertEquals(
           "PUT /v1/destinations/shop {\"url\":\"https://a.example\",\"secret\":\"whsec_a\"}",
-          asked(node, 0));
-      assertEquals("POST /v1/destinations/shop/rotate {}", asked(node, 1));
+          request(node, 0));
+      assertEquals("POST /v1/destinations/shop/rotate {}", request(node, 1));
     }
   }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The runtime of the image and the packages has what Kerberos logins load by name. */
+/** The bundled runtime includes the classes that Kerberos logins load by name. */
 final class BundledRuntimeTest {
 
   @ParameterizedTest
@@ -19,7 +19,8 @@ final class BundledRuntimeTest {
         "com.sun.security.sasl.gsskerb.GssKrb5Client",
         "com.sun.jndi.dns.DnsContextFactory"
       })
-  void itHasTheModuleOf(String name) throws IOException, ClassNotFoundException {
+  void theRuntimeIncludesTheModuleOfTheClass(String name)
+      throws IOException, ClassNotFoundException {
     List<String> modules =
         Files.readAllLines(Path.of("..", "build", "own-runtime")).stream()
             .filter(line -> line.startsWith("modules="))

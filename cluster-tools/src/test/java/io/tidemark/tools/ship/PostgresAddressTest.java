@@ -35,7 +35,7 @@ final class PostgresAddressTest {
             + " jdbc:postgresql://db:6432/audit me@db p",
         "postgresql:///audit localhost jdbc:postgresql://localhost/audit - -"
       })
-  void anAddressIsReadAsLibpqReadsIt(
+  void anAddressIsParsedLikeLibpq(
       String text, String servers, String url, String user, String password) {
     PostgresAddress address = read(text);
     assertEquals(servers, address.servers());
@@ -73,7 +73,7 @@ final class PostgresAddressTest {
     "sslrootcert=system&sslmode=prefer, needs sslmode=verify-full",
     "host=/run/postgresql, Unix socket"
   })
-  void whatWouldBeIgnoredIsRefused(String query, String reason) {
+  void unsupportedParametersAreRefused(String query, String reason) {
     String message =
         assertThrows(IllegalArgumentException.class, () -> read("postgresql://db/audit?" + query))
             .getMessage();
@@ -81,7 +81,7 @@ final class PostgresAddressTest {
   }
 
   @Test
-  void variablesAreDefaults() {
+  void environmentVariablesSupplyDefaults() {
     Map<String, String> environment =
         Map.of("PGPASSWORD", "theirs", "PGSSLMODE", "verify-full", "PGCHANNELBINDING", "require");
     assertEquals(
@@ -91,19 +91,19 @@ final class PostgresAddressTest {
   }
 
   @Test
-  void aPasswordThatCanNotBeReadIsNotTold() {
-    String told =
+  void anUnparsablePasswordIsNotPrinted() {
+    String reported =
         assertThrows(
                 IllegalArgumentException.class, () -> read("postgresql://ship:50%off@db/audit"))
             .getMessage();
     assertEquals(
         "the address of PostgreSQL can't be read (Malformed escape pair at character 21); write"
             + " special characters as %40, %25 and so on",
-        told);
+        reported);
   }
 
   @Test
-  void noPasswordIsShownWhateverCharactersItHas() {
+  void passwordsWithSpecialCharactersAreNeverPrinted() {
     Random random = new Random(1);
     String special = "/?#@:,&=%[] +";
     for (int i = 0; i < 2_000; i++) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Carries events of two days to a directory. */
+/** Ships two days of events to a directory. */
 final class ShipCommandTest {
 
   @TempDir private Path folder;
@@ -48,7 +48,7 @@ final class ShipCommandTest {
   }
 
   @Test
-  void eachDayGetsAFileThatIsVerified() throws IOException, JOSEException {
+  void eachDayGetsAVerifiableFile() throws IOException, JOSEException {
     try (FakeNode node = FakeNode.answering(200, "")) {
       node.first(sample.lines(0, 3)).first(sample.checkpoint(1)).first(sample.keys());
       CommandRun run = ship(node);
@@ -61,7 +61,7 @@ final class ShipCommandTest {
   }
 
   @Test
-  void itGoesOnWhereItWasKilledInTheMiddleOfALine() throws IOException {
+  void resumesAfterACrashInTheMiddleOfALine() throws IOException {
     try (FakeNode node = FakeNode.answering(200, "")) {
       node.first(sample.lines(0, 1));
       assertEquals(0, ship(node).exit());
@@ -75,14 +75,14 @@ final class ShipCommandTest {
   }
 
   @Test
-  void anAddressOfSomethingElseIsNoDirectory() {
+  void anUnknownUrlIsNotTreatedAsADirectory() {
     CommandRun run = run("ship", "--to", "mysql://db/audit");
     assertEquals(1, run.exit());
     assertTrue(run.err().contains("mysql://"), run::toString);
   }
 
   @Test
-  void aLoginThatCanNotBeReadIsNotPrinted() throws IOException {
+  void unparsableCredentialsAreNotPrinted() throws IOException {
     Path login = folder.resolve("client.properties");
     Files.writeString(login, "security.protocol=SASL_SSL\nsasl.jaas.config=Module a-secret");
     CommandRun run =
@@ -99,7 +99,7 @@ final class ShipCommandTest {
   }
 
   @Test
-  void anAddressOfKafkaNamesATopicAndNoPassword() {
+  void aKafkaAddressNeedsATopicAndRejectsAPassword() {
     assertTrue(run("ship", "--to", "kafka://broker").err().contains("HOST:PORT/TOPIC"));
     CommandRun secret = run("ship", "--to", "kafka://ann:secret@broker/events");
     assertEquals(1, secret.exit());
@@ -107,7 +107,7 @@ final class ShipCommandTest {
   }
 
   @Test
-  void libpqsKeywordsAreNoDirectory() {
+  void libpqKeywordsAreNotTreatedAsADirectory() {
     CommandRun run = run("ship", "--once", "--to", "host=db password=hunter2");
     assertEquals(1, run.exit());
     assertTrue(run.err().contains("postgresql://USER@HOST"), run::err);

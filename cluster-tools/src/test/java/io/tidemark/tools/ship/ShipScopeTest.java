@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The key of a shipper changes between two runs. An empty scope is that of an older version. */
+/** Tests changing a shipper's key between two runs. Older versions report an empty scope. */
 final class ShipScopeTest {
 
   private static final String TIME = "2026-12-22T10:00:00Z";

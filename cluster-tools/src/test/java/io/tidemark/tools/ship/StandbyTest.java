@@ -15,7 +15,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Two ship to one target. */
+/** Tests two shippers with one target. */
 final class StandbyTest {
 
   @Command
@@ -23,7 +23,7 @@ final class StandbyTest {
     @Mixin private ClientOptions client;
   }
 
-  /** Somebody else ships to it, and fails after a while. */
+  /** A target that another shipper writes to until it fails. */
   private record SharedTarget(Queue<String> places) implements Target {
 
     @Override
@@ -33,12 +33,12 @@ final class StandbyTest {
 
     @Override
     public String last() {
-      throw new AssertionError("whoever ships was disturbed");
+      throw new AssertionError("the standby disturbed the active shipper");
     }
 
     @Override
     public void put(String before, List<ShippedEvent> events, String last) {
-      throw new AssertionError("whoever ships was disturbed");
+      throw new AssertionError("the standby disturbed the active shipper");
     }
 
     @Override
@@ -48,7 +48,7 @@ final class StandbyTest {
 
     @Override
     public void recordScope(String cursor, String scope) {
-      throw new AssertionError("whoever ships was disturbed");
+      throw new AssertionError("the standby disturbed the active shipper");
     }
 
     @Override
@@ -56,7 +56,7 @@ final class StandbyTest {
   }
 
   @Test
-  void theSecondOneWaitsUntilAnEventIsShippedByNobody()
+  void theStandbyWaitsUntilAnEventIsLeftUnshipped()
       throws IOException, InterruptedException, JOSEException {
     EventChainSample sample = new EventChainSample("2026-12-22T10:00:00Z");
     SharedTarget target = new SharedTarget(new ArrayDeque<>(List.of("", "1", "2", "2", "2")));

@@ -10,20 +10,20 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The commands about transactions and gaps, against nodes that answer as told. */
+/** Tests the transaction and gap commands against fake nodes. */
 final class TransactionCommandsTest {
 
-  private static final String STANDS =
+  private static final String COMMITTED =
       "{\"id\":\"order-8812\",\"state\":\"committed\",\"reserved\":[{\"namespace\":\"invoices\","
           + "\"count\":1,\"ids\":[\"2026-0001\"]}]}";
 
-  private static String asked(FakeNode node, int place) {
-    return node.calls().get(place).replace(" application/json", "");
+  private static String request(FakeNode node, int index) {
+    return node.calls().get(index).replace(" application/json", "");
   }
 
   @Test
-  void reserveNamesTheTransactionAndWhatItIsToGet() {
-    try (FakeNode node = FakeNode.answering(201, STANDS)) {
+  void reserveSendsTheIdAndTheReservations() {
+    try (FakeNode node = FakeNode.answering(201, COMMITTED)) {
       CommandRun reserved =
           run(
               "tx",
@@ -41,41 +41,41 @@ final class TransactionCommandsTest {
           "PUT /v1/transactions/order-8812 {\"reserve\":[{\"namespace\":\"invoices\","
               + "\"number_at\":\"reserve\"},{\"namespace\":\"parcels\",\"count\":3,"
               + "\"number_at\":\"reserve\"}],\"ttl\":\"1h\"}",
-          asked(node, 0));
+          request(node, 0));
       assertEquals(2, run("tx", "reserve", "parcels=many", "--endpoints", node.url()).exit());
     }
   }
 
   @Test
-  void eachEndIsACallOfItsOwn() {
-    try (FakeNode node = FakeNode.answering(200, STANDS)) {
+  void commitVoidCancelAndShowSendTheirRequests() {
+    try (FakeNode node = FakeNode.answering(200, COMMITTED)) {
       String url = node.url();
       assertEquals(0, run("tx", "commit", "a b", "--endpoints", url).exit());
       assertEquals(0, run("tx", "void", "a", "--reason=no", "--endpoints", url).exit());
       assertEquals(0, run("tx", "cancel", "a", "--endpoints", url).exit());
       assertEquals(0, run("tx", "show", "a", "--endpoints", url).exit());
-      assertEquals("POST /v1/transactions/a%20b/commit {}", asked(node, 0));
-      assertEquals("POST /v1/transactions/a/void {\"reason\":\"no\"}", asked(node, 1));
-      assertEquals("POST /v1/transactions/a/cancel {}", asked(node, 2));
-      assertEquals("GET /v1/transactions/a", asked(node, 3));
+      assertEquals("POST /v1/transactions/a%20b/commit {}", request(node, 0));
+      assertEquals("POST /v1/transactions/a/void {\"reason\":\"no\"}", request(node, 1));
+      assertEquals("POST /v1/transactions/a/cancel {}", request(node, 2));
+      assertEquals("GET /v1/transactions/a", request(node, 3));
       assertEquals(0, run("tx", "commit", "a", "--after-restore", "--endpoints", url).exit());
-      assertEquals("POST /v1/transactions/a/commit {\"after_restore\":true}", asked(node, 4));
+      assertEquals("POST /v1/transactions/a/commit {\"after_restore\":true}", request(node, 4));
     }
   }
 
   @Test
   void commitVoidAndSagaAddSendTheAttempt() {
-    try (FakeNode node = FakeNode.answering(200, STANDS)) {
+    try (FakeNode node = FakeNode.answering(200, COMMITTED)) {
       String url = node.url();
       run("tx", "commit", "a", "--attempt=17", "--endpoints", url);
       run("tx", "void", "a", "--attempt=17", "--endpoints", url);
       run("saga", "add", "a", "https://a.example", "--attempt=17", "--endpoints", url);
-      assertEquals("POST /v1/transactions/a/commit {\"attempt\":\"17\"}", asked(node, 0));
-      assertEquals("POST /v1/transactions/a/void {\"attempt\":\"17\"}", asked(node, 1));
+      assertEquals("POST /v1/transactions/a/commit {\"attempt\":\"17\"}", request(node, 0));
+      assertEquals("POST /v1/transactions/a/void {\"attempt\":\"17\"}", request(node, 1));
       assertEquals(
           "POST /v1/transactions/a/compensations"
               + " {\"url\":\"https://a.example\",\"attempt\":\"17\"}",
-          asked(node, 2));
+          request(node, 2));
     }
   }
 
@@ -91,7 +91,7 @@ final class TransactionCommandsTest {
         FakeNode unsure = FakeNode.answering(503, "{\"outcome\":\"unknown\"}");
         FakeNode draining = FakeNode.answering(503, "{\"outcome\":\"refused\"}");
         FakeNode refusing = FakeNode.answering(403, "{\"outcome\":\"refused\"}");
-        FakeNode well = FakeNode.answering(200, STANDS)) {
+        FakeNode well = FakeNode.answering(200, COMMITTED)) {
       for (FakeNode doubtful : List.of(hangingUp, proxy, unsure)) {
         assertEquals(7, commitAt(doubtful, doubtful));
         assertEquals(7, commitAt(doubtful, refusing));
@@ -106,9 +106,9 @@ final class TransactionCommandsTest {
   }
 
   @Test
-  void aProxyFailureLeavesAChangeThatIsSentOnceUnknown() {
+  void aProxyFailureLeavesANonIdempotentChangeUnknown() {
     try (FakeNode proxy = FakeNode.answering(502, "Bad Gateway");
-        FakeNode well = FakeNode.answering(200, STANDS)) {
+        FakeNode well = FakeNode.answering(200, COMMITTED)) {
       String endpoints = proxy.url() + "," + well.url();
       assertEquals(7, run("tx", "reserve", "invoices", "--endpoints", endpoints).exit());
       assertEquals(7, run("namespace", "set", "a", "max=5", "--endpoints", endpoints).exit());
@@ -118,11 +118,12 @@ final class TransactionCommandsTest {
 
   @Test
   void listAndGapsPrintTables() {
-    try (FakeNode node = FakeNode.answering(200, "{\"transactions\":[%s]}".formatted(STANDS))) {
+    try (FakeNode node = FakeNode.answering(200, "{\"transactions\":[%s]}".formatted(COMMITTED))) {
       CommandRun listed =
           run("tx", "list", "--state=open", "--namespace=invoices", "--endpoints", node.url());
       assertTrue(listed.out().contains("2026-0001"), listed.out() + listed.err());
-      assertEquals("GET /v1/transactions?state=open&namespace=invoices&limit=1000", asked(node, 0));
+      assertEquals(
+          "GET /v1/transactions?state=open&namespace=invoices&limit=1000", request(node, 0));
     }
     String gaps =
         "{\"name\":\"invoices\",\"issued\":\"17\",\"explained\":\"2\",\"complete\":true,\"gaps\":[{\"first\":\"7\",\"last\":\"8\",\"count\":\"2\",\"cause\":\"voided\",\"reason\":\"typed"
@@ -136,7 +137,7 @@ final class TransactionCommandsTest {
           run("gaps", "invoices", "--period=2026-12", "-o", "json", "--endpoints", url)
               .out()
               .contains("\"issued\":\"17\""));
-      assertEquals("GET /v1/namespaces/invoices/gaps?period=2026-12&limit=1000", asked(node, 1));
+      assertEquals("GET /v1/namespaces/invoices/gaps?period=2026-12&limit=1000", request(node, 1));
       assertEquals(0, run("gaps", "invoices", "--csv", "--endpoints", url).exit());
       assertTrue(node.calls().get(2).contains("text/csv"), node.calls()::toString);
     }

@@ -16,13 +16,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Lets everybody pass, until a test makes a key. */
+/** Admits every request until a test creates a key. */
 public final class FakeAdmission implements Admission {
 
   private final Map<String, Caller> callers = new ConcurrentHashMap<>();
   private final AtomicLong generation = new AtomicLong();
 
-  /** From now on only keys pass. */
+  /** Creates a key. From now on, requests need a key. */
   public void make(String key, TenantId tenant, Grants grants) {
     callers.put(
         key,
@@ -30,19 +30,19 @@ public final class FakeAdmission implements Admission {
     renew();
   }
 
-  /** Ends a key that was made. */
+  /** Revokes a key. */
   public void end(String key) {
     callers.remove(key);
     renew();
   }
 
-  /** Forgets all keys: everybody passes again. */
+  /** Deletes all keys, so that every request is admitted again. */
   public void open() {
     callers.clear();
     renew();
   }
 
-  /** Has everybody judged anew. */
+  /** Invalidates cached authentication results. */
   public void renew() {
     generation.incrementAndGet();
   }

@@ -25,7 +25,7 @@ final class Http2ConnectionsTest {
   }
 
   @Test
-  void aSilentConnectionIsClosed() {
+  void anIdleConnectionIsClosed() {
     connection.pipeline().fireUserEventTriggered(IdleStateEvent.FIRST_READER_IDLE_STATE_EVENT);
     assertTrue(connection.isOpen());
     connection.pipeline().fireUserEventTriggered(IdleStateEvent.FIRST_ALL_IDLE_STATE_EVENT);
@@ -33,14 +33,14 @@ final class Http2ConnectionsTest {
   }
 
   @Test
-  void aBrokenConnectionIsClosedWithoutAWord() {
+  void aBrokenConnectionIsClosedSilently() {
     connection.pipeline().fireExceptionCaught(new IOException("reset"));
     assertFalse(connection.isOpen());
-    connection.checkException(); // Throws what nobody has seen to.
+    connection.checkException(); // Rethrows any unhandled exception.
   }
 
   @Test
-  void oneThatSpeaksHttp1IsLeftToTheFramework() {
+  void anHttp1ConnectionIsLeftToTheFramework() {
     connection
         .pipeline()
         .addLast(

@@ -43,7 +43,7 @@ final class ReferenceTest {
   }
 
   @Test
-  void theReferenceTellsTheDefaultRangeSizes() throws IOException {
+  void theReferenceStatesTheDefaultRangeSizes() throws IOException {
     String sizes =
         "`range_size_min`, `range_size_max` | `\"%d\"`, `\"%d\"` |"
             .formatted(SequenceRule.DEFAULT.rangeSizeMin(), SequenceRule.DEFAULT.rangeSizeMax());

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class RequestRunnerTest {
 
   @Test
-  void aCallThatComesAfterTheInterruptIsToldThatTheNodeStops() throws Exception {
+  void aRequestAfterTheInterruptIsRefusedBecauseTheNodeIsStopping() throws Exception {
     BlockingExecutor waitingCalls = new BlockingExecutor(new BlockingLimit(1));
     RequestRunner exchanges =
         new RequestRunner(
@@ -27,7 +27,7 @@ final class RequestRunnerTest {
     waitingCalls.interrupt();
     HttpRequest<?> request = new SimpleHttpRequest<>(HttpMethod.GET, "/v1/namespaces", null);
 
-    HttpResponse<byte[]> answer =
+    HttpResponse<byte[]> response =
         exchanges
             .blocking(
                 request,
@@ -37,8 +37,8 @@ final class RequestRunnerTest {
             .toCompletableFuture()
             .get();
 
-    assertEquals(503, answer.code());
-    String body = new String(answer.body(), StandardCharsets.UTF_8);
+    assertEquals(503, response.code());
+    String body = new String(response.body(), StandardCharsets.UTF_8);
     assertTrue(body.contains("\"code\":\"draining\""), body);
   }
 }

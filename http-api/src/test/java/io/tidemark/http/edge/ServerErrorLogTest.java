@@ -25,20 +25,20 @@ final class ServerErrorLogTest {
     }
   }
 
-  private void aSecondPasses() {
+  private void advanceOneSecond() {
     List<Runnable> due = List.copyOf(afterASecond);
     afterASecond.clear();
     due.forEach(Runnable::run);
   }
 
   @Test
-  void aFewOfEachKindAreWrittenASecondAndTheOthersAreCounted() {
+  void eachCodeIsRateLimitedAndSuppressedErrorsAreCounted() {
     refuse(Code.NO_QUORUM, 1_000);
     refuse(Code.DRAINING, 1);
     assertEquals(ServerErrorLog.LINES_MAX + 1, lines.size());
     assertEquals("refused POST /generate with 503 no_quorum: why", lines.getFirst());
 
-    aSecondPasses();
+    advanceOneSecond();
     assertEquals("refused 997 more requests with no_quorum within a second", lines.getLast());
     assertEquals(ServerErrorLog.LINES_MAX + 2, lines.size());
     assertEquals(List.of(), afterASecond, "nothing runs while nothing is refused");
@@ -48,7 +48,7 @@ final class ServerErrorLogTest {
   }
 
   @Test
-  void whatIsAboutTheRequestOrToldWithItsCauseIsLeftOut() {
+  void clientErrorsAndErrorsLoggedWithTheirCauseAreSkipped() {
     for (Code code : List.of(Code.SEQUENCE_EXHAUSTED, Code.RULE_FROZEN, Code.NAMESPACE_NOT_FOUND)) {
       assertFalse(ServerErrorLog.isServerError(ProblemType.of(code)), code::name);
     }

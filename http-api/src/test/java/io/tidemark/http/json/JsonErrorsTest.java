@@ -41,12 +41,12 @@ final class JsonErrorsTest {
           {"a":1        | it ends too soon
           {"a":"b       | it ends too soon
           """)
-  void aSyntaxErrorIsDescribedInOurOwnWords(String body, String expected) {
+  void aSyntaxErrorIsDescribedWithoutParserJargon(String body, String expected) {
     assertDescribed(body, expected);
   }
 
   @Test
-  void soAreTheLimitsOfTheParser() {
+  void parserLimitsAreDescribedWithoutParserJargon() {
     assertDescribed("[".repeat(100), "arrays and objects are nested too deeply");
     assertDescribed("1".repeat(2_000), "a name, string or number is too long");
   }

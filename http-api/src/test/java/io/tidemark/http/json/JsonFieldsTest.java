@@ -18,7 +18,7 @@ final class JsonFieldsTest {
   }
 
   @Test
-  void aFieldHasOneFaultAndThatIsTheFirst() throws Exception {
+  void onlyTheFirstErrorOfAFieldIsKept() throws Exception {
     JsonFields fields = fields("{\"id\":12345}");
     assertEquals(Optional.empty(), fields.text("id"));
     fields.addError("id", "is required");
@@ -26,14 +26,14 @@ final class JsonFieldsTest {
   }
 
   @Test
-  void aTimeIsReadAsItIsWritten() throws Exception {
+  void anRfc3339TimeIsParsed() throws Exception {
     assertEquals(
         Optional.of(Instant.parse("2024-01-01T00:00:00.123Z")),
         fields("{\"at\":\"2024-01-01T00:00:00.123Z\"}").time("at"));
     assertEquals(Optional.empty(), fields("{\"at\":null}").time("at"));
   }
 
-  /** What is meant is plain, and the caller can copy it. */
+  /** The intended time is clear, so the message shows it in a form that can be copied. */
   @ParameterizedTest
   @CsvSource({
     "1288834974657,2010-11-04T01:42:54.657Z",
@@ -43,14 +43,16 @@ final class JsonFieldsTest {
     "-1,2024-01-01T00:00:00Z",
     "true,2024-01-01T00:00:00Z"
   })
-  void aTimeInAnotherFormIsRefusedWithTheRightOne(String given, String right) throws Exception {
+  void aTimeInAnotherFormatIsRefusedWithTheCorrectForm(String given, String right)
+      throws Exception {
     JsonFields fields = fields("{\"at\":%s}".formatted(given));
     assertEquals(Optional.empty(), fields.time("at"));
-    String told = given.startsWith("\"") ? "the string " + given : given;
+    String reported = given.startsWith("\"") ? "the string " + given : given;
     assertEquals(
         List.of(
             new FieldFault(
-                "at", "must be a time of RFC 3339, such as \"%s\", not %s".formatted(right, told))),
+                "at",
+                "must be a time of RFC 3339, such as \"%s\", not %s".formatted(right, reported))),
         fields.errors());
   }
 }

@@ -7,11 +7,11 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.NetworkException;
 import org.junit.jupiter.api.Test;
 
-/** What people read when Kafka fails. */
+/** Tests the messages for Kafka errors. */
 final class KafkaErrorsTest {
 
   @Test
-  void anErrorWithoutWordsIsNamed() {
+  void anErrorWithoutAMessageIsNamedByItsClass() {
     KafkaAddress address = KafkaAddress.of("kafka://broker/events");
     KafkaException silent = new KafkaException(new NetworkException(""));
     assertEquals(

@@ -14,7 +14,7 @@ final class OAuthAllowListTest {
   private final Properties system = new Properties();
 
   @Test
-  void whatTheSettingsNameIsAllowed() {
+  void locationsInTheSettingsAreAllowed() {
     settings.put("sasl.oauthbearer.token.endpoint.url", "https://login.example.com/token ");
     settings.put("sasl.oauthbearer.assertion.file", "assertion.jwt");
     OAuthAllowList.allow(settings, system);
@@ -28,7 +28,7 @@ final class OAuthAllowListTest {
   }
 
   @Test
-  void theUsersOwnListStays() {
+  void anExistingAllowListIsKept() {
     settings.put("sasl.oauthbearer.token.endpoint.url", "https://login.example.com/token");
     system.put(OAuthAllowList.URLS, "https://other.example.com/token");
     OAuthAllowList.allow(settings, system);
