@@ -32,4 +32,10 @@ public record Destination(
         stored.formerSignsUntil().orElse(null),
         secret.map(WebhookSecret::text).orElse(null));
   }
+
+  /** Omits the secret. */
+  @Override
+  public String toString() {
+    return "Destination[" + name + "]";
+  }
 }

@@ -33,4 +33,10 @@ public record DestinationRequest(
               .formatted(WebhookSecret.BYTES_MIN, WebhookSecret.BYTES_MAX));
     }
   }
+
+  /** Omits the secret. */
+  @Override
+  public String toString() {
+    return "DestinationRequest[" + url + "]";
+  }
 }
