@@ -102,12 +102,13 @@ final class LeasesResource {
   /** Release a lease. */
   @Delete("/v1/leases/{name}")
   @RequiresPermission(Permission.ISSUE)
+  @Parameter(name = "name", in = ParameterIn.PATH)
   @Parameter(
       name = "token",
       in = ParameterIn.QUERY,
       required = true,
       description = "the holder's fencing token",
-      schema = @Schema(implementation = String.class))
+      schema = @Schema(type = "string"))
   ReleasedLease releaseLease(
       Exchange exchange, @PathVariable String name, @Parameter(hidden = true) @Body byte[] body)
       throws ApiErrorException {
