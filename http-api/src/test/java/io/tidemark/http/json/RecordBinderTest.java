@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.http.api.Page;
-import io.tidemark.http.api.lease.LeaseRequest;
+import io.tidemark.http.api.transaction.Reason;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
@@ -253,24 +253,35 @@ public final class RecordBinderTest {
         errors(json, Rules.class));
   }
 
-  /** Finds the API's records that are named or validated as requests. */
+  /** Finds the API's records that are validated, or documented as a request body. */
   static List<Class<?>> requestRecords()
       throws IOException, URISyntaxException, ClassNotFoundException {
     Path classes = Path.of(Page.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    List<String> bodies =
+        ApiJson.MAPPER
+            .readTree(classes.resolve("META-INF/swagger/openapi.json").toFile())
+            .findValues("requestBody")
+            .stream()
+            .map(body -> body.findPath("$ref").asText().replaceAll(".*[/.]", ""))
+            .toList();
     List<Class<?>> records = new ArrayList<>();
     try (Stream<Path> files = Files.walk(classes.resolve("io/tidemark/http/api"))) {
       for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
         String name = classes.relativize(file).toString().replace(File.separatorChar, '.');
         Class<?> type = Class.forName(name.replaceFirst("\\.class$", ""));
         if (type.isRecord()
-            && (Validated.class.isAssignableFrom(type)
-                || type.getSimpleName().matches(".*Request|Reason"))) {
+            && (Validated.class.isAssignableFrom(type) || bodies.contains(schemaName(type)))) {
           records.add(type);
         }
       }
     }
-    assertTrue(records.contains(LeaseRequest.class), records::toString);
+    assertTrue(records.contains(Reason.class), records::toString);
     return records;
+  }
+
+  private static String schemaName(Class<?> type) {
+    Schema schema = type.getAnnotation(Schema.class);
+    return schema == null || schema.name().isEmpty() ? type.getSimpleName() : schema.name();
   }
 
   @ParameterizedTest
