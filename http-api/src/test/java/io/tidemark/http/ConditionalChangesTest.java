@@ -41,7 +41,7 @@ final class ConditionalChangesTest {
   }
 
   @Test
-  void ifMatchLetsOnlyTheNamedGenerationChange() throws Exception {
+  void ifMatchChangesOnlyTheGivenGeneration() throws Exception {
     server.put(ORDERS, SEQUENCE);
     assertProblem(server.put(ORDERS, SEQUENCE, "If-Match", "\"7\""), 412, "precondition_failed");
     Reply changed = server.put(ORDERS, SEQUENCE, "If-Match", "\"1\"");
@@ -53,7 +53,7 @@ final class ConditionalChangesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"\"1\"", "W/\"1\"", "\"7\" , \"1\"", "*"})
-  void aReadThatTheCallerHasAlreadyIsNotSentAgain(String known) throws Exception {
+  void aMatchingEtagReturnsNotModified(String known) throws Exception {
     server.put(ORDERS, SEQUENCE);
     for (String method : List.of("GET", "HEAD")) {
       Reply same = server.send(method, ORDERS, BodyPublishers.noBody(), "If-None-Match", known);
@@ -73,15 +73,15 @@ final class ConditionalChangesTest {
   }
 
   @Test
-  void whatIsNotSentAgainLeavesTheConnectionAsItWas() throws Exception {
+  void notModifiedKeepsTheConnectionUsable() throws Exception {
     server.put(ORDERS, SEQUENCE);
     String read = "GET " + ORDERS + " HTTP/1.1\r\nHost: a\r\nIf-None-Match: \"1\"\r\n";
-    String answers =
+    String responses =
         server.rawUntilClosed(
             (read + "\r\n" + read + "Connection: close\r\n\r\n")
                 .getBytes(StandardCharsets.US_ASCII));
-    assertEquals(3, answers.split("HTTP/1.1 304 ", -1).length, answers);
-    assertFalse(answers.toLowerCase(Locale.ROOT).contains("content-length"), answers);
+    assertEquals(3, responses.split("HTTP/1.1 304 ", -1).length, responses);
+    assertFalse(responses.toLowerCase(Locale.ROOT).contains("content-length"), responses);
   }
 
   @Test
@@ -101,7 +101,7 @@ final class ConditionalChangesTest {
   }
 
   @Test
-  void ifMatchStarNeedsAnyNamespace() throws Exception {
+  void ifMatchStarRequiresAnExistingNamespace() throws Exception {
     assertProblem(server.put(ORDERS, SEQUENCE, "If-Match", "*"), 412, "precondition_failed");
     server.put(ORDERS, SEQUENCE);
     assertEquals(200, server.put(ORDERS, SEQUENCE, "If-Match", "*").status());
@@ -109,14 +109,14 @@ final class ConditionalChangesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"W/\"1\"", "\"abc\"", "\"01\"", "\"99999999999999999999\"", "\"\""})
-  void aTagThatIsNoGenerationMatchesNothing(String tag) throws Exception {
+  void aTagThatIsNotAGenerationNeverMatches(String tag) throws Exception {
     server.put(ORDERS, SEQUENCE);
     assertProblem(server.put(ORDERS, SEQUENCE, "If-Match", tag), 412, "precondition_failed");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"1", "\"1", "\"1\" \"2\"", "\"1\",x", "*,\"1\"", "w/\"1\"", ","})
-  void aListOfTagsThatIsNoneIsMalformed(String header) throws Exception {
+  void rejectsAMalformedTagList(String header) throws Exception {
     server.put(ORDERS, SEQUENCE);
     assertProblem(server.put(ORDERS, SEQUENCE, "If-Match", header), 400, "request_malformed");
   }

@@ -53,7 +53,7 @@ final class FormsTest {
   }
 
   @Test
-  void aPresetIsToldWithAllItsFieldsAndTheEndOfItsTime() throws Exception {
+  void aPresetIsReturnedWithAllFieldsAndItsExhaustionTime() throws Exception {
     JsonNode rule = stored("{\"kind\":\"snowflake\",\"layout\":{\"preset\":\"sonyflake\"}}");
     assertEquals(
         json(
@@ -66,7 +66,7 @@ final class FormsTest {
   }
 
   @Test
-  void thePresetOfBaiduTakesTheEpochThatItNeeds() throws Exception {
+  void theBaiduPresetTakesAnEpoch() throws Exception {
     String layout = "{\"preset\":\"baidu\",\"epoch\":\"2026-01-01T00:00:00Z\"}";
     JsonNode rule = stored("{\"kind\":\"snowflake\",\"layout\":%s}".formatted(layout));
     assertEquals(
@@ -80,7 +80,7 @@ final class FormsTest {
   }
 
   @Test
-  void aLayoutOfOnesOwnIsTheUsualOneButForWhatItSays() throws Exception {
+  void aCustomLayoutTakesDefaultsForOmittedFields() throws Exception {
     JsonNode rule =
         stored(
             """
@@ -98,26 +98,26 @@ final class FormsTest {
   }
 
   @Test
-  void aLayoutAsItIsToldCanBePutAgain() throws Exception {
+  void aReturnedLayoutCanBePutAgain() throws Exception {
     for (String layout :
         List.of(
             "{\"preset\":\"twitter\"}",
             "{\"preset\":\"baidu\",\"epoch\":\"2026-01-01T00:00:00Z\"}",
             "{\"worker_bits\":9}",
             "{}")) {
-      JsonNode told =
+      JsonNode returned =
           stored("{\"kind\":\"snowflake\",\"layout\":%s}".formatted(layout)).path("layout");
       ObjectNode rule = JsonMapper.builder().build().createObjectNode();
-      rule.put("kind", "snowflake").set("layout", told);
+      rule.put("kind", "snowflake").set("layout", returned);
       Reply again = server.put(ORDERS, rule.toString());
       assertEquals(200, again.status(), again.body());
-      assertEquals(told, again.json().path("layout"));
+      assertEquals(returned, again.json().path("layout"));
       server.node.reset();
     }
   }
 
   @Test
-  void kindsThatLeaveAChoiceTellTheUsualFormAndOthersTellNone() throws Exception {
+  void onlyConfigurableKindsReturnTheirDefaultFormat() throws Exception {
     assertEquals("canonical", stored("{\"kind\":\"uuid7\"}").path("rendering").asText());
     server.node.reset();
     JsonNode narrow = stored("{\"kind\":\"snowflake53\"}");
@@ -145,7 +145,7 @@ final class FormsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"order_line", ""})
-  void aTypeidHasThePrefixThatIsGiven(String prefix) throws Exception {
+  void aTypeidKeepsTheGivenPrefix(String prefix) throws Exception {
     assertEquals(
         prefix,
         stored("{\"kind\":\"typeid\",\"prefix\":\"%s\"}".formatted(prefix))
@@ -184,14 +184,14 @@ final class FormsTest {
         "{\"kind\":\"snowflake53\",\"layout\":{\"sequence_bits\":8}}|layout",
         "{\"kind\":\"ksuid\",\"exhausted_at\":\"2150-01-01T00:00:00Z\"}|exhausted_at"
       })
-  void aFormThatCannotBeIsRefusedByField(String rule, String field) throws Exception {
+  void anInvalidFormatIsRejectedWithAFieldError(String rule, String field) throws Exception {
     Reply reply = server.put(ORDERS, rule);
     assertProblem(reply, 422, "rule_invalid");
     assertFaults(reply, field);
   }
 
   @Test
-  void anEpochInMillisecondsIsRefusedWithTheTimeThatItStandsFor() throws Exception {
+  void anEpochInMillisecondsIsRejectedWithTheEquivalentTimestamp() throws Exception {
     Reply reply =
         server.put(ORDERS, "{\"kind\":\"snowflake\",\"layout\":{\"epoch\":1288834974657}}");
     assertProblem(reply, 422, "rule_invalid");
@@ -202,7 +202,7 @@ final class FormsTest {
   }
 
   @Test
-  void aLayoutWhoseTimeHasRunOutIsNoReasonToTryAgain() throws Exception {
+  void anExhaustedLayoutIsNotRetryable() throws Exception {
     server.node.problem =
         Problem.refused(Problem.Code.LAYOUT_EXHAUSTED, "IDs of this form end at ...");
     assertProblem(server.post("/generate", "{}"), 507, "layout_exhausted");

@@ -55,7 +55,7 @@ final class NamespacesTest {
   }
 
   @Test
-  void creatingGives201AndChangingGives200WithTheStoredRule() throws Exception {
+  void createReturns201AndUpdateReturns200WithTheStoredRule() throws Exception {
     Reply created = server.put(ORDERS, SEQUENCE);
     assertEquals(201, created.status(), created.body());
     assertEquals("\"1\"", created.header("ETag"));
@@ -82,7 +82,7 @@ final class NamespacesTest {
   }
 
   @Test
-  void theContractsExampleRuleIsAccepted() throws Exception {
+  void acceptsTheDocumentedExampleRule() throws Exception {
     String rule =
         "{\"kind\":\"sequence\",\"mode\":\"range\",\"start\":\"1\",\"step\":\"1\",\"max\":null,"
             + "\"template\":null}";
@@ -90,7 +90,7 @@ final class NamespacesTest {
   }
 
   @Test
-  void aRuleThatSaysNothingIsAUuid7() throws Exception {
+  void anEmptyRuleDefaultsToUuid7() throws Exception {
     Reply reply = server.put(ORDERS, "{}");
     assertEquals(201, reply.status());
     assertEquals("uuid7", reply.json().path("kind").asText());
@@ -141,7 +141,7 @@ final class NamespacesTest {
   }
 
   @Test
-  void aRangeSizeThatIsLeftOutFitsTheOneThatIsGiven() throws Exception {
+  void anOmittedRangeSizeIsAdjustedToTheGivenOne() throws Exception {
     JsonNode small = server.put(ORDERS, "{\"kind\":\"sequence\",\"range_size_max\":\"10\"}").json();
     assertEquals("10", small.path("range_size_min").asText());
     JsonNode large =
@@ -192,12 +192,12 @@ final class NamespacesTest {
         "{\"kindd\":\"sequence\"}|kindd",
         "[]|body"
       })
-  void aRuleThatCannotBeStoredIsRefusedByField(String rule, String field) throws Exception {
+  void anInvalidRuleIsRejectedWithAFieldError(String rule, String field) throws Exception {
     Reply reply = server.put(ORDERS, rule);
     assertProblem(reply, 422, "rule_invalid");
     assertFaults(reply, field);
     assertTrue(reply.json().path("detail").asText().contains("orders"));
-    assertTrue(server.node.changes.isEmpty(), "the node was not even asked");
+    assertTrue(server.node.changes.isEmpty(), "the node was not called");
   }
 
   @ParameterizedTest
@@ -230,7 +230,7 @@ final class NamespacesTest {
         "%C3%BC",
         "a123456789012345678901234567890123456789012345678901234567890123"
       })
-  void aNameThatCannotExistIsInvalid(String name) throws Exception {
+  void rejectsAnInvalidName(String name) throws Exception {
     String path = "/v1/namespaces/" + name;
     for (Reply reply :
         List.of(
@@ -240,7 +240,7 @@ final class NamespacesTest {
             server.post(path + "/raise", "{\"to\":5}"))) {
       assertProblem(reply, 422, "request_invalid");
       assertFaults(reply, "name");
-      assertTrue(reply.json().path("detail").asText().contains("a-z"), "the grammar is told");
+      assertTrue(reply.json().path("detail").asText().contains("a-z"), "the syntax is explained");
     }
   }
 
@@ -257,7 +257,7 @@ final class NamespacesTest {
   }
 
   @Test
-  void readingShowsTheMark() throws Exception {
+  void getReturnsTheHighWaterMark() throws Exception {
     server.put(ORDERS, SEQUENCE);
     Reply reply = server.get(ORDERS);
     assertEquals(200, reply.status());
@@ -283,7 +283,7 @@ final class NamespacesTest {
   }
 
   @Test
-  void readsAreLinearizableUnlessToldOtherwise() throws Exception {
+  void readsAreLinearizableByDefault() throws Exception {
     server.get("/v1/namespaces/default");
     server.get("/v1/namespaces/default?consistency=local");
     server.get("/v1/namespaces/default?consistency=linearizable&other=ignored");
@@ -312,7 +312,7 @@ final class NamespacesTest {
     "limit=99999999999,limit",
     "limit=1&limit=2,limit"
   })
-  void aParameterThatMeansNothingIsInvalid(String query, String field) throws Exception {
+  void rejectsAnInvalidQueryParameter(String query, String field) throws Exception {
     Reply reply = server.get("/v1/namespaces?" + query);
     assertProblem(reply, 422, "request_invalid");
     assertFaults(reply, field);
@@ -320,7 +320,7 @@ final class NamespacesTest {
   }
 
   @Test
-  void aListComesInPages() throws Exception {
+  void theListIsPaginated() throws Exception {
     for (String name : List.of("a", "b", "c", "d")) {
       server.put("/v1/namespaces/" + name, "{}");
     }
@@ -340,7 +340,7 @@ final class NamespacesTest {
   }
 
   @Test
-  void deletingTellsWhoStillHolds() throws Exception {
+  void deleteReportsNodesThatStillUseTheRule() throws Exception {
     server.put(ORDERS, SEQUENCE);
     Reply reply = server.delete(ORDERS);
     assertEquals(200, reply.status(), reply.body());
@@ -393,7 +393,7 @@ final class NamespacesTest {
   }
 
   @Test
-  void whatTheNodeDeniesIsDeniedEverywhere() throws Exception {
+  void everyRouteReportsTheNodesFailure() throws Exception {
     server.node.problem =
         new Problem(
             Problem.Code.NO_QUORUM, "no leader", Problem.Effect.REFUSED, true, 3, List.of());
@@ -414,14 +414,14 @@ final class NamespacesTest {
   }
 
   @Test
-  void onlyJsonIsAnswered() throws Exception {
+  void onlyJsonResponsesAreOffered() throws Exception {
     assertProblem(server.get(ORDERS, "Accept", "text/plain"), 406, "not_acceptable");
     assertProblem(server.put(ORDERS, "{}", "Accept", "text/plain"), 406, "not_acceptable");
     assertTrue(server.node.changes.isEmpty());
   }
 
   @Test
-  void aPreviewGoesByTheNamespacesRuleOrByTheOneInTheBody() throws Exception {
+  void previewUsesTheStoredRuleOrTheOneInTheBody() throws Exception {
     Reply own = server.post(ORDERS + "/preview", "");
     assertEquals(
         "{\"name\":\"orders\",\"period\":\"2026\",\"examples\":[\"its own\"],"
@@ -456,7 +456,7 @@ final class NamespacesTest {
         "{\"max\":\"9999\"}",
         "{\"kind\":null}"
       })
-  void aRuleWithoutAKindNeverChangesTheKindOfWhatIsThere(String rule) throws Exception {
+  void aRuleWithoutAKindNeverChangesAnExistingKind(String rule) throws Exception {
     server.put(ORDERS, "{\"kind\":\"sequence\",\"start\":\"500\"}");
     Reply refused = server.put(ORDERS, rule);
     assertProblem(refused, 422, "rule_invalid");
@@ -469,7 +469,7 @@ final class NamespacesTest {
   }
 
   @Test
-  void aRuleWithoutAKindChangesWhatHasTheDefaultKind() throws Exception {
+  void aRuleWithoutAKindUpdatesANamespaceOfTheDefaultKind() throws Exception {
     server.put(ORDERS, "");
     Reply changed = server.put(ORDERS, "{\"description\":\"tickets\"}", "If-Match", "\"1\"");
     assertEquals(200, changed.status(), changed.body());
@@ -479,7 +479,7 @@ final class NamespacesTest {
   }
 
   @Test
-  void aSequenceThatIsMadeInBetweenIsNotChangedByARuleWithoutAKind() throws Exception {
+  void aRuleWithoutAKindDoesNotOverwriteAConcurrentlyCreatedSequence() throws Exception {
     server.node.beforePut.add(
         () -> server.node.store(NAME, NamespaceRule.of(SequenceRule.DEFAULT)));
     assertFaults(server.put(ORDERS, "{}"), "kind");
@@ -490,7 +490,7 @@ final class NamespacesTest {
     return server.send("PATCH", ORDERS, BodyPublishers.ofString(patch), headers);
   }
 
-  /** Rules with a value of its own in every field that their kind has. */
+  /** Rules with a non-default value in every field of their kind. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -506,7 +506,7 @@ final class NamespacesTest {
         "{\"kind\":\"ksuid\"}",
         "{\"kind\":\"objectid\"}"
       })
-  void aPatchChangesTheFieldsThatItNamesAndNoOther(String rule) throws Exception {
+  void aPatchChangesOnlyTheGivenFields(String rule) throws Exception {
     assertEquals(201, server.put(ORDERS, rule).status());
     NamespaceRule before = server.node.rule(NAME);
     Reply changed = patch("{\"description\":\"of 2027\"}");
@@ -520,7 +520,7 @@ final class NamespacesTest {
   }
 
   @Test
-  void nullBringsADefaultBackAndLabelsAreMergedOneByOne() throws Exception {
+  void nullRestoresADefaultAndLabelsAreMergedByKey() throws Exception {
     server.put(
         ORDERS,
         "{\"kind\":\"sequence\",\"max\":\"50\",\"description\":\"x\",\"labels\":{\"a\":\"1\",\"b\":\"2\"}}");
@@ -534,7 +534,7 @@ final class NamespacesTest {
   }
 
   @Test
-  void aRangeSizeThatNobodyChoseGivesWayToTheOneInThePatch() throws Exception {
+  void aDefaultRangeSizeIsAdjustedToThePatchedOne() throws Exception {
     server.put(ORDERS, SEQUENCE);
     assertEquals("10", patch("{\"range_size_max\":\"10\"}").json().path("range_size_min").asText());
     assertFaults(patch("{\"range_size_max\":\"9\"}"), "range_size_max");
@@ -556,16 +556,16 @@ final class NamespacesTest {
         "{\"labels\":{\"a\":1}}|labels.a",
         "[]|body"
       })
-  void aPatchThatMakesNoRuleIsRefusedByField(String patch, String field) throws Exception {
+  void anInvalidPatchIsRejectedWithAFieldError(String patch, String field) throws Exception {
     server.put(ORDERS, SEQUENCE);
     Reply refused = patch(patch);
     assertProblem(refused, 422, "rule_invalid");
     assertFaults(refused, field);
-    assertEquals(1, server.node.changes.size(), "the node was not asked");
+    assertEquals(1, server.node.changes.size(), "the node was not called");
   }
 
   @Test
-  void aPatchIsMadeOnTopOfTheChangesThatCameBetween() throws Exception {
+  void aPatchIsReappliedAfterConcurrentChanges() throws Exception {
     server.put(ORDERS, SEQUENCE);
     server.node.beforePut.add(
         () ->
@@ -578,7 +578,7 @@ final class NamespacesTest {
   }
 
   @Test
-  void aPatchThatIsAlwaysOvertakenGivesUp() throws Exception {
+  void aPatchFailsAfterRepeatedConflicts() throws Exception {
     server.put(ORDERS, SEQUENCE);
     for (int i = 0; i < 100; i++) {
       server.node.beforePut.add(
@@ -588,7 +588,7 @@ final class NamespacesTest {
   }
 
   @Test
-  void aPatchHonoursConditionsAndIsForWhatExists() throws Exception {
+  void aPatchHonoursPreconditionsAndRequiresAnExistingNamespace() throws Exception {
     assertProblem(patch("{\"description\":\"x\"}"), 404, "namespace_not_found");
     server.put(ORDERS, SEQUENCE);
     server.node.beforePut.add(
@@ -602,7 +602,7 @@ final class NamespacesTest {
   }
 
   @Test
-  void thatANameIsNewCanBeSaidOfASequence() throws Exception {
+  void neverIssuedIsOnlyForSequences() throws Exception {
     assertEquals(201, server.put(ORDERS, SEQUENCE).status());
     assertTrue(server.node.vouched.isEmpty());
     assertEquals(200, patch("{\"never_issued\":true}").status());

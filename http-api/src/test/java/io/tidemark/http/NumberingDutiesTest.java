@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a rule says of quarters, fiscal years and documents that come late. */
+/** Rules with quarters, fiscal years and late documents. */
 class NumberingDutiesTest {
 
   private static final String INVOICES = "/v1/namespaces/invoices";
@@ -42,7 +42,7 @@ class NumberingDutiesTest {
   }
 
   @Test
-  void aFiscalYearIsToldAsItWasPutAndCanBePutAgain() throws Exception {
+  void aFiscalYearRoundTrips() throws Exception {
     String rule =
         """
         {"kind":"sequence","template":"INV/{date:FF-ff}/{seq:4}","reset":"yearly",
@@ -56,7 +56,7 @@ class NumberingDutiesTest {
   }
 
   @Test
-  void aCalendarYearIsNotTold() throws Exception {
+  void theDefaultYearStartIsOmitted() throws Exception {
     String rule =
         "{\"kind\":\"sequence\",\"template\":\"{date:yyyy'Q'Q}-{seq}\",\"reset\":\"quarterly\"}";
     assertEquals(201, server.put(INVOICES, rule).status());
@@ -88,29 +88,29 @@ class NumberingDutiesTest {
         "{\"date\":20261130}",
         "{\"date\":\"2026-11-30\",\"format\":\"ulid\"}"
       })
-  void whatIsNoDateOrHasNoneIsRefused(String body) throws Exception {
+  void rejectsAnInvalidOrInapplicableDate(String body) throws Exception {
     Reply reply = server.post("/generate", body);
     assertProblem(reply, 422, "request_invalid");
     assertFaults(reply, "date");
   }
 
   @Test
-  void aPeriodThatIsNotOpenIsNoReasonToTryAgain() throws Exception {
+  void aPeriodThatIsNotOpenIsNotRetryable() throws Exception {
     server.node.problem = Problem.refused(Problem.Code.PERIOD_NOT_OPEN, "period 2026-11 ended");
     assertProblem(server.post("/generate", "{\"date\":\"2026-11-30\"}"), 409, "period_not_open");
   }
 
   @ParameterizedTest
   @CsvSource({"5d, 5d", "48h, 2d", "90m, 90m", "3600s, 1h", "61s, 61s"})
-  void howLongAPeriodStaysOpenIsToldInTheLargestUnit(String given, String told) throws Exception {
+  void lateIsReturnedInTheLargestUnit(String given, String returned) throws Exception {
     String rule =
         """
         {"kind":"sequence","template":"{date:yyyyMM}-{seq}","reset":"monthly","late":"%s"}
         """
             .formatted(given);
     assertEquals(201, server.put(INVOICES, rule).status());
-    assertEquals(told, server.get(INVOICES).json().path("late").asText());
-    assertEquals(200, server.put(INVOICES, rule.replace(given, told)).status());
+    assertEquals(returned, server.get(INVOICES).json().path("late").asText());
+    assertEquals(200, server.put(INVOICES, rule.replace(given, returned)).status());
   }
 
   @ParameterizedTest
@@ -127,7 +127,8 @@ class NumberingDutiesTest {
         "\"template\":\"{date:yyyy}-{seq}\",\"reset\":\"yearly\",\"late\":5|late",
         "\"late\":\"5d\"|late"
       })
-  void aYearThatCannotBeIsRefusedByField(String fields, String field) throws Exception {
+  void invalidPeriodSettingsAreRejectedWithAFieldError(String fields, String field)
+      throws Exception {
     Reply reply = server.put(INVOICES, "{\"kind\":\"sequence\",%s}".formatted(fields));
     assertProblem(reply, 422, "rule_invalid");
     assertFaults(reply, field);

@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An ID in a path is taken as it was issued, whatever characters it has. */
+/** An ID in a path is read verbatim, whatever characters it has. */
 final class PathIdsTest {
 
-  /** What RFC 3986 allows in a path as it is, beside letters and digits. */
+  /** The characters besides letters and digits that RFC 3986 allows unescaped in a path. */
   private static final String LEGAL = "-._~!$&'()*+,;=:@/";
 
   private static RunningServer server;
@@ -35,17 +35,17 @@ final class PathIdsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"A%s1", "A%s", "%sA", "%s", "A%1$s%1$sB"})
-  void whatIsLegalInAPathIsTakenAsItIs(String form) throws Exception {
+  void legalPathCharactersAreReadVerbatim(String form) throws Exception {
     for (int i = 0; i < LEGAL.length(); i++) {
       String id = form.formatted(LEGAL.charAt(i));
-      if (!id.equals(".") && !id.equals("/")) { // Such a segment is none.
+      if (!id.equals(".") && !id.equals("/")) { // These are not path segments.
         assertRead(id, id);
       }
     }
   }
 
   @Test
-  void everyCharacterIsReadPercentEncoded() throws Exception {
+  void everyCharacterCanBePercentEncoded() throws Exception {
     for (char c = '!'; c <= '~'; c++) {
       String id = "A%s1".formatted(c);
       assertRead(id, "A%%%02X1".formatted((int) c));
@@ -58,7 +58,7 @@ final class PathIdsTest {
   }
 
   @Test
-  void thereIsNoEmptyId() throws Exception {
+  void rejectsAnEmptyId() throws Exception {
     assertProblem(server.get("/v1/ids"), 404, "path_not_found");
     assertProblem(server.get("/v1/ids/"), 404, "path_not_found");
   }

@@ -12,7 +12,6 @@ import io.tidemark.http.json.RecordBinder;
 import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.problem.HttpProblem;
-import io.tidemark.node.service.Namespaces.Consistency;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
@@ -77,16 +76,6 @@ public final class Requests {
     return new NodeName(text);
   }
 
-  /** Parses the query parameter {@code namespace}. */
-  public static Optional<NamespaceName> namespaceParameter(Exchange exchange)
-      throws ApiErrorException {
-    Optional<String> text = exchange.parameter("namespace");
-    if (text.isPresent() && !NamespaceName.isValid(text.get())) {
-      throw ApiError.invalid("namespace", NAME_GRAMMAR).asException();
-    }
-    return text.map(NamespaceName::new);
-  }
-
   /** Parses the field {@code namespace}, and records a field error if it is invalid. */
   public static Optional<NamespaceName> namespaceField(JsonFields fields) {
     Optional<String> text = fields.text("namespace");
@@ -116,17 +105,6 @@ public final class Requests {
     return millis.isEmpty() ? Optional.empty() : Optional.of(Duration.ofMillis(millis.getAsLong()));
   }
 
-  /** Parses the page size from the query parameter {@code limit}. */
-  public static int pageSize(Exchange exchange, int defaultSize, int max) throws ApiErrorException {
-    String text = exchange.parameter("limit").orElse(String.valueOf(defaultSize));
-    int limit = text.matches("[0-9]{1,4}") ? Integer.parseInt(text) : 0;
-    if (limit < 1 || limit > max) {
-      throw ApiError.invalid("limit", "must be an integer from 1 to %d".formatted(max))
-          .asException();
-    }
-    return limit;
-  }
-
   /** Parses the long-poll timeout from the query parameter {@code wait}. */
   public static Optional<Duration> wait(Exchange exchange, Duration max) throws ApiErrorException {
     return wait(exchange.parameter("wait").orElse(null), max);
@@ -146,19 +124,6 @@ public final class Requests {
           .asException();
     }
     return Optional.of(Duration.ofMillis(millis.getAsLong()));
-  }
-
-  /** Parses the query parameter {@code consistency}, which defaults to linearizable. */
-  public static Consistency consistency(Exchange exchange) throws ApiErrorException {
-    Optional<String> text = exchange.parameter("consistency");
-    if (text.isEmpty()) {
-      return Consistency.LINEARIZABLE;
-    }
-    return constant(Consistency.class, text.get())
-        .orElseThrow(
-            () ->
-                ApiError.invalid("consistency", "must be one of " + apiNames(Consistency.class))
-                    .asException());
   }
 
   /** Returns the enum constant with the given {@link #apiName}. */

@@ -1,6 +1,7 @@
 package io.tidemark.http.openapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.json.ApiJson;
 import java.io.IOException;
@@ -27,6 +28,7 @@ final class GeneratedDocument {
 
   private GeneratedDocument(ObjectNode json) {
     this.json = json;
+    restoreRestVariables(json.withObjectProperty("paths"));
   }
 
   /** Reads a new copy, which the caller may modify. */
@@ -59,5 +61,35 @@ final class GeneratedDocument {
   JsonNode bodySchema(Operation operation) {
     JsonNode reference = operation.json().path("requestBody").findPath("$ref");
     return reference.isMissingNode() ? reference : json.at(reference.asText().substring(1));
+  }
+
+  /**
+   * The generator drops a {@code {+rest}} variable from the end of a path. Such a route declares it
+   * with {@code @Parameter}, and this appends it to the path again.
+   */
+  private static void restoreRestVariables(ObjectNode paths) {
+    ObjectNode generated = paths.deepCopy();
+    paths.removeAll();
+    generated.forEachEntry(
+        (path, item) ->
+            item.forEachEntry(
+                (method, operation) ->
+                    paths
+                        .withObjectProperty(path + restVariable(path, operation))
+                        .set(method, operation)));
+  }
+
+  /** Returns the segment that is missing from the path, if any, and moves its parameter last. */
+  private static String restVariable(String path, JsonNode operation) {
+    if (operation.get("parameters") instanceof ArrayNode parameters) {
+      for (int i = 0; i < parameters.size(); i++) {
+        String variable = "{" + parameters.get(i).path("name").asText() + "}";
+        if (parameters.get(i).path("in").asText().equals("path") && !path.contains(variable)) {
+          parameters.add(parameters.remove(i)); // Generated clients take arguments in this order.
+          return "/" + variable;
+        }
+      }
+    }
+    return "";
   }
 }

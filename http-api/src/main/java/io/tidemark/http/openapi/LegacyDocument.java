@@ -31,10 +31,6 @@ final class LegacyDocument {
   static final List<Subject> SUBJECTS =
       List.of(
           new Subject(
-              "IDs", "Issue and decode IDs, and look up the numbers of documents.", IdRoutes.ALL),
-          new Subject(
-              "Namespaces", "Manage the rules by which IDs are generated.", NamespaceRoutes.ALL),
-          new Subject(
               "Cluster",
               "Inspect the cluster, change its members and take snapshots.",
               ClusterRoutes.ALL),

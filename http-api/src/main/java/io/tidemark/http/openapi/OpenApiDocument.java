@@ -84,6 +84,9 @@ final class OpenApiDocument {
     }
     for (JsonNode parameter : json.path("parameters")) {
       ObjectNode schema = ((ObjectNode) parameter.path(SCHEMA)).without("nullable");
+      if (schema.path("type").asText().equals("object")) {
+        schema.put("type", "string"); // The generator has no type for a method's @Parameter.
+      }
       Schemas.capitalize(((ObjectNode) parameter).without("explode"));
       ((ObjectNode) parameter).set(SCHEMA, schemas.convert(schema, false));
     }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves {@code GET /openapi.json} and {@code GET /docs}. Both are built on first use. */
@@ -78,9 +79,9 @@ final class OpenApiResource {
   }
 
   private Map<String, Method> methods() {
-    return router
-        .uriRoutes()
-        .map(route -> route.getTargetMethod().getTargetMethod())
+    Stream<Method> routed =
+        router.uriRoutes().map(route -> route.getTargetMethod().getTargetMethod());
+    return Stream.concat(routed, Stream.of(GenerateOperations.class.getMethods()))
         // The router lists some routes twice.
         .collect(Collectors.toMap(Method::getName, method -> method, (one, _) -> one));
   }

@@ -1,16 +1,22 @@
 package io.tidemark.http.resource.namespace;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import io.micronaut.http.HttpRequest;
+import static io.tidemark.http.problem.ApiError.valueOrThrow;
+
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
+import io.micronaut.http.annotation.QueryValue;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.api.namespace.GapReport;
+import io.tidemark.http.edge.Errors;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.RequestRunner;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.edge.RequiresPermission;
 import io.tidemark.http.edge.ResponseFactory;
@@ -21,18 +27,19 @@ import io.tidemark.http.resource.Services;
 import io.tidemark.node.service.Gaps;
 import io.tidemark.node.service.Gaps.Gap;
 import io.tidemark.node.service.Gaps.Report;
-import java.io.IOException;
+import io.tidemark.node.service.request.Problem.Code;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code /v1/namespaces/{name}/gaps}: the numbers not assigned to any document, with the reasons.
  */
 @Controller(value = "/v1/namespaces", consumes = MediaType.ALL, produces = MediaType.ALL)
+@Tag(name = "Namespaces")
 final class GapsResource {
-
-  private static final int LIMIT_DEFAULT = 1_000;
 
   /** Limits a CSV file to a size that people can still review. */
   private static final int CSV_PAGES_MAX = 10;
@@ -40,61 +47,46 @@ final class GapsResource {
   private static final String CSV = "text/csv";
 
   private final Services services;
-  private final RequestRunner exchanges;
   private final ResponseFactory responses;
 
-  GapsResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
+  GapsResource(Services services, ResponseFactory responses) {
     this.services = services;
-    this.exchanges = exchanges;
     this.responses = responses;
   }
 
+  /**
+   * List the gaps in a sequence.
+   *
+   * @param period defaults to the current period
+   * @param limit the maximum number of items to return
+   * @param pageToken {@code next_page_token} of the previous page; omit for the first page
+   */
   @Get("/{name}/gaps")
   @RequiresPermission(Permission.READ)
-  CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request, @PathVariable String name) {
-    return exchanges.blocking(
-        request,
-        exchange -> {
-          boolean csv =
-              responses.negotiate(exchange, List.of(ResponseFactory.JSON, CSV)).equals(CSV);
-          NamespaceName namespace = Requests.namespace(name);
-          Optional<String> period = exchange.parameter("period").filter(text -> !text.isEmpty());
-          return csv ? csv(exchange, namespace, period) : json(exchange, namespace, period);
-        });
-  }
-
-  private HttpResponse<byte[]> json(Exchange exchange, NamespaceName name, Optional<String> period)
+  @ApiResponse(
+      responseCode = "200",
+      content = {
+        @Content(
+            mediaType = ResponseFactory.JSON,
+            schema = @Schema(implementation = GapReport.class)),
+        @Content(mediaType = CSV, schema = @Schema(type = "string"))
+      })
+  @Errors({Code.NAMESPACE_NOT_FOUND, Code.WRONG_KIND, Code.PAGE_TOKEN_INVALID})
+  HttpResponse<?> listGaps(
+      Exchange exchange,
+      @PathVariable String name,
+      @QueryValue @Nullable String period,
+      @QueryValue(defaultValue = "1000") @Min(1) @Max(1_000) int limit,
+      @QueryValue("page_token") @Nullable String pageToken)
       throws ApiErrorException {
-    int limit = Requests.pageSize(exchange, LIMIT_DEFAULT, LIMIT_DEFAULT);
-    Report report = report(exchange, name, period, limit, exchange.parameter("page_token"));
-    return responses.json(
-        exchange,
-        json -> {
-          json.writeStringField("name", name.value());
-          json.writeStringField("period", report.period().orElse(null));
-          NamespaceJson.writeValue(json, "issued", report.issued());
-          NamespaceJson.writeValue(json, "explained", report.explained());
-          json.writeBooleanField("complete", report.complete());
-          json.writeArrayFieldStart("gaps");
-          for (Gap gap : report.gaps()) {
-            write(json, gap);
-          }
-          json.writeEndArray();
-          json.writeStringField("next_page_token", report.nextPageToken().orElse(null));
-        });
-  }
-
-  private static void write(JsonGenerator json, Gap gap) throws IOException {
-    json.writeStartObject();
-    json.writeStringField("first", gap.first());
-    json.writeStringField("last", gap.last());
-    NamespaceJson.writeValue(json, "count", gap.count());
-    json.writeStringField("cause", gap.cause());
-    json.writeStringField("reason", gap.reason().isEmpty() ? null : gap.reason());
-    json.writeStringField("time", gap.time().toString());
-    json.writeStringField("by", gap.by().isEmpty() ? null : gap.by());
-    json.writeStringField("transaction", gap.transaction().isEmpty() ? null : gap.transaction());
-    json.writeEndObject();
+    String mediaType = responses.negotiate(exchange, List.of(ResponseFactory.JSON, CSV));
+    NamespaceName namespace = Requests.namespace(name);
+    Optional<String> label = Optional.ofNullable(period).filter(text -> !text.isEmpty());
+    if (mediaType.equals(CSV)) {
+      return csv(exchange, namespace, label);
+    }
+    Report report = report(exchange, namespace, label, limit, Optional.ofNullable(pageToken));
+    return responses.json(exchange, HttpResponse.ok(GapReport.of(namespace, report)));
   }
 
   /** Returns all gaps or fails, because a partial file is easily mistaken for a complete one. */
@@ -142,7 +134,7 @@ final class GapsResource {
       int limit,
       Optional<String> pageToken)
       throws ApiErrorException {
-    return responses.valueOrThrow(
+    return valueOrThrow(
         services.open().gaps().report(exchange.context(), name, period, limit, pageToken));
   }
 }

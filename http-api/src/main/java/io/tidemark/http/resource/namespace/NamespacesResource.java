@@ -1,29 +1,47 @@
 package io.tidemark.http.resource.namespace;
 
+import static io.tidemark.http.problem.ApiError.valueOrThrow;
+
 import io.micronaut.http.HttpHeaders;
-import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.MutableHttpResponse;
+import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Delete;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.Patch;
+import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Post;
 import io.micronaut.http.annotation.Put;
+import io.micronaut.http.annotation.QueryValue;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.enums.ParameterIn;
+import io.swagger.v3.oas.annotations.headers.Header;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
-import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.api.Deleted;
+import io.tidemark.http.api.namespace.Namespace;
+import io.tidemark.http.api.namespace.NamespacePage;
+import io.tidemark.http.api.namespace.Preview;
+import io.tidemark.http.api.namespace.RaiseRequest;
+import io.tidemark.http.api.namespace.RaisedMark;
+import io.tidemark.http.api.namespace.RuleRequest;
+import io.tidemark.http.edge.Errors;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.IdempotencyKey;
-import io.tidemark.http.edge.RequestRunner;
+import io.tidemark.http.edge.MayCreate;
+import io.tidemark.http.edge.MayReplay;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.edge.RequiresPermission;
-import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.json.JsonFields;
-import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.service.Idempotency;
@@ -31,255 +49,220 @@ import io.tidemark.node.service.Namespaces;
 import io.tidemark.node.service.Namespaces.Change;
 import io.tidemark.node.service.Namespaces.Consistency;
 import io.tidemark.node.service.Namespaces.Listed;
-import io.tidemark.node.service.Namespaces.Page;
-import io.tidemark.node.service.Namespaces.Preview;
 import io.tidemark.node.service.Namespaces.Raised;
-import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.node.service.request.Result;
-import java.util.List;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
-/** {@code /v1/namespaces}: reads and changes ID rules. */
+/**
+ * {@code /v1/namespaces}: reads and changes ID rules. A rule is taken as raw bytes, because its
+ * errors have their own code and a patch must be merged first.
+ */
 @Controller(value = "/v1/namespaces", consumes = MediaType.ALL, produces = MediaType.ALL)
+@Tag(name = "Namespaces")
 final class NamespacesResource {
 
-  private static final int LIMIT_DEFAULT = 100;
-  private static final List<String> OFFERS = List.of(ResponseFactory.JSON);
+  private static final String ETAG = "The generation, for `If-Match`";
+  private static final String IF_MATCH =
+      "apply the change only if the current `ETag` is one of these";
 
   private final Services services;
-  private final RequestRunner exchanges;
-  private final ResponseFactory responses;
 
-  NamespacesResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
+  NamespacesResource(Services services) {
     this.services = services;
-    this.exchanges = exchanges;
-    this.responses = responses;
   }
 
+  /**
+   * List namespaces.
+   *
+   * @param limit the maximum number of items to return
+   * @param pageToken {@code next_page_token} of the previous page; omit for the first page
+   * @param consistency the read consistency; {@code local} reads this node's applied state
+   */
   @Get
   @RequiresPermission(Permission.READ)
-  CompletionStage<HttpResponse<byte[]>> list(HttpRequest<?> request) {
-    return exchanges.blocking(
-        request,
-        exchange -> {
-          responses.negotiate(exchange, OFFERS);
-          Consistency consistency = Requests.consistency(exchange);
-          int limit = Requests.pageSize(exchange, LIMIT_DEFAULT, Namespaces.PAGE_MAX);
-          Page page =
-              responses.valueOrThrow(
-                  namespaces()
-                      .list(
-                          exchange.context(),
-                          limit,
-                          exchange.parameter("page_token"),
-                          consistency));
-          return responses.json(
-              exchange,
-              json -> {
-                json.writeArrayFieldStart("namespaces");
-                for (Listed listed : page.namespaces()) {
-                  json.writeStartObject();
-                  NamespaceJson.write(json, listed);
-                  json.writeEndObject();
-                }
-                json.writeEndArray();
-                json.writeStringField("next_page_token", page.nextPageToken().orElse(null));
-              });
-        });
+  @Errors(Code.PAGE_TOKEN_INVALID)
+  NamespacePage listNamespaces(
+      Exchange exchange,
+      @QueryValue(defaultValue = "100") @Min(1) @Max(Namespaces.PAGE_MAX) int limit,
+      @QueryValue("page_token") @Nullable String pageToken,
+      @QueryValue(defaultValue = "linearizable") Consistency consistency)
+      throws ApiErrorException {
+    Namespaces.Page page =
+        valueOrThrow(
+            namespaces()
+                .list(exchange.context(), limit, Optional.ofNullable(pageToken), consistency));
+    return new NamespacePage(
+        page.namespaces().stream().map(Namespace::of).toList(), page.nextPageToken().orElse(null));
   }
 
+  /**
+   * Get a namespace's rule and status.
+   *
+   * @param consistency the read consistency; {@code local} reads this node's applied state
+   */
   @Get("/{name}")
   @RequiresPermission(Permission.READ)
-  CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request, String name) {
-    return exchanges.blocking(
-        request,
-        exchange -> {
-          responses.negotiate(exchange, OFFERS);
-          Consistency consistency = Requests.consistency(exchange);
-          Listed listed =
-              responses.valueOrThrow(
-                  namespaces().get(exchange.context(), Requests.namespace(name), consistency));
-          return tagged(
-              listed.namespace(),
-              responses.json(exchange, json -> NamespaceJson.write(json, listed)));
-        });
+  @ApiResponse(
+      responseCode = "200",
+      headers = @Header(name = "ETag", description = ETAG, schema = @Schema(type = "string")))
+  @Errors(Code.NAMESPACE_NOT_FOUND)
+  HttpResponse<Namespace> getNamespace(
+      Exchange exchange,
+      @PathVariable String name,
+      @QueryValue(defaultValue = "linearizable") Consistency consistency)
+      throws ApiErrorException {
+    Listed listed =
+        valueOrThrow(namespaces().get(exchange.context(), Requests.namespace(name), consistency));
+    return withEtag(HttpStatus.OK, Namespace.of(listed));
   }
 
+  /** Create or replace a namespace's rule. Omitted fields take their defaults. */
   @Put("/{name}")
   @RequiresPermission(Permission.MANAGE)
-  CompletionStage<HttpResponse<byte[]>> put(HttpRequest<?> request, String name) {
-    return exchanges.withBody(request, (exchange, body) -> put(exchange, name, body));
-  }
-
-  private HttpResponse<byte[]> put(Exchange exchange, String path, byte[] body)
-      throws ApiErrorException {
-    responses.negotiate(exchange, OFFERS);
-    NamespaceName name = Requests.namespace(path);
+  @Parameter(name = "If-Match", in = ParameterIn.HEADER, description = IF_MATCH)
+  @Parameter(
+      name = "If-None-Match",
+      in = ParameterIn.HEADER,
+      description = "`*` to create the namespace only if it does not exist")
+  @RequestBody(content = @Content(schema = @Schema(implementation = RuleRequest.class)))
+  @ApiResponse(
+      responseCode = "200",
+      headers = @Header(name = "ETag", description = ETAG, schema = @Schema(type = "string")))
+  @MayCreate
+  @Errors({
+    Code.RULE_FROZEN,
+    Code.TRANSACTIONS_OPEN,
+    Code.PRECONDITION_FAILED,
+    Code.RULE_INVALID,
+    Code.STATE_FULL
+  })
+  HttpResponse<Namespace> putNamespace(
+      Exchange exchange, @PathVariable String name, @Body byte[] body) throws ApiErrorException {
+    NamespaceName namespace = Requests.namespace(name);
     JsonFields fields = Requests.fields(body);
     if (!fields.has("kind")) {
       return changed(
-          exchange,
           changes()
               .revise(
                   exchange,
-                  name,
-                  stored -> NamespaceBody.withoutKind(name, stored, Requests.fields(body))));
+                  namespace,
+                  stored -> NamespaceBody.withoutKind(namespace, stored, Requests.fields(body))));
     }
-    NamespaceBody parsed = NamespaceBody.whole(name, fields);
-    Precondition precondition = changes().precondition(exchange, name);
+    NamespaceBody parsed = RuleParser.parse(namespace, fields);
+    Precondition precondition = changes().precondition(exchange, namespace);
     return changed(
-        exchange,
         namespaces()
-            .put(exchange.context(), name, parsed.rule(), precondition, parsed.neverIssued()));
+            .put(exchange.context(), namespace, parsed.rule(), precondition, parsed.neverIssued()));
   }
 
-  /** Applies a JSON merge patch (RFC 7396) to the rule. */
+  /**
+   * Update fields of a namespace's rule. Omitted fields are unchanged; null restores the default
+   * (RFC 7396).
+   */
   @Patch("/{name}")
   @RequiresPermission(Permission.MANAGE)
-  CompletionStage<HttpResponse<byte[]>> patch(HttpRequest<?> request, String name) {
-    return exchanges.withBody(request, (exchange, body) -> patch(exchange, name, body));
-  }
-
-  private HttpResponse<byte[]> patch(Exchange exchange, String path, byte[] body)
-      throws ApiErrorException {
-    responses.negotiate(exchange, OFFERS);
-    NamespaceName name = Requests.namespace(path);
+  @Parameter(name = "If-Match", in = ParameterIn.HEADER, description = IF_MATCH)
+  @RequestBody(content = @Content(schema = @Schema(implementation = RuleRequest.class)))
+  @ApiResponse(
+      responseCode = "200",
+      headers = @Header(name = "ETag", description = ETAG, schema = @Schema(type = "string")))
+  @Errors({
+    Code.NAMESPACE_NOT_FOUND,
+    Code.RULE_FROZEN,
+    Code.TRANSACTIONS_OPEN,
+    Code.PRECONDITION_FAILED,
+    Code.RULE_INVALID
+  })
+  HttpResponse<Namespace> patchNamespace(
+      Exchange exchange, @PathVariable String name, @Body byte[] body) throws ApiErrorException {
+    NamespaceName namespace = Requests.namespace(name);
     return changed(
-        exchange,
         changes()
-            .revise(
-                exchange,
-                name,
-                stored -> {
-                  if (stored.isEmpty()) {
-                    throw ApiError.of(
-                            Problem.refused(
-                                Problem.Code.NAMESPACE_NOT_FOUND,
-                                "namespace %s does not exist; PUT creates it".formatted(name)))
-                        .asException();
-                  }
-                  return NamespaceBody.patched(stored.get(), body);
-                }));
+            .revise(exchange, namespace, stored -> NamespaceBody.patched(namespace, stored, body)));
   }
 
-  private HttpResponse<byte[]> changed(Exchange exchange, Result<Change> result)
-      throws ApiErrorException {
-    Change change = responses.valueOrThrow(result);
-    return tagged(
-        change.namespace(),
-        responses.json(
-            exchange,
-            change.created() ? HttpStatus.CREATED : HttpStatus.OK,
-            json -> {
-              NamespaceJson.write(json, change.namespace());
-              NamespaceJson.writePropagation(json, change);
-            }));
-  }
-
+  /**
+   * Delete a namespace. If recreated under the same name, it continues above its high-water marks.
+   */
   @Delete("/{name}")
   @RequiresPermission(Permission.MANAGE)
-  CompletionStage<HttpResponse<byte[]>> delete(HttpRequest<?> request, String name) {
-    return exchanges.blocking(
-        request,
-        exchange -> {
-          responses.negotiate(exchange, OFFERS);
-          NamespaceName namespace = Requests.namespace(name);
-          Precondition precondition = changes().precondition(exchange, namespace);
-          Change change =
-              responses.valueOrThrow(
-                  namespaces().delete(exchange.context(), namespace, precondition));
-          return responses.json(
-              exchange,
-              json -> {
-                json.writeStringField("name", namespace.value());
-                json.writeBooleanField("deleted", true);
-                NamespaceJson.writePropagation(json, change);
-              });
-        });
+  @Parameter(name = "If-Match", in = ParameterIn.HEADER, description = IF_MATCH)
+  @Errors({
+    Code.NAMESPACE_NOT_FOUND,
+    Code.NAMESPACE_PROTECTED,
+    Code.TRANSACTIONS_OPEN,
+    Code.PRECONDITION_FAILED
+  })
+  Deleted deleteNamespace(Exchange exchange, @PathVariable String name) throws ApiErrorException {
+    NamespaceName namespace = Requests.namespace(name);
+    Precondition precondition = changes().precondition(exchange, namespace);
+    Namespace deleted =
+        Namespace.of(
+            valueOrThrow(namespaces().delete(exchange.context(), namespace, precondition)));
+    return new Deleted(name, true, deleted.inForceOn(), deleted.stillHolding());
   }
 
+  /** Raise a sequence's high-water mark. */
   @Post("/{name}/raise")
   @RequiresPermission(Permission.MANAGE)
-  CompletionStage<HttpResponse<byte[]>> raise(HttpRequest<?> request, String name) {
-    return exchanges.withBody(request, (exchange, body) -> raise(exchange, name, body));
-  }
-
-  private HttpResponse<byte[]> raise(Exchange exchange, String path, byte[] body)
+  @Parameter(
+      name = "Idempotency-Key",
+      in = ParameterIn.HEADER,
+      description = "a random key that makes the request idempotent")
+  @MayReplay
+  @Errors({
+    Code.NAMESPACE_NOT_FOUND,
+    Code.MARK_NOT_RAISED,
+    Code.TRANSACTIONS_OPEN,
+    Code.WRONG_KIND,
+    Code.IDEMPOTENCY_KEY_REUSED
+  })
+  HttpResponse<RaisedMark> raiseMark(
+      Exchange exchange, @PathVariable String name, @Body RaiseRequest body)
       throws ApiErrorException {
-    responses.negotiate(exchange, OFFERS);
-    NamespaceName name = Requests.namespace(path);
-    JsonFields fields = Requests.fields(body);
-    if (!fields.has("to")) {
-      fields.addError("to", "is required: the new high-water mark");
-    }
-    long to = fields.wideInteger("to", 0);
-    if (to < 0) {
-      fields.addError("to", "must not be negative");
-    }
-    Optional<String> period = fields.text("period");
-    Requests.check(fields);
-    Idempotency.ByKey key =
-        IdempotencyKey.of(exchange.request().getHeaders().getAll(IdempotencyKey.NAME));
+    NamespaceName namespace = Requests.namespace(name);
+    Optional<String> period = Optional.ofNullable(body.period());
+    Idempotency.ByKey key = IdempotencyKey.of(exchange.getHeaders().getAll(IdempotencyKey.NAME));
     Raised raised =
-        responses.valueOrThrow(
+        valueOrThrow(
             namespaces()
-                .raise(exchange.context(), name, period, to, key == null ? null : key.key()));
-    MutableHttpResponse<byte[]> response =
-        responses.json(
-            exchange,
-            json -> {
-              json.writeStringField("name", name.value());
-              if (period.isPresent()) {
-                json.writeStringField("period", period.get());
-              }
-              NamespaceJson.writeValue(json, "from", raised.from());
-              NamespaceJson.writeValue(json, "to", raised.to());
-            });
+                .raise(
+                    exchange.context(),
+                    namespace,
+                    period,
+                    body.to(),
+                    key == null ? null : key.key()));
+    MutableHttpResponse<RaisedMark> response =
+        HttpResponse.ok(new RaisedMark(name, body.period(), raised.from(), raised.to()));
     return raised.replayed()
         ? response.header(IdempotencyKey.REPLAYED.toString(), "true")
         : response;
   }
 
-  /** Previews the rule in the body, or the namespace's own rule if the body has no fields. */
+  /**
+   * Preview upcoming IDs. Uses the rule in the body, or the namespace's rule if there is no body.
+   */
   @Post("/{name}/preview")
   @RequiresPermission(Permission.READ)
-  CompletionStage<HttpResponse<byte[]>> preview(HttpRequest<?> request, String name) {
-    return exchanges.withBody(request, (exchange, body) -> preview(exchange, name, body));
-  }
-
-  private HttpResponse<byte[]> preview(Exchange exchange, String path, byte[] body)
+  @RequestBody(content = @Content(schema = @Schema(implementation = RuleRequest.class)))
+  @Errors({Code.NAMESPACE_NOT_FOUND, Code.RULE_INVALID})
+  Preview previewIds(Exchange exchange, @PathVariable String name, @Body byte[] body)
       throws ApiErrorException {
-    responses.negotiate(exchange, OFFERS);
-    NamespaceName name = Requests.namespace(path);
+    NamespaceName namespace = Requests.namespace(name);
     JsonFields fields = Requests.fields(body);
     Optional<NamespaceBody> parsed =
-        fields.isEmpty() ? Optional.empty() : Optional.of(NamespaceBody.whole(name, fields));
-    Requests.check(fields);
-    Preview preview =
-        responses.valueOrThrow(
+        fields.isEmpty() ? Optional.empty() : Optional.of(RuleParser.parse(namespace, fields));
+    boolean neverIssued = parsed.map(NamespaceBody::neverIssued).orElse(false);
+    Namespaces.Preview preview =
+        valueOrThrow(
             namespaces()
                 .preview(
-                    exchange.context(),
-                    name,
-                    parsed.map(NamespaceBody::rule),
-                    parsed.map(NamespaceBody::neverIssued).orElse(false)));
-    return responses.json(
-        exchange,
-        json -> {
-          json.writeStringField("name", name.value());
-          json.writeStringField("period", preview.period().orElse(null));
-          json.writeArrayFieldStart("examples");
-          for (String example : preview.examples()) {
-            json.writeString(example);
-          }
-          json.writeEndArray();
-          json.writeArrayFieldStart("warnings");
-          for (String warning : preview.warnings()) {
-            json.writeString(warning);
-          }
-          json.writeEndArray();
-        });
+                    exchange.context(), namespace, parsed.map(NamespaceBody::rule), neverIssued));
+    return new Preview(name, preview.period().orElse(null), preview.examples(), preview.warnings());
   }
 
   private Namespaces namespaces() throws ApiErrorException {
@@ -290,8 +273,14 @@ final class NamespacesResource {
     return new NamespaceChanges(namespaces());
   }
 
-  private static HttpResponse<byte[]> tagged(
-      NamespaceRecord namespace, MutableHttpResponse<byte[]> response) {
-    return response.header(HttpHeaders.ETAG, "\"" + namespace.generation() + "\"");
+  private static HttpResponse<Namespace> changed(Result<Change> result) throws ApiErrorException {
+    Change change = valueOrThrow(result);
+    return withEtag(change.created() ? HttpStatus.CREATED : HttpStatus.OK, Namespace.of(change));
+  }
+
+  private static HttpResponse<Namespace> withEtag(HttpStatus status, Namespace namespace) {
+    return HttpResponse.status(status)
+        .header(HttpHeaders.ETAG, "\"" + namespace.generation() + "\"")
+        .body(namespace);
   }
 }

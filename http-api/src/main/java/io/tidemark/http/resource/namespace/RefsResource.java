@@ -1,87 +1,74 @@
 package io.tidemark.http.resource.namespace;
 
-import io.micronaut.http.HttpRequest;
-import io.micronaut.http.HttpResponse;
+import static io.tidemark.http.problem.ApiError.valueOrThrow;
+
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Delete;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.enums.ParameterIn;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
-import io.tidemark.http.edge.RequestRunner;
+import io.tidemark.http.api.id.Document;
+import io.tidemark.http.api.id.ErasedDocumentName;
+import io.tidemark.http.edge.EmptyBody;
+import io.tidemark.http.edge.Errors;
+import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.edge.RequiresPermission;
-import io.tidemark.http.edge.ResponseFactory;
+import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.service.Documents.Document;
-import java.util.List;
-import java.util.concurrent.CompletionStage;
+import io.tidemark.node.service.Documents;
+import io.tidemark.node.service.request.Problem.Code;
 
 /** {@code /v1/namespaces/{name}/refs}: the numbers of documents. */
 @Controller(value = "/v1/namespaces", consumes = MediaType.ALL, produces = MediaType.ALL)
+@Tag(name = "IDs")
 final class RefsResource {
 
   private static final String REFS = "/refs/";
 
   private final Services services;
-  private final RequestRunner exchanges;
-  private final ResponseFactory responses;
 
-  RefsResource(Services services, RequestRunner exchanges, ResponseFactory responses) {
+  RefsResource(Services services) {
     this.services = services;
-    this.exchanges = exchanges;
-    this.responses = responses;
   }
 
-  /** A reference may have slashes. */
+  /** Get a document's number. */
   @Get("/{name}/refs/{+ref}")
   @RequiresPermission(Permission.ISSUE)
-  CompletionStage<HttpResponse<byte[]>> get(HttpRequest<?> request, @PathVariable String name) {
-    String ref = refOf(request);
-    return exchanges.blocking(
-        request,
-        exchange -> {
-          responses.negotiate(exchange, List.of(ResponseFactory.JSON));
-          Document document =
-              responses.valueOrThrow(
-                  services
-                      .open()
-                      .documents()
-                      .find(exchange.context(), Requests.namespace(name), ref));
-          return responses.json(
-              exchange,
-              json -> {
-                json.writeStringField("ref", document.ref());
-                json.writeStringField("id", document.id());
-                NamespaceJson.writeValue(json, "value", document.value());
-                json.writeStringField("period", document.period().orElse(null));
-                json.writeStringField("bound_at", document.bound().toString());
-              });
-        });
+  @Parameter(
+      name = "ref",
+      in = ParameterIn.PATH,
+      description = "the document's reference, which may have slashes")
+  @Errors({Code.NAMESPACE_NOT_FOUND, Code.REF_NOT_FOUND})
+  Document getDocument(Exchange exchange, @PathVariable String name) throws ApiErrorException {
+    Documents documents = services.open().documents();
+    return Document.of(
+        valueOrThrow(documents.find(exchange.context(), Requests.namespace(name), ref(exchange))));
   }
 
+  /** Erase a document's reference; its number stays assigned. */
   @Delete("/{name}/refs/{+ref}")
   @RequiresPermission(Permission.MANAGE)
-  CompletionStage<HttpResponse<byte[]>> erase(HttpRequest<?> request, @PathVariable String name) {
-    String ref = refOf(request);
-    return exchanges.withBody(
-        request,
-        (exchange, body) -> {
-          responses.negotiate(exchange, List.of(ResponseFactory.JSON));
-          Requests.check(Requests.fields(body));
-          boolean erased =
-              responses.valueOrThrow(
-                  services
-                      .open()
-                      .documents()
-                      .erase(exchange.context(), Requests.namespace(name), ref));
-          return responses.json(exchange, json -> json.writeBooleanField("erased", erased));
-        });
+  @Parameter(
+      name = "ref",
+      in = ParameterIn.PATH,
+      description = "the document's reference, which may have slashes")
+  @EmptyBody
+  @Errors({Code.NAMESPACE_NOT_FOUND, Code.REF_NOT_FOUND})
+  ErasedDocumentName eraseDocumentName(Exchange exchange, @PathVariable String name)
+      throws ApiErrorException {
+    Documents documents = services.open().documents();
+    return new ErasedDocumentName(
+        valueOrThrow(documents.erase(exchange.context(), Requests.namespace(name), ref(exchange))));
   }
 
   /** Reads the raw path, because Micronaut decodes a plus as a space, as in form data. */
-  private static String refOf(HttpRequest<?> request) {
-    String path = request.getUri().getPath();
+  private static String ref(Exchange exchange) {
+    String path = exchange.getUri().getPath();
     return path.substring(path.indexOf(REFS) + REFS.length());
   }
 }

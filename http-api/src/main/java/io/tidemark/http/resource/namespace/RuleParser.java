@@ -3,24 +3,20 @@ package io.tidemark.http.resource.namespace;
 import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.SequenceMode;
-import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.http.edge.Requests;
-import io.tidemark.http.json.DurationText;
+import io.tidemark.http.api.namespace.RuleRequest;
+import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.JsonFields;
+import io.tidemark.http.json.RecordBinder;
 import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.period.Reset;
-import io.tidemark.period.YearStart;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
-/** Parses a namespace's rule. */
-public final class RuleParser {
+/** Binds a namespace's rule, whose kind decides which other fields are allowed. */
+final class RuleParser {
 
   private static final List<String> SEQUENCE_FIELDS =
       List.of(
@@ -39,7 +35,7 @@ public final class RuleParser {
   private static final List<String> FORM_FIELDS = List.of("rendering", "prefix", "layout");
 
   /** Response fields that a request can't set. */
-  private static final List<String> READ_ONLY_FIELDS =
+  static final List<String> READ_ONLY_FIELDS =
       List.of(
           "generation",
           "frozen",
@@ -56,7 +52,7 @@ public final class RuleParser {
    *
    * @throws ApiErrorException if the rule is invalid
    */
-  static NamespaceRule rule(NamespaceName name, JsonFields fields) throws ApiErrorException {
+  static NamespaceBody parse(NamespaceName name, JsonFields fields) throws ApiErrorException {
     fields
         .text("name")
         .filter(given -> !given.equals(name.value()))
@@ -66,20 +62,46 @@ public final class RuleParser {
         "cycle",
         "is not supported, because a repeated value is a duplicate; use reset with a date"
             + " in the template, or raise max");
-    Kind kind = constant(fields, "kind", Kind.class, Kind.UUID7);
-    SequenceRule sequence = kind == Kind.SEQUENCE ? sequence(fields) : null;
-    if (kind != Kind.SEQUENCE) {
-      SEQUENCE_FIELDS.forEach(
-          field ->
-              fields.forbid(field, "is only for kind sequence, not " + Requests.apiName(kind)));
-    }
-    Form form = FormParser.form(kind, fields);
-    String description = fields.text("description").orElse("");
-    NamespaceRule rule =
-        new NamespaceRule(kind, sequence, description, fields.texts("labels"), form);
+    Kind kind = kind(fields);
+    forbidFieldsOfOtherKinds(kind, fields);
+    RuleRequest request = RecordBinder.bind(fields, RuleRequest.class);
+    NamespaceRule rule = request.toRule(kind, fields);
     check(name, withoutGuesses(fields.errors()));
     check(name, rule.faults());
-    return rule;
+    boolean neverIssued = Boolean.TRUE.equals(request.neverIssued());
+    if (neverIssued && kind != Kind.SEQUENCE) {
+      throw invalid(name, "never_issued", onlyFor("kind sequence", kind));
+    }
+    return new NamespaceBody(rule, neverIssued);
+  }
+
+  private static Kind kind(JsonFields fields) {
+    Optional<String> given = fields.text("kind");
+    Optional<Kind> kind = given.flatMap(name -> ApiNames.find(Kind.class, name));
+    if (given.isPresent() && kind.isEmpty()) {
+      fields.addError("kind", "must be one of " + ApiNames.list(Kind.class));
+    }
+    return kind.orElse(Kind.UUID7);
+  }
+
+  private static void forbidFieldsOfOtherKinds(Kind kind, JsonFields fields) {
+    if (kind != Kind.SEQUENCE) {
+      SEQUENCE_FIELDS.forEach(field -> fields.forbid(field, onlyFor("kind sequence", kind)));
+    }
+    Form form = Form.standardOf(kind);
+    if (!(form instanceof Form.Rendered)) {
+      fields.forbid("rendering", onlyFor("kinds uuid7 and uuid4", kind));
+    }
+    if (!(form instanceof Form.Prefixed)) {
+      fields.forbid("prefix", onlyFor("kind typeid", kind));
+    }
+    if (!(form instanceof Form.LaidOut)) {
+      fields.forbid("layout", onlyFor("kinds snowflake and snowflake53", kind));
+    }
+  }
+
+  private static String onlyFor(String kinds, Kind actual) {
+    return "is only for %s, not %s".formatted(kinds, ApiNames.of(actual));
   }
 
   /** Drops the errors of kind-specific fields if the kind itself is invalid. */
@@ -95,71 +117,18 @@ public final class RuleParser {
 
   private static void check(NamespaceName name, List<FieldFault> faults) throws ApiErrorException {
     if (!faults.isEmpty()) {
-      String detail = "the rule of namespace %s is not valid: ".formatted(name);
-      throw ApiError.of(
-              Problem.refused(
-                  Problem.Code.RULE_INVALID, detail + ApiError.describe(faults), faults))
-          .asException();
+      throw invalid(name, faults);
     }
   }
 
-  private static SequenceRule sequence(JsonFields fields) {
-    SequenceRule defaults = SequenceRule.DEFAULT;
-    boolean sizeMinGiven = fields.has("range_size_min");
-    boolean sizeMaxGiven = fields.has("range_size_max");
-    long sizeMin = fields.wideInteger("range_size_min", defaults.rangeSizeMin());
-    long sizeMax = fields.wideInteger("range_size_max", defaults.rangeSizeMax());
-    return new SequenceRule(
-        constant(fields, "mode", SequenceMode.class, defaults.mode()),
-        fields.wideInteger("start", defaults.start()),
-        fields.wideInteger("step", defaults.step()),
-        fields.wideInteger("max", defaults.max()),
-        // A default is adjusted to fit the other bound, if that was given.
-        sizeMinGiven ? sizeMin : Math.min(sizeMin, sizeMax),
-        sizeMaxGiven ? sizeMax : Math.max(sizeMin, sizeMax),
-        fields.text("template").orElse(null),
-        constant(fields, "reset", Reset.class, defaults.reset()),
-        fields.text("zone").orElse(SequenceRule.ZONE_DEFAULT),
-        yearStart(fields),
-        lateMillis(fields));
+  /** Returns the error for one field of a rule. */
+  static ApiErrorException invalid(NamespaceName name, String field, String detail) {
+    return invalid(name, List.of(new FieldFault(field, detail)));
   }
 
-  private static long lateMillis(JsonFields fields) {
-    Optional<String> given = fields.document("late");
-    if (given.isEmpty()) {
-      return 0;
-    }
-    OptionalLong millis = DurationText.parse(given.get());
-    if (millis.isEmpty()) {
-      fields.addError("late", DurationText.FAULT + "; null closes each period when it ends");
-    }
-    return millis.orElse(0);
-  }
-
-  private static YearStart yearStart(JsonFields fields) {
-    Optional<String> given = fields.text("year_starts");
-    Optional<YearStart> read = given.flatMap(YearStart::parse);
-    if (given.isPresent() && read.isEmpty()) {
-      fields.addError(
-          "year_starts",
-          "must be month and day, such as 04-01, with a day up to %d, which every month has"
-              .formatted(YearStart.DAY_MAX));
-    }
-    return read.orElse(YearStart.JANUARY_1);
-  }
-
-  /** Parses an enum field, and records a field error if the value is unknown. */
-  public static <E extends Enum<E>> E constant(
-      JsonFields fields, String field, Class<E> type, E defaultValue) {
-    Optional<String> word = fields.text(field);
-    if (word.isEmpty()) {
-      return defaultValue;
-    }
-    return Requests.constant(type, word.get())
-        .orElseGet(
-            () -> {
-              fields.addError(field, "must be one of " + Requests.apiNames(type));
-              return defaultValue;
-            });
+  private static ApiErrorException invalid(NamespaceName name, List<FieldFault> faults) {
+    String detail =
+        "the rule of namespace %s is not valid: %s".formatted(name, ApiError.describe(faults));
+    return ApiError.of(Problem.refused(Problem.Code.RULE_INVALID, detail, faults)).asException();
   }
 }

@@ -1,0 +1,25 @@
+package io.tidemark.http.api.id;
+
+import io.tidemark.node.service.Idempotency;
+import io.tidemark.node.service.IssueRequest;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Size;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The request for IDs.
+ *
+ * @param namespace the namespace; {@code default} if neither this nor {@code format} is given
+ * @param format a built-in kind of ID, instead of a namespace: uuid7, uuid4, ulid, snowflake,
+ *     snowflake53, ksuid, nanoid, objectid
+ * @param ref the caller's reference to a document, which always gets the same number
+ * @param date a date, such as 2026-11-30, that selects the period; the period must be open
+ * @param count number of IDs; if given, the response has {@code ids} instead of {@code id}
+ */
+public record GenerateRequest(
+    @Nullable String namespace,
+    @Nullable String format,
+    @Size(max = Idempotency.LENGTH_MAX) @Nullable String ref,
+    @Nullable String date,
+    @Min(1) @Max(IssueRequest.COUNT_MAX) @Nullable Integer count) {}

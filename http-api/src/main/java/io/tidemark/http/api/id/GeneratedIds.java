@@ -1,0 +1,24 @@
+package io.tidemark.http.api.id;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The IDs that were issued.
+ *
+ * @param id the ID, if no {@code count} was given
+ * @param ids the IDs, if {@code count} was given, even as 1
+ * @param first the first value, if {@code ids} are consecutive
+ * @param last the last value, if {@code ids} are consecutive
+ */
+@Schema(name = "Generated")
+@JsonInclude(NON_NULL)
+public record GeneratedIds(
+    @Nullable String id,
+    @Nullable List<String> ids,
+    @Nullable String first,
+    @Nullable String last) {}

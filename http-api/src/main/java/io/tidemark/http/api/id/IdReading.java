@@ -1,0 +1,146 @@
+package io.tidemark.http.api.id;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.http.json.ApiNames;
+import io.tidemark.http.json.LongAsString;
+import io.tidemark.node.service.Decoding.Origin;
+import io.tidemark.node.service.Decoding.Printed;
+import io.tidemark.node.service.Decoding.Reading;
+import io.tidemark.template.PrintedId;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One interpretation of an ID, with the fields that the ID or the registry provides.
+ *
+ * @param kind the kind of ID
+ * @param readAs the normalized ID, if it differs from the input
+ * @param prefix the TypeID prefix
+ * @param time the timestamp in the ID
+ * @param value the sequence value
+ * @param range the reserved range that contains the value
+ * @param reservedAt when the range was reserved
+ * @param incarnation the incarnation of the node that issued it
+ * @param worker the worker number
+ * @param counter the counter within the time unit
+ * @param node the node that issued it
+ * @param namespace the namespace whose template matches
+ * @param period the period in the ID
+ * @param check whether the check digits are correct: valid, invalid
+ * @param printedNode the node in the formatted ID
+ * @param epoch the epoch in the formatted ID
+ * @param ref the document that it is assigned to
+ * @param transaction the transaction that assigned it
+ */
+@JsonInclude(NON_NULL)
+public record IdReading(
+    @Schema(oneOf = Kind.class) @Nullable String kind,
+    @Nullable String readAs,
+    @Nullable String prefix,
+    @Nullable Instant time,
+    @LongAsString @Nullable Long value,
+    @Nullable ReservedRange range,
+    @Nullable Instant reservedAt,
+    @Nullable Long incarnation,
+    @Nullable Integer worker,
+    @Nullable Long counter,
+    @Nullable String node,
+    @Nullable String namespace,
+    @Nullable String period,
+    @Nullable String check,
+    @Nullable String printedNode,
+    @Nullable Long epoch,
+    @Nullable String ref,
+    @Nullable TransactionOfId transaction) {
+
+  /**
+   * A range that a node reserved.
+   *
+   * @param first the first value
+   * @param end the end of the range, exclusive
+   * @param step the increment between values
+   */
+  public record ReservedRange(
+      @LongAsString long first, @LongAsString long end, @LongAsString long step) {}
+
+  /**
+   * The transaction that assigned a number.
+   *
+   * @param id the transaction id
+   * @param state the transaction's state
+   */
+  public record TransactionOfId(String id, @Schema(oneOf = TransactionState.class) String state) {}
+
+  static IdReading of(Reading reading) {
+    return reading instanceof Reading.Respelled(String id, Reading meant)
+        ? of(meant, id)
+        : of(reading, null);
+  }
+
+  private static IdReading of(Reading reading, @Nullable String readAs) {
+    Optional<Reading.Stamped> stamped = as(Reading.Stamped.class, reading);
+    Optional<Reading.Snowflake> snowflake = as(Reading.Snowflake.class, reading);
+    Optional<Reading.Value> value = as(Reading.Value.class, reading);
+    Optional<Origin> origin = value.flatMap(Reading.Value::origin);
+    Optional<Printed> printed = value.flatMap(Reading.Value::printed);
+    Optional<PrintedId> id = printed.map(Printed::id);
+    return new IdReading(
+        ApiNames.of(reading.kind()),
+        readAs,
+        stamped.flatMap(Reading.Stamped::prefix).orElse(null),
+        stamped
+            .map(Reading.Stamped::time)
+            .or(() -> snowflake.map(Reading.Snowflake::time))
+            .orElse(null),
+        value.map(Reading.Value::value).orElse(null),
+        origin
+            .map(Origin::range)
+            .map(range -> new ReservedRange(range.first(), range.end(), range.step()))
+            .orElse(null),
+        origin.map(Origin::reserved).orElse(null),
+        stamped
+            .map(Reading.Stamped::incarnation)
+            .or(() -> origin.map(Origin::incarnation))
+            .map(IncarnationNumber::value)
+            .orElse(null),
+        snowflake.map(Reading.Snowflake::worker).orElse(null),
+        stamped
+            .map(Reading.Stamped::counter)
+            .or(() -> snowflake.map(Reading.Snowflake::counter))
+            .orElse(null),
+        stamped
+            .flatMap(Reading.Stamped::node)
+            .or(() -> origin.flatMap(Origin::node))
+            .map(NodeName::value)
+            .orElse(null),
+        printed.map(each -> each.namespace().value()).orElse(null),
+        id.flatMap(PrintedId::period).map(period -> period.label()).orElse(null),
+        id.map(PrintedId::check)
+            .filter(check -> check != PrintedId.Check.ABSENT)
+            .map(ApiNames::of)
+            .orElse(null),
+        id.flatMap(PrintedId::node).orElse(null),
+        id.map(PrintedId::epoch)
+            .filter(OptionalLong::isPresent)
+            .map(OptionalLong::getAsLong)
+            .orElse(null),
+        value.flatMap(Reading.Value::ref).orElse(null),
+        value
+            .flatMap(Reading.Value::transaction)
+            .map(each -> new TransactionOfId(each.id(), ApiNames.of(each.state())))
+            .orElse(null));
+  }
+
+  private static <T> Optional<T> as(Class<T> type, Reading reading) {
+    return Optional.of(reading).filter(type::isInstance).map(type::cast);
+  }
+}

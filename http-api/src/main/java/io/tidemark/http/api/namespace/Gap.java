@@ -1,0 +1,43 @@
+package io.tidemark.http.api.namespace;
+
+import static io.tidemark.http.json.ApiJson.emptyToNull;
+
+import io.tidemark.http.json.LongAsString;
+import io.tidemark.node.service.Gaps;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Consecutive numbers that are not assigned to any document.
+ *
+ * @param first the first number, formatted
+ * @param last the last number, formatted
+ * @param count how many numbers the gap contains
+ * @param cause the cause of the gap: open, voided, expired, cancelled, raised, restored, unknown
+ * @param reason the reason given by the caller
+ * @param time when the gap was recorded
+ * @param by the principal that caused it; null for the cluster itself
+ * @param transaction the transaction that held the numbers
+ */
+public record Gap(
+    String first,
+    String last,
+    @LongAsString long count,
+    String cause,
+    @Nullable String reason,
+    Instant time,
+    @Nullable String by,
+    @Nullable String transaction) {
+
+  static Gap of(Gaps.Gap gap) {
+    return new Gap(
+        gap.first(),
+        gap.last(),
+        gap.count(),
+        gap.cause(),
+        emptyToNull(gap.reason()),
+        gap.time(),
+        emptyToNull(gap.by()),
+        emptyToNull(gap.transaction()));
+  }
+}

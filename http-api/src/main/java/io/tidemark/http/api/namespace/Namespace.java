@@ -1,0 +1,193 @@
+package io.tidemark.http.api.namespace;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.core.namespace.Form;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.http.api.HoldingNode;
+import io.tidemark.http.json.ApiNames;
+import io.tidemark.http.json.DurationText;
+import io.tidemark.http.json.LongAsString;
+import io.tidemark.layout.UuidRendering;
+import io.tidemark.node.service.Namespaces.Change;
+import io.tidemark.node.service.Namespaces.LineStatus;
+import io.tidemark.node.service.Namespaces.Listed;
+import io.tidemark.period.Reset;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rule and status of a namespace.
+ *
+ * @param name the namespace
+ * @param generation increases with every change; also sent as the {@code ETag}
+ * @param kind the kind of ID
+ * @param sequence present for a sequence
+ * @param rendering the text format of {@code uuid7} and {@code uuid4}
+ * @param prefix the prefix of a {@code typeid}
+ * @param layout the bit layout of {@code snowflake} and {@code snowflake53}
+ * @param exhaustedAt when the namespace runs out of IDs
+ * @param description free-form text
+ * @param labels free-form key-value labels
+ * @param frozen whether the settings that could cause duplicates have become immutable
+ * @param changedAt when the rule last changed
+ * @param mark present in the response to a read
+ * @param usage present in the response to a read of a sequence
+ * @param inForceOn nodes that have applied the change
+ * @param stillHolding nodes that may still use the previous state
+ */
+public record Namespace(
+    String name,
+    Long generation,
+    @Schema(oneOf = Kind.class) String kind,
+    @JsonUnwrapped @Nullable SequenceSettings sequence,
+    @JsonInclude(NON_NULL) @Schema(oneOf = UuidRendering.class) @Nullable String rendering,
+    @JsonInclude(NON_NULL) @Nullable String prefix,
+    @JsonInclude(NON_NULL) @Nullable Layout layout,
+    @JsonInclude(NON_NULL) @Nullable Instant exhaustedAt,
+    String description,
+    Map<String, String> labels,
+    Boolean frozen,
+    @Nullable Instant changedAt,
+    @JsonUnwrapped @Nullable CurrentMark mark,
+    @JsonUnwrapped @Nullable SequenceUsage usage,
+    @JsonInclude(NON_NULL) @Nullable List<String> inForceOn,
+    @JsonInclude(NON_NULL) @Nullable List<HoldingNode> stillHolding) {
+
+  /**
+   * The settings that only a sequence has.
+   *
+   * @param mode how a sequence is issued
+   * @param start the first value
+   * @param step the increment between values
+   * @param max the last value; null for the 63-bit maximum
+   * @param rangeSizeMin the smallest range that a busy node reserves
+   * @param rangeSizeMax the largest range that a busy node reserves
+   * @param template the format of the IDs; null for plain decimal numbers
+   * @param reset how often the sequence resets
+   * @param zone the time zone of the periods
+   * @param yearStarts the first day of the year, such as 04-01
+   * @param late how long a period stays open after its end, such as 5d
+   */
+  public record SequenceSettings(
+      @Schema(oneOf = SequenceMode.class) @Nullable String mode,
+      @LongAsString @Nullable Long start,
+      @LongAsString @Nullable Long step,
+      @LongAsString @Nullable Long max,
+      @LongAsString @Nullable Long rangeSizeMin,
+      @LongAsString @Nullable Long rangeSizeMax,
+      @Nullable String template,
+      @Schema(oneOf = Reset.class) @Nullable String reset,
+      @Nullable String zone,
+      @JsonInclude(NON_NULL) @Nullable String yearStarts,
+      @JsonInclude(NON_NULL) @Nullable String late) {
+
+    private static SequenceSettings of(SequenceRule rule) {
+      return new SequenceSettings(
+          ApiNames.of(rule.mode()),
+          rule.start(),
+          rule.step(),
+          rule.max() == SequenceRule.VALUE_MAX ? null : rule.max(),
+          rule.rangeSizeMin(),
+          rule.rangeSizeMax(),
+          rule.template(),
+          ApiNames.of(rule.reset()),
+          rule.reset() == Reset.NONE ? null : rule.zone(),
+          rule.yearStart().isJanuary1() ? null : rule.yearStart().toString(),
+          rule.lateMillis() > 0 ? DurationText.of(rule.lateMillis()) : null);
+    }
+  }
+
+  /**
+   * How far a namespace has advanced.
+   *
+   * @param highWaterMark the first value that was never reserved
+   */
+  public record CurrentMark(@LongAsString @Nullable Long highWaterMark) {}
+
+  /**
+   * How much of a sequence is left.
+   *
+   * @param period the current period
+   * @param valuesLeft values left in the current period
+   * @param exhaustedAt when the namespace runs out of IDs
+   */
+  public record SequenceUsage(
+      @Nullable String period,
+      @LongAsString @Nullable Long valuesLeft,
+      @Nullable Instant exhaustedAt) {
+
+    private static SequenceUsage of(LineStatus line) {
+      return new SequenceUsage(
+          line.period().orElse(null), line.left(), line.exhausted().orElse(null));
+    }
+  }
+
+  /**
+   * Converts a stored namespace. PATCH merges into the result, so it has every field of the rule.
+   */
+  public static Namespace of(NamespaceRecord stored) {
+    return create(stored, null, null, null, null);
+  }
+
+  /** Converts the result of a read. */
+  public static Namespace of(Listed listed) {
+    OptionalLong mark = listed.highWaterMark();
+    return create(
+        listed.namespace(),
+        new CurrentMark(mark.isPresent() ? mark.getAsLong() : null),
+        listed.line().map(SequenceUsage::of).orElse(null),
+        null,
+        null);
+  }
+
+  /** Converts the result of a change. */
+  public static Namespace of(Change change) {
+    Instant until = Instant.ofEpochMilli(change.heldUntilMillis());
+    return create(
+        change.namespace(),
+        null,
+        null,
+        change.inForceOn().stream().map(NodeName::value).toList(),
+        change.stillHolding().stream().map(node -> new HoldingNode(node.value(), until)).toList());
+  }
+
+  private static Namespace create(
+      NamespaceRecord stored,
+      @Nullable CurrentMark mark,
+      @Nullable SequenceUsage usage,
+      @Nullable List<String> inForceOn,
+      @Nullable List<HoldingNode> stillHolding) {
+    NamespaceRule rule = stored.rule();
+    SequenceRule sequence = rule.sequence();
+    OptionalLong exhaustion = rule.exhaustionMillis();
+    return new Namespace(
+        stored.name().value(),
+        stored.generation(),
+        ApiNames.of(rule.kind()),
+        sequence == null ? null : SequenceSettings.of(sequence),
+        rule.form() instanceof Form.Rendered(var rendering) ? ApiNames.of(rendering) : null,
+        rule.form() instanceof Form.Prefixed(var prefix) ? prefix : null,
+        rule.form() instanceof Form.LaidOut(var layout) ? Layout.of(layout) : null,
+        exhaustion.isPresent() ? Instant.ofEpochMilli(exhaustion.getAsLong()) : null,
+        rule.description(),
+        rule.labels(),
+        stored.isFrozen(),
+        stored.changedMillis() > 0 ? Instant.ofEpochMilli(stored.changedMillis()) : null,
+        mark,
+        usage,
+        inForceOn,
+        stillHolding);
+  }
+}

@@ -1,0 +1,21 @@
+package io.tidemark.http.api.namespace;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.tidemark.http.json.LongAsString;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A high-water mark that was raised.
+ *
+ * @param name the namespace
+ * @param period the period as given
+ * @param from the previous high-water mark
+ * @param to the new high-water mark
+ */
+public record RaisedMark(
+    String name,
+    @JsonInclude(NON_NULL) @Nullable String period,
+    @LongAsString long from,
+    @LongAsString long to) {}

@@ -1,0 +1,134 @@
+package io.tidemark.http.api.namespace;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.core.namespace.Form;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SnowflakeRule;
+import io.tidemark.http.json.ApiNames;
+import io.tidemark.http.json.DurationText;
+import io.tidemark.http.json.FieldErrors;
+import io.tidemark.http.json.LongAsString;
+import io.tidemark.layout.UuidRendering;
+import io.tidemark.period.Reset;
+import io.tidemark.period.YearStart;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rule of a namespace.
+ *
+ * @param neverIssued confirms that no IDs were issued under this name before a restore
+ * @param name must match the name in the path
+ * @param kind the kind of ID, by default {@code uuid7}
+ * @param rangeSizeMin the smallest range that a busy node reserves
+ * @param rangeSizeMax the largest range that a busy node reserves
+ * @param mode how a sequence is issued, by default {@code range}
+ * @param start the first value, by default 1
+ * @param step the increment between values, by default 1
+ * @param max the last value; null for the 63-bit maximum
+ * @param template the format of the IDs; null for plain decimal numbers
+ * @param reset how often the sequence resets
+ * @param zone the time zone of the periods
+ * @param yearStarts the first day of the year, such as 04-01
+ * @param late how long a period stays open after its end, such as 5d
+ * @param rendering the text format of {@code uuid7} and {@code uuid4}
+ * @param prefix the prefix; required for {@code typeid}
+ * @param layout the bit layout of {@code snowflake} and {@code snowflake53}
+ * @param description free-form text
+ * @param labels free-form key-value labels
+ */
+@Schema(name = "NamespaceRule")
+public record RuleRequest(
+    @Nullable Boolean neverIssued,
+    @Nullable String name,
+    @Schema(oneOf = Kind.class) @Nullable String kind,
+    @LongAsString @Nullable Long rangeSizeMin,
+    @LongAsString @Nullable Long rangeSizeMax,
+    @Schema(oneOf = SequenceMode.class) @Nullable String mode,
+    @LongAsString @Nullable Long start,
+    @LongAsString @Nullable Long step,
+    @LongAsString @Nullable Long max,
+    @Nullable String template,
+    @Schema(oneOf = Reset.class) @Nullable String reset,
+    @Nullable String zone,
+    @Nullable String yearStarts,
+    @Schema(type = "string") @Nullable Object late,
+    @Schema(oneOf = UuidRendering.class) @Nullable String rendering,
+    @Nullable String prefix,
+    @Nullable Layout layout,
+    @Schema(maxLength = NamespaceRule.TEXT_LENGTH_MAX) @Nullable String description,
+    @Nullable Map<String, String> labels) {
+
+  /** Returns the rule for a kind, with defaults filled in. It is only valid without errors. */
+  public NamespaceRule toRule(Kind ofKind, FieldErrors errors) {
+    return new NamespaceRule(
+        ofKind,
+        ofKind == Kind.SEQUENCE ? sequence(errors) : null,
+        requireNonNullElse(description, ""),
+        labels == null ? new TreeMap<>() : new TreeMap<>(labels),
+        form(Form.standardOf(ofKind), errors));
+  }
+
+  private Form form(Form defaults, FieldErrors errors) {
+    return switch (defaults) {
+      case Form.Fixed _ -> defaults;
+      case Form.Rendered(UuidRendering standard) ->
+          new Form.Rendered(ApiNames.find(UuidRendering.class, rendering).orElse(standard));
+      case Form.Prefixed _ -> {
+        if (prefix == null) {
+          errors.addError(
+              "prefix", "is required, because it can never change; \"\" means no prefix");
+        }
+        yield new Form.Prefixed(requireNonNullElse(prefix, ""));
+      }
+      case Form.LaidOut(SnowflakeRule standard) ->
+          layout == null ? defaults : new Form.LaidOut(layout.toRule(standard, errors));
+    };
+  }
+
+  private SequenceRule sequence(FieldErrors errors) {
+    SequenceRule defaults = SequenceRule.DEFAULT;
+    long sizeMin = requireNonNullElse(rangeSizeMin, defaults.rangeSizeMin());
+    long sizeMax = requireNonNullElse(rangeSizeMax, defaults.rangeSizeMax());
+    return new SequenceRule(
+        ApiNames.find(SequenceMode.class, mode).orElse(defaults.mode()),
+        requireNonNullElse(start, defaults.start()),
+        requireNonNullElse(step, defaults.step()),
+        requireNonNullElse(max, defaults.max()),
+        // A default is adjusted to fit the other bound, if that was given.
+        requireNonNullElse(rangeSizeMin, Math.min(sizeMin, sizeMax)),
+        requireNonNullElse(rangeSizeMax, Math.max(sizeMin, sizeMax)),
+        template,
+        ApiNames.find(Reset.class, reset).orElse(defaults.reset()),
+        requireNonNullElse(zone, SequenceRule.ZONE_DEFAULT),
+        yearStart(errors),
+        lateMillis(errors));
+  }
+
+  private YearStart yearStart(FieldErrors errors) {
+    Optional<YearStart> parsed = Optional.ofNullable(yearStarts).flatMap(YearStart::parse);
+    if (yearStarts != null && parsed.isEmpty()) {
+      errors.addError(
+          "year_starts",
+          "must be month and day, such as 04-01, with a day up to %d, which every month has"
+              .formatted(YearStart.DAY_MAX));
+    }
+    return parsed.orElse(YearStart.JANUARY_1);
+  }
+
+  private long lateMillis(FieldErrors errors) {
+    OptionalLong millis = late == null ? OptionalLong.of(0) : DurationText.parse(late.toString());
+    if (millis.isEmpty()) {
+      errors.addError("late", DurationText.FAULT + "; null closes each period when it ends");
+    }
+    return millis.orElse(0);
+  }
+}
