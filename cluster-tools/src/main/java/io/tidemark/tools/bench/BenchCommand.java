@@ -1,8 +1,8 @@
 package io.tidemark.tools.bench;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.api.id.GenerateRequest;
 import io.tidemark.node.service.IssueRequest;
+import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.output.CommandOutput;
@@ -138,17 +138,8 @@ public final class BenchCommand implements Callable<Integer> {
   }
 
   private String body() {
-    ObjectNode body = new JsonMapper().createObjectNode();
-    if (namespace != null) {
-      body.put("namespace", namespace);
-    }
-    if (format != null) {
-      body.put("format", format);
-    }
-    if (count > 1) {
-      body.put("count", count);
-    }
-    return body.toString();
+    return ApiCall.json(
+        new GenerateRequest(namespace, format, null, null, count > 1 ? count : null));
   }
 
   private void requireWithin(String option, double value, double min, double max) {

@@ -70,10 +70,10 @@ public record ApiCall(
   }
 
   /**
-   * Omits null fields, so that a node of an earlier release accepts a request that needs no new
-   * ones.
+   * Returns a request body. Omits null fields, so that a node of an earlier release accepts a
+   * request that needs no new ones.
    */
-  private static String json(Record body) {
+  public static String json(Record body) {
     try {
       return REQUESTS.writeValueAsString(body);
     } catch (JsonProcessingException e) {

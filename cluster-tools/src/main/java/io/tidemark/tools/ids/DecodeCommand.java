@@ -1,7 +1,6 @@
 package io.tidemark.tools.ids;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.api.id.DecodeRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Fields;
@@ -45,15 +44,8 @@ public final class DecodeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ObjectNode body = new JsonMapper().createObjectNode().put("id", id);
-    if (namespace != null) {
-      body.put("namespace", namespace);
-    }
     // Send the ID in the body, because it may contain characters that a path can't carry.
-    return Fields.print(
-        spec,
-        client,
-        client.call(
-            new ApiCall("POST", "/v1/ids/decode", body.toString(), "application/json", true)));
+    ApiCall call = ApiCall.idempotent("POST", "/v1/ids/decode", new DecodeRequest(id, namespace));
+    return Fields.print(spec, client, client.call(call));
   }
 }

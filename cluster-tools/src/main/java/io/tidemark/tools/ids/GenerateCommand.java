@@ -1,13 +1,11 @@
 package io.tidemark.tools.ids;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.tidemark.http.api.id.GenerateRequest;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ClientOptions.Output;
 import io.tidemark.tools.output.CommandOutput;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -83,34 +81,11 @@ public final class GenerateCommand implements Callable<Integer> {
           spec.commandLine(), "--namespace and --format exclude each other: give one");
     }
     boolean json = client.output() == Output.JSON;
+    String body = ApiCall.json(new GenerateRequest(namespace, format, ref, date, count));
     // A retry only burns IDs, which is harmless.
     ApiCall call =
-        new ApiCall("POST", "/v1/generate", body(), json ? "application/json" : "text/plain", true);
+        new ApiCall("POST", "/v1/generate", body, json ? "application/json" : "text/plain", true);
     return CommandOutput.print(
         spec, client.call(key == null ? call : call.withHeader("Idempotency-Key", key)));
-  }
-
-  private String body() {
-    List<String> fields = new ArrayList<>();
-    if (namespace != null) {
-      fields.add("\"namespace\":" + quoted(namespace));
-    }
-    if (format != null) {
-      fields.add("\"format\":" + quoted(format));
-    }
-    if (ref != null) {
-      fields.add("\"ref\":" + quoted(ref));
-    }
-    if (date != null) {
-      fields.add("\"date\":" + quoted(date));
-    }
-    if (count != null) {
-      fields.add("\"count\":" + count);
-    }
-    return "{" + String.join(",", fields) + "}";
-  }
-
-  private static String quoted(String text) {
-    return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
   }
 }

@@ -1,7 +1,8 @@
 package io.tidemark.tools.namespace;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.http.api.namespace.Gap;
+import io.tidemark.http.api.namespace.GapReport;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.CommandOutput;
@@ -55,25 +56,18 @@ public final class GapsCommand implements Callable<Integer> {
     }
     return csv
         ? CommandOutput.print(spec, client.call(new ApiCall("GET", path, null, "text/csv", true)))
-        : Pages.print(spec, client, path, "gaps", HEADER, GapsCommand::row, GapsCommand::sum);
+        : Pages.print(
+            spec, client, path, GapReport.class, HEADER, GapsCommand::row, GapsCommand::summary);
   }
 
-  private static String sum(JsonNode report) {
-    return "\n%s issued, %s explained, %s"
+  private static String summary(GapReport report) {
+    return "\n%d issued, %d explained, %s"
         .formatted(
-            report.path("issued").asText(),
-            report.path("explained").asText(),
-            report.path("complete").asBoolean() ? "complete" : "not complete");
+            report.issued(), report.explained(), report.complete() ? "complete" : "not complete");
   }
 
-  private static List<String> row(JsonNode gap) {
-    return List.of(
-        Pages.cell(gap.path("first")),
-        Pages.cell(gap.path("last")),
-        Pages.cell(gap.path("count")),
-        Pages.cell(gap.path("cause")),
-        Pages.cell(gap.path("reason")),
-        Pages.cell(gap.path("time")),
-        Pages.cell(gap.path("by")));
+  private static List<String> row(Gap gap) {
+    return Pages.cells(
+        gap.first(), gap.last(), gap.count(), gap.cause(), gap.reason(), gap.time(), gap.by());
   }
 }

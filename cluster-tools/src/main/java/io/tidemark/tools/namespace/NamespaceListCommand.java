@@ -1,7 +1,8 @@
 package io.tidemark.tools.namespace;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.http.api.namespace.Namespace;
+import io.tidemark.http.api.namespace.NamespacePage;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Pages;
 import java.util.List;
@@ -31,17 +32,19 @@ final class NamespaceListCommand implements Callable<Integer> {
   @Override
   public Integer call() throws JsonProcessingException {
     return Pages.print(
-        spec, client, NamespacePath.ALL, "namespaces", HEADER, NamespaceListCommand::row);
+        spec, client, NamespacePath.ALL, NamespacePage.class, HEADER, NamespaceListCommand::row);
   }
 
-  private static List<String> row(JsonNode namespace) {
-    return List.of(
-        Pages.cell(namespace.path("name")),
-        Pages.cell(namespace.path("kind")),
-        Pages.cell(namespace.path("mode")),
-        Pages.cell(namespace.path("generation")),
-        Pages.cell(namespace.path("high_water_mark")),
-        Pages.cell(namespace.path("frozen")),
-        Pages.cell(namespace.path("description")));
+  private static List<String> row(Namespace namespace) {
+    Namespace.SequenceSettings sequence = namespace.sequence();
+    Namespace.CurrentMark mark = namespace.mark();
+    return Pages.cells(
+        namespace.name(),
+        namespace.kind(),
+        sequence == null ? null : sequence.mode(),
+        namespace.generation(),
+        mark == null ? null : mark.highWaterMark(),
+        namespace.frozen(),
+        namespace.description());
   }
 }

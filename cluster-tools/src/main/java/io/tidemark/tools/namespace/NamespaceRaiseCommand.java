@@ -1,7 +1,6 @@
 package io.tidemark.tools.namespace;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.http.api.namespace.RaiseRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Fields;
@@ -41,13 +40,8 @@ final class NamespaceRaiseCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ObjectNode body = new JsonMapper().createObjectNode().put("to", Long.toString(to));
-    if (period != null) {
-      body.put("period", period);
-    }
-    return Fields.print(
-        spec,
-        client,
-        client.call(ApiCall.change("POST", NamespacePath.of(name) + "/raise", body.toString())));
+    ApiCall call =
+        ApiCall.mutation("POST", NamespacePath.of(name) + "/raise", new RaiseRequest(to, period));
+    return Fields.print(spec, client, client.call(call));
   }
 }

@@ -25,10 +25,10 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class BenchCommandTest {
 
-  /** Answers the nth call, from 0, with what it is told; closing it ends it. */
+  /** A server whose response is a function of the request number, counted from 0. */
   private record Server(HttpServer http) implements AutoCloseable {
 
-    static Server answering(LongFunction<String> answers) throws IOException {
+    static Server responding(LongFunction<String> responses) throws IOException {
       HttpServer http =
           HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
       AtomicLong calls = new AtomicLong();
@@ -38,9 +38,9 @@ final class BenchCommandTest {
           exchange -> {
             try (exchange) {
               exchange.getRequestBody().readAllBytes();
-              String answer = answers.apply(calls.getAndIncrement());
-              byte[] body = answer.getBytes(StandardCharsets.UTF_8);
-              exchange.sendResponseHeaders(answer.isEmpty() ? 503 : 200, body.length);
+              String response = responses.apply(calls.getAndIncrement());
+              byte[] body = response.getBytes(StandardCharsets.UTF_8);
+              exchange.sendResponseHeaders(response.isEmpty() ? 503 : 200, body.length);
               exchange.getResponseBody().write(body);
             }
           });
@@ -62,7 +62,7 @@ final class BenchCommandTest {
     return benchFor("1", server, more);
   }
 
-  /** Ends by its {@code --count-max}, however slow the machine is. */
+  /** Stops at its {@code --count-max}, however slow the machine is. */
   private static CommandRun benchToTheBound(Server server, String... more) {
     return benchFor("60", server, more);
   }
@@ -86,8 +86,8 @@ final class BenchCommandTest {
   }
 
   @Test
-  void whatIsAnsweredIsCountedAndChecked() throws IOException {
-    try (Server server = Server.answering(n -> "a" + n + "\nb" + n + "\n")) {
+  void responsesAreCountedAndChecked() throws IOException {
+    try (Server server = Server.responding(n -> "a" + n + "\nb" + n + "\n")) {
       CommandRun run =
           benchToTheBound(server, "--count-max", "40", "-n", "2", "--connections", "2");
       assertEquals(0, run.exit(), run.err());
@@ -100,8 +100,8 @@ final class BenchCommandTest {
   }
 
   @Test
-  void oneIdThatComesTwiceIsFoundAndNamed() throws IOException {
-    try (Server server = Server.answering(n -> (n == 50 ? "id7" : "id" + n) + "\n")) {
+  void aDuplicateIdIsReported() throws IOException {
+    try (Server server = Server.responding(n -> (n == 50 ? "id7" : "id" + n) + "\n")) {
       CommandRun run = benchToTheBound(server, "--count-max", "60", "--connections", "1");
       assertEquals(1, run.exit());
       assertEquals(1, json(run).path("repeated").asLong());
@@ -110,20 +110,20 @@ final class BenchCommandTest {
   }
 
   @Test
-  void failuresAreCountedByWhatTheyAre() throws IOException {
-    try (Server server = Server.answering(n -> n % 2 == 0 ? "" : n + "\n")) {
+  void failuresAreCountedByCause() throws IOException {
+    try (Server server = Server.responding(n -> n % 2 == 0 ? "" : n + "\n")) {
       CommandRun run = bench(server);
       assertEquals(1, run.exit());
       assertTrue(json(run).path("failures").path("status 503").asLong() > 0, run.out());
     }
-    try (Server server = Server.answering(n -> n + "\n")) {
+    try (Server server = Server.responding(n -> n + "\n")) {
       CommandRun run = bench(server, "-n", "3");
       assertTrue(json(run).path("failures").has("1 IDs instead of 3"), run.out());
     }
   }
 
   @Test
-  void nobodyThereIsAFailure() throws IOException {
+  void anUnreachableServerIsAFailure() throws IOException {
     CommandRun run =
         CommandRun.run(
             "bench", "--duration", "1", "--warm-up", "0", "--endpoints", FakeNode.nobody());
@@ -132,8 +132,8 @@ final class BenchCommandTest {
   }
 
   @Test
-  void atTheBoundOfWhatCanBeCheckedItEndsAndSaysSo() throws IOException {
-    try (Server server = Server.answering(n -> n + "\n")) {
+  void stopsAtCountMaxAndReportsIt() throws IOException {
+    try (Server server = Server.responding(n -> n + "\n")) {
       CommandRun run = benchToTheBound(server, "--count-max", "20");
       assertEquals(0, run.exit(), run.err());
       assertEquals(20, json(run).path("ids_checked").asLong());
@@ -142,10 +142,10 @@ final class BenchCommandTest {
   }
 
   @Test
-  void aStallIsInTheLatenciesOfAllCallsThatItMadeLate() throws IOException {
+  void aStallCountsInTheLatencyOfEveryDelayedRequest() throws IOException {
     long stallMillis = 500;
     try (Server server =
-        Server.answering(
+        Server.responding(
             n -> {
               if (n == 0) {
                 LockSupport.parkNanos(Duration.ofMillis(stallMillis).toNanos());
@@ -155,7 +155,7 @@ final class BenchCommandTest {
       CommandRun run = bench(server, "--rate", "100", "--connections", "1");
       JsonNode result = json(run);
       assertEquals(100, result.path("calls").asLong(), run.out());
-      // Half of the calls were to be sent during the stall: the median of those is half of it.
+      // Half of the requests were due during the stall, and their median delay is half of it.
       double p75 = result.path("latency_millis").path("p90").asDouble();
       assertTrue(p75 > stallMillis * 0.5, run.out());
       assertEquals("open", result.path("mode").asText());
@@ -163,7 +163,7 @@ final class BenchCommandTest {
   }
 
   @Test
-  void whatMakesNoSenseIsRefused() {
+  void rejectsInvalidOptions() {
     for (String[] wrong :
         new String[][] {
           {"--connections", "0"},

@@ -9,14 +9,14 @@ final class IdLedgerTest {
   private static final int IDS = 200_000;
 
   @Test
-  void everyRepetitionIsFoundHoweverManyCameBetween() {
+  void findsEveryDuplicateAtAnyDistance() {
     IdLedger ledger = new IdLedger(IDS);
     for (int i = 0; i < IDS; i++) {
       assertEquals(Entry.NEW, ledger.add("id-" + i));
     }
     assertEquals(IDS, ledger.size());
     for (int i = 0; i < IDS; i += 97) {
-      // Full or not, it may not be taken for a new one.
+      // A duplicate must be detected even if the ledger is full.
       assertEquals(Entry.FULL, ledger.add("id-" + i));
     }
     IdLedger roomy = new IdLedger(IDS + 1);

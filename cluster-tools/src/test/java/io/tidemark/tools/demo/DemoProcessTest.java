@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The demo around members that only hold their ports. */
+/** The demo, with fake nodes that only listen on their ports. */
 @Tag("slow")
 final class DemoProcessTest {
   private static final String SHOWN = "Ctrl-C stops all nodes.";
@@ -99,7 +99,7 @@ final class DemoProcessTest {
   }
 
   @Test
-  void aNodeThatDiesIsReportedAndTheOthersGoOn() throws Exception {
+  void aNodeThatDiesIsReportedAndTheOthersKeepRunning() throws Exception {
     try (TestProcess demo = demo("", "--data-dir", directory.resolve("data").toString())) {
       demo.awaitSaid(SHOWN);
       List<Long> pids = pids(demo.output());
@@ -117,7 +117,7 @@ final class DemoProcessTest {
   }
 
   @Test
-  void aNodeThatCannotStartEndsTheDemoWithItsReason() throws Exception {
+  void aNodeThatCannotStartStopsTheDemoWithItsError() throws Exception {
     try (TestProcess demo = demo("refuse n2", "--data-dir", directory.resolve("data").toString())) {
       assertEquals(1, demo.exitCode(), demo::output);
       assertTrue(demo.output().contains("n2 ended with exit code 6"), demo::output);
@@ -143,7 +143,7 @@ final class DemoProcessTest {
   }
 
   @Test
-  void takenPortsAreSaidAndNothingIsStarted() throws Exception {
+  void portsInUseAreReportedAndNothingIsStarted() throws Exception {
     try (ServerSocket http = new ServerSocket();
         ServerSocket raft = new ServerSocket()) {
       http.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), ports + 1));
@@ -185,7 +185,7 @@ final class DemoProcessTest {
     return ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false);
   }
 
-  /** From the table of nodes. */
+  /** Reads the table of nodes. */
   private static List<Long> pids(String shown) {
     Stream<String> rows = shown.lines().filter(line -> line.matches("n\\d +http://.*"));
     return new ArrayList<>(rows.map(row -> Long.valueOf(row.split(" +", -1)[3])).toList());

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reading IDs and previewing rules, against a node that answers as told. */
+/** Decoding IDs and previewing rules, against a fake node. */
 final class DecodeCommandTest {
   private static final String READING =
       """
@@ -19,7 +19,7 @@ final class DecodeCommandTest {
       """;
 
   @Test
-  void decodePrintsAFieldALine() {
+  void decodePrintsOneFieldPerLine() {
     try (FakeNode node = FakeNode.answering(200, READING)) {
       CommandRun finished =
           run("decode", "A/1", "--namespace", "orders", "--endpoints", node.url());
@@ -45,7 +45,7 @@ final class DecodeCommandTest {
       })
   void anIdMayBeginWithADash(String id) {
     try (FakeNode node = FakeNode.answering(200, READING)) {
-      String asked = "POST /v1/ids/decode application/json {\"id\":\"%s\"}".formatted(id);
+      String request = "POST /v1/ids/decode application/json {\"id\":\"%s\"}".formatted(id);
       for (List<String> line :
           List.of(
               List.of("decode", id, "-o", "json", "--endpoints", node.url()),
@@ -54,28 +54,28 @@ final class DecodeCommandTest {
         CommandRun finished = run(line.toArray(String[]::new));
         assertEquals(0, finished.exit(), finished.err());
       }
-      assertEquals(List.of(asked, asked, asked), node.calls());
+      assertEquals(List.of(request, request, request), node.calls());
     }
   }
 
   @Test
-  void aMistypedOptionIsNoId() {
-    assertMistaken("Unknown option: '--namspace'", "decode", "A-1", "--namspace");
-    assertMistaken("Unknown option: '-x'", "decode", "-GzQz4i42TSQssQ985uA7", "-x");
+  void aMistypedOptionIsNotTakenAsAnId() {
+    assertUsageError("Unknown option: '--namspace'", "decode", "A-1", "--namspace");
+    assertUsageError("Unknown option: '-x'", "decode", "-GzQz4i42TSQssQ985uA7", "-x");
     for (String option : List.of("--namspace=orders", "-x")) {
-      assertMistaken("Missing required parameter: 'ID'", "decode", option);
+      assertUsageError("Missing required parameter: 'ID'", "decode", option);
     }
     assertTrue(run("decode", "-h").out().contains("put it after --"));
   }
 
-  private static void assertMistaken(String detail, String... arguments) {
+  private static void assertUsageError(String detail, String... arguments) {
     CommandRun finished = run(arguments);
     assertEquals(2, finished.exit(), finished.out());
     assertTrue(finished.err().contains(detail), finished.err());
   }
 
   @Test
-  void decodeSaysWhatIsNoId() {
+  void decodeReportsAnInvalidId() {
     String problem = "{\"status\":422,\"detail\":\"'x' has the form of no kind of ID\"}";
     try (FakeNode node = FakeNode.answering(422, problem)) {
       CommandRun finished = run("decode", "x", "--endpoints", node.url());

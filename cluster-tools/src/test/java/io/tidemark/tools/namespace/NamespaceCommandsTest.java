@@ -9,7 +9,7 @@ import io.tidemark.tools.FakeNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The commands about namespaces, against nodes that answer as told. */
+/** The namespace commands, against fake nodes. */
 final class NamespaceCommandsTest {
   private static final String ORDERS =
       """
@@ -47,6 +47,28 @@ final class NamespaceCommandsTest {
   }
 
   @Test
+  void listReadsEveryKindAndIgnoresWhatALaterReleaseAdds() {
+    String page =
+        """
+        {"namespaces":[
+          {"name":"a","generation":2,"kind":"sequence","mode":"later","max":null,"frozen":true,
+           "high_water_mark":"7","period":null,"values_left":"3",
+           "exhausted_at":"2030-01-01T00:00:00Z","later":{"name":"x","list":[1]}},
+          {"name":"b","generation":1,"kind":"snowflake","layout":{"preset":null,"time_bits":41},
+           "exhausted_at":"2090-01-01T00:00:00Z","description":"posts","labels":{"team":"x"},
+           "frozen":false,"changed_at":null,"high_water_mark":null}]}
+        """;
+    try (FakeNode node = FakeNode.answering(200, page)) {
+      CommandRun finished = run("namespace", "list", "-o", "plain", "--endpoints", node.url());
+
+      assertEquals(
+          "a\tsequence\tlater\t2\t7\ttrue\t-\nb\tsnowflake\t-\t1\t-\tfalse\tposts\n",
+          finished.out(),
+          finished.err());
+    }
+  }
+
+  @Test
   void listAsJsonIsOneObjectWithAllPages() {
     try (FakeNode node = FakeNode.answering(200, "{\"namespaces\":[{\"name\":\"b\"}]}")) {
       var _ = node.first("{\"namespaces\":[{\"name\":\"a\"}],\"next_page_token\":\"a\"}");
@@ -70,7 +92,7 @@ final class NamespaceCommandsTest {
   }
 
   @Test
-  void getPrintsAFieldALineAndJsonAsItCame() {
+  void getPrintsOneFieldPerLineOrTheUnchangedJson() {
     try (FakeNode node = FakeNode.answering(200, ORDERS)) {
       CommandRun finished =
           run("namespace", "get", "orders", "-o", "plain", "--endpoints", node.url());
@@ -85,7 +107,7 @@ final class NamespaceCommandsTest {
   }
 
   @Test
-  void putSendsTextsAndJsonAsTheyAreTypedAndItsCondition() {
+  void putSendsItsFieldsAndPrecondition() {
     try (FakeNode node = FakeNode.answering(201, ORDERS)) {
       String url = node.url();
       assertEquals(
@@ -112,7 +134,7 @@ final class NamespaceCommandsTest {
   }
 
   @Test
-  void whatIsNoRuleIsSaidBeforeAnythingIsSent() {
+  void invalidFieldsAreReportedWithoutARequest() {
     try (FakeNode node = FakeNode.answering(201, ORDERS)) {
       for (String[] wrong :
           new String[][] {
@@ -139,7 +161,7 @@ final class NamespaceCommandsTest {
   }
 
   @Test
-  void deleteAndRaiseAreMadeOnce() {
+  void deleteAndRaiseAreNotRetried() {
     try (FakeNode hangingUp = FakeNode.hangingUp();
         FakeNode well = FakeNode.answering(200, ORDERS)) {
       String endpoints = hangingUp.url() + "," + well.url();
@@ -155,7 +177,7 @@ final class NamespaceCommandsTest {
   }
 
   @Test
-  void aChangeThatANodeRefusedIsTakenToTheNext() {
+  void aRefusedChangeFailsOverToTheNextNode() {
     try (FakeNode draining = FakeNode.answering(503, UNAVAILABLE);
         FakeNode well = FakeNode.answering(200, ORDERS)) {
       CommandRun finished =
@@ -167,7 +189,7 @@ final class NamespaceCommandsTest {
   }
 
   @Test
-  void setSendsTheNamedFieldsAlone() {
+  void setSendsOnlyTheGivenFields() {
     try (FakeNode node = FakeNode.answering(200, ORDERS)) {
       CommandRun finished =
           run(
@@ -188,11 +210,11 @@ final class NamespaceCommandsTest {
           node.calls());
       assertEquals(List.of("If-Match: \"7\""), node.conditions());
       assertEquals(2, run("namespace", "set", "a", "--endpoints", node.url()).exit());
-      assertEquals(1, node.calls().size(), "nothing to set is said before anything is sent");
+      assertEquals(1, node.calls().size(), "missing fields are reported without a request");
     }
   }
 
-  /** Where nobody listens any more. */
+  /** Returns the URL of a closed port. */
   private static String formerUrl() {
     try (FakeNode gone = FakeNode.answering(200, ORDERS)) {
       return gone.url();
@@ -200,7 +222,7 @@ final class NamespaceCommandsTest {
   }
 
   @Test
-  void setIsTakenToTheNextNodeOnlyIfNothingHappened() {
+  void setFailsOverOnlyIfItHadNoEffect() {
     try (FakeNode hangingUp = FakeNode.hangingUp();
         FakeNode draining = FakeNode.answering(503, UNAVAILABLE);
         FakeNode well = FakeNode.answering(200, ORDERS)) {
@@ -218,7 +240,7 @@ final class NamespaceCommandsTest {
   }
 
   @Test
-  void putCanSayThatANameIsNew() {
+  void putSendsNeverIssued() {
     try (FakeNode node = FakeNode.answering(201, ORDERS)) {
       var _ =
           run(
