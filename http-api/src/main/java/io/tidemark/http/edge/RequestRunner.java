@@ -11,10 +11,7 @@ import io.micronaut.web.router.UriRouteInfo;
 import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
 import jakarta.inject.Singleton;
-import java.util.Objects;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs request handlers, on the event loop or, if they may block, on a virtual thread. Puts the
@@ -22,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * an error response.
  */
 @Singleton
-public final class RequestRunner {
+final class RequestRunner {
 
   private static final byte[] NO_BODY = new byte[0];
 
@@ -51,66 +48,45 @@ public final class RequestRunner {
     this.ticker = ticker;
   }
 
-  /** A handler that returns a complete response. */
+  /** A handler for a request without a body. */
   @FunctionalInterface
-  public interface Handler {
-    /** Handles the request. */
-    HttpResponse<byte[]> handle(Exchange exchange) throws ApiErrorException;
-  }
-
-  /** A handler that returns a streamed response. */
-  @FunctionalInterface
-  public interface StreamHandler {
+  interface Handler {
     /** Handles the request. */
     HttpResponse<?> handle(Exchange exchange) throws ApiErrorException;
   }
 
   /** A handler for a request with a body. */
   @FunctionalInterface
-  public interface BodyHandler {
+  interface BodyHandler {
     /**
      * Handles the request. May block.
      *
      * @param body the whole body; empty if there was none
      */
-    HttpResponse<byte[]> handle(Exchange exchange, byte[] body) throws ApiErrorException;
+    HttpResponse<?> handle(Exchange exchange, byte[] body) throws ApiErrorException;
   }
 
   /** Runs a non-blocking handler of a public route on the calling thread. */
-  public HttpResponse<byte[]> inline(HttpRequest<?> request, Handler handler) {
+  HttpResponse<?> inline(HttpRequest<?> request, Handler handler) {
     return respond(of(request), handler);
   }
 
   /** Runs a handler on a virtual thread. */
-  public CompletionStage<HttpResponse<byte[]>> blocking(HttpRequest<?> request, Handler handler) {
+  CompletionStage<HttpResponse<?>> blocking(HttpRequest<?> request, Handler handler) {
     return blocking(of(request), handler);
   }
 
-  private CompletionStage<HttpResponse<byte[]>> blocking(Exchange exchange, Handler handler) {
+  private CompletionStage<HttpResponse<?>> blocking(Exchange exchange, Handler handler) {
     return executor.run(
         () -> respond(exchange, handler),
         problem -> responses.complete(exchange, responses.problem(exchange, ApiError.of(problem))));
-  }
-
-  /** Runs a streaming handler on a virtual thread. */
-  public CompletionStage<HttpResponse<?>> streamed(HttpRequest<?> request, StreamHandler handler) {
-    AtomicReference<@Nullable HttpResponse<?>> stream = new AtomicReference<>();
-    Exchange exchange = of(request);
-    return blocking(
-            exchange,
-            e -> {
-              stream.set(handler.handle(e));
-              return HttpResponse.ok();
-            })
-        .thenApply(response -> Objects.requireNonNullElse(stream.get(), response));
   }
 
   /**
    * Runs a handler on a virtual thread once the whole body has arrived. The server limits the size
    * of the body.
    */
-  public CompletionStage<HttpResponse<byte[]>> withBody(
-      HttpRequest<?> request, BodyHandler handler) {
+  CompletionStage<HttpResponse<?>> withBody(HttpRequest<?> request, BodyHandler handler) {
     Exchange exchange = of(request);
     ByteBody body = ((ServerHttpRequest<?>) request).byteBody();
     if (body.expectedLength().orElse(-1) == 0) {
@@ -157,13 +133,13 @@ public final class RequestRunner {
     }
   }
 
-  private HttpResponse<byte[]> respond(Exchange exchange, Handler handler) {
+  private HttpResponse<?> respond(Exchange exchange, Handler handler) {
     try (var _ = new RequestLogScope(exchange)) {
       return responses.complete(exchange, authorizeAndRun(exchange, handler));
     }
   }
 
-  private HttpResponse<byte[]> authorizeAndRun(Exchange exchange, Handler handler) {
+  private HttpResponse<?> authorizeAndRun(Exchange exchange, Handler handler) {
     try {
       Exchange admitted = authentication.admit(exchange);
       exchange.request().setAttribute(ATTRIBUTE, admitted);
@@ -186,7 +162,7 @@ public final class RequestRunner {
     queryCheck.check(method + " " + path, request.getParameters().names());
   }
 
-  private CompletionStage<HttpResponse<byte[]>> blocking(
+  private CompletionStage<HttpResponse<?>> blocking(
       Exchange exchange, byte[] body, BodyHandler handler) {
     return blocking(
         exchange,

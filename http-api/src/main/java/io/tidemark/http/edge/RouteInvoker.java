@@ -52,7 +52,7 @@ final class RouteInvoker {
         || Stream.of(route.getArguments()).anyMatch(each -> each.getType() == HttpRequest.class)) {
       return CompletableFuture.completedFuture(null);
     }
-    CompletionStage<? extends HttpResponse<?>> response;
+    CompletionStage<HttpResponse<?>> response;
     if (route.hasAnnotation(NonBlocking.class)) {
       response =
           CompletableFuture.completedFuture(
@@ -65,7 +65,7 @@ final class RouteInvoker {
     return response.thenApply(each -> each);
   }
 
-  private <T> HttpResponse<byte[]> invoke(
+  private <T> HttpResponse<?> invoke(
       MethodBasedRouteMatch<T, ?> route, Exchange exchange, byte[] body) throws ApiErrorException {
     Argument<?> returned = route.getReturnType().asArgument();
     boolean json = returned.getFirstTypeVariable().orElse(returned).getType().isRecord();
@@ -77,9 +77,7 @@ final class RouteInvoker {
             .getExecutableMethod()
             .invoke(route.getTarget(), RouteArguments.bind(route, exchange, body));
     if (!json) {
-      @SuppressWarnings("unchecked")
-      HttpResponse<byte[]> complete = (HttpResponse<byte[]>) Objects.requireNonNull(result);
-      return complete;
+      return (HttpResponse<?>) Objects.requireNonNull(result);
     }
     return responses.json(
         exchange,

@@ -28,13 +28,7 @@ final class LegacyDocument {
 
   record Subject(String name, String description, List<ApiOperation> calls) {}
 
-  static final List<Subject> SUBJECTS =
-      List.of(
-          new Subject(
-              "Cluster",
-              "Inspect the cluster, change its members and take snapshots.",
-              ClusterRoutes.ALL),
-          new Subject("Node", "Check the health of one node and troubleshoot it.", NodeRoutes.ALL));
+  static final List<Subject> SUBJECTS = List.of();
 
   private final ObjectNode json = JsonNodeFactory.instance.objectNode();
 

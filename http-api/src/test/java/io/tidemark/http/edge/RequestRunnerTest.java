@@ -27,7 +27,7 @@ final class RequestRunnerTest {
     waitingCalls.interrupt();
     HttpRequest<?> request = new SimpleHttpRequest<>(HttpMethod.GET, "/v1/namespaces", null);
 
-    HttpResponse<byte[]> response =
+    HttpResponse<?> response =
         exchanges
             .blocking(
                 request,
@@ -38,7 +38,7 @@ final class RequestRunnerTest {
             .get();
 
     assertEquals(503, response.code());
-    String body = new String(response.body(), StandardCharsets.UTF_8);
+    String body = new String((byte[]) response.body(), StandardCharsets.UTF_8);
     assertTrue(body.contains("\"code\":\"draining\""), body);
   }
 }
