@@ -129,7 +129,7 @@ final class TrainCommand implements Callable<Integer> {
 
   private static void trainDocuments(ApiClient client, String name) {
     client.call(
-        ApiCall.change("POST", "/generate", "{\"namespace\":\"orderly\"}")
+        ApiCall.rawMutation("POST", "/generate", "{\"namespace\":\"orderly\"}")
             .withHeader("Idempotency-Key", name));
     call(client, "PUT", "/v1/transactions/" + name, "{\"reserve\":[{\"namespace\":\"orderly\"}]}");
     call(client, "POST", "/v1/transactions/" + name + "/commit", null);

@@ -51,8 +51,8 @@ public record ApiCall(
     return new ApiCall("GET", path, null, "application/json", true);
   }
 
-  /** Returns a mutating request, which is not retried if it may have taken effect. */
-  public static ApiCall change(String method, String path, @Nullable String body) {
+  /** Like {@link #mutation}, for JSON that the user supplied. */
+  public static ApiCall rawMutation(String method, String path, @Nullable String body) {
     return new ApiCall(method, path, body, "application/json", false);
   }
 

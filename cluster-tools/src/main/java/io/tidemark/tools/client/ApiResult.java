@@ -1,8 +1,6 @@
 package io.tidemark.tools.client;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.http.json.ApiJson;
 import java.util.List;
 import java.util.Optional;
@@ -61,24 +59,6 @@ public sealed interface ApiResult {
         return Optional.ofNullable(ApiJson.MAPPER.readValue(text, type));
       } catch (JsonProcessingException e) {
         return Optional.empty();
-      }
-    }
-
-    /**
-     * Returns a field of the JSON body as text.
-     *
-     * @throws IllegalStateException if the field is missing
-     */
-    public String field(String name) {
-      try {
-        JsonNode value = new JsonMapper().readTree(text).path(name);
-        if (value.isMissingNode()) {
-          throw new IllegalStateException(
-              "the response of %s has no field %s".formatted(endpoint, name));
-        }
-        return value.asText();
-      } catch (JsonProcessingException e) {
-        throw new IllegalStateException("the response of %s is not JSON".formatted(endpoint), e);
       }
     }
   }

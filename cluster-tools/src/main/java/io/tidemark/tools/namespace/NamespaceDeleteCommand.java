@@ -42,7 +42,7 @@ final class NamespaceDeleteCommand implements Callable<Integer> {
     if (!consent.confirm("Requests for %s will be refused.".formatted(name), name)) {
       return ExitCode.FAILED.code();
     }
-    ApiCall call = ApiCall.change("DELETE", NamespacePath.of(name), null);
+    ApiCall call = ApiCall.mutation("DELETE", NamespacePath.of(name), null);
     if (generation != null) {
       call = call.withHeader("If-Match", "\"%d\"".formatted(generation));
     }

@@ -104,7 +104,7 @@ final class NamespacePutCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
     }
-    ApiCall call = ApiCall.change("PUT", NamespacePath.of(name), rule);
+    ApiCall call = ApiCall.rawMutation("PUT", NamespacePath.of(name), rule);
     Condition given = condition;
     if (given != null && given.generation != null) {
       call = call.withHeader("If-Match", "\"%d\"".formatted(given.generation));

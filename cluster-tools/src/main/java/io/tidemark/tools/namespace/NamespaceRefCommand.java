@@ -45,6 +45,6 @@ final class NamespaceRefCommand implements Callable<Integer> {
     return Fields.print(
         spec,
         client,
-        client.call(erase ? ApiCall.change("DELETE", path, null) : ApiCall.get(path)));
+        client.call(erase ? ApiCall.mutation("DELETE", path, null) : ApiCall.get(path)));
   }
 }

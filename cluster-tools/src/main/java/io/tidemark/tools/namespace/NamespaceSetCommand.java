@@ -56,7 +56,7 @@ final class NamespaceSetCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
     }
-    ApiCall call = ApiCall.change("PATCH", NamespacePath.of(name), patch);
+    ApiCall call = ApiCall.rawMutation("PATCH", NamespacePath.of(name), patch);
     if (generation != null) {
       call = call.withHeader("If-Match", "\"%d\"".formatted(generation));
     }

@@ -2,7 +2,6 @@ package io.tidemark.tools.output;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.api.Page;
@@ -24,67 +23,6 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class Pages {
 
   private Pages() {}
-
-  /**
-   * Prints all pages and returns the exit code. JSON output also includes the other fields of the
-   * last page.
-   *
-   * @param path the list's path, optionally with a query
-   * @param name the name of the array in each page
-   * @param row maps an item to its cells, one per header column
-   */
-  public static int print(
-      CommandSpec spec,
-      ClientOptions client,
-      String path,
-      String name,
-      List<String> header,
-      Function<JsonNode, List<String>> row)
-      throws JsonProcessingException {
-    return print(spec, client, path, name, header, row, page -> "");
-  }
-
-  /**
-   * Prints all pages, with a summary below the table.
-   *
-   * @param sum builds the summary from the other fields of the last page
-   */
-  public static int print(
-      CommandSpec spec,
-      ClientOptions client,
-      String path,
-      String name,
-      List<String> header,
-      Function<JsonNode, List<String>> row,
-      Function<JsonNode, String> sum)
-      throws JsonProcessingException {
-    JsonMapper mapper = new JsonMapper();
-    ArrayNode items = mapper.createArrayNode();
-    String first = path + (path.contains("?") ? "&" : "?") + "limit=1000";
-    JsonNode page;
-    String token = "";
-    do {
-      ApiResult result =
-          client.call(
-              ApiCall.get(first + (token.isEmpty() ? "" : "&page_token=" + encoded(token))));
-      if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-        return CommandOutput.print(spec, result);
-      }
-      page = mapper.readTree(response.text());
-      page.path(name).forEach(items::add);
-      token = page.path("next_page_token").isTextual() ? page.path("next_page_token").asText() : "";
-    } while (!token.isEmpty());
-    List<List<String>> rows = new ArrayList<>();
-    items.forEach(item -> rows.add(row.apply(item)));
-    CommandOutput.print(
-        spec,
-        switch (client.output()) {
-          case JSON -> whole(page, name, items).toString();
-          case TABLE -> Columns.aligned(header, rows) + sum.apply(page);
-          case PLAIN -> Columns.tabbed(rows);
-        });
-    return ExitCode.OK.code();
-  }
 
   /**
    * Prints all pages and returns the exit code.
@@ -173,12 +111,5 @@ public final class Pages {
 
   private static String encoded(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8);
-  }
-
-  /** Returns a value as a cell, or {@link Columns#NOTHING} if it is absent. */
-  public static String cell(JsonNode value) {
-    return value.isMissingNode() || value.isNull() || value.asText().isEmpty()
-        ? Columns.NOTHING
-        : value.asText().replaceAll("\\s", " ");
   }
 }

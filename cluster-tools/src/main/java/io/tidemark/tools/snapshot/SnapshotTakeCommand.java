@@ -52,7 +52,7 @@ final class SnapshotTakeCommand implements Callable<Integer> {
       member = response.as(Cluster.class).self();
     }
     ApiCall take =
-        ApiCall.change(
+        ApiCall.rawMutation(
                 "POST",
                 "/v1/cluster/members/%s/snapshot"
                     .formatted(URLEncoder.encode(member, StandardCharsets.UTF_8)),

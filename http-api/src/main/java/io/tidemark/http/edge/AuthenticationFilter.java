@@ -1,5 +1,7 @@
 package io.tidemark.http.edge;
 
+import static io.tidemark.http.problem.ApiError.valueOrThrow;
+
 import io.micronaut.web.router.RouteAttributes;
 import io.micronaut.web.router.RouteMatch;
 import io.tidemark.access.Permission;
@@ -11,7 +13,6 @@ import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
 
@@ -86,12 +87,5 @@ final class AuthenticationFilter {
     return permission.scope() == Permission.PermissionScope.NAMESPACE && name != null
         ? Requests.namespace(name.toString())
         : null;
-  }
-
-  private static <T> T valueOrThrow(Result<T> result) throws ApiErrorException {
-    return switch (result) {
-      case Result.Success<T>(T value) -> value;
-      case Result.Failure<T>(Problem problem) -> throw ApiError.of(problem).asException();
-    };
   }
 }

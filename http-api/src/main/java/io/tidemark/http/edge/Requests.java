@@ -1,6 +1,5 @@
 package io.tidemark.http.edge;
 
-import io.tidemark.access.Role;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
@@ -13,11 +12,8 @@ import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.problem.HttpProblem;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the fields and parameters that several routes share. */
@@ -95,21 +91,6 @@ public final class Requests {
     return new TenantId(text);
   }
 
-  /** Parses a duration such as {@code 90d}, and records a field error if it is invalid. */
-  public static Optional<Duration> duration(JsonFields fields, String name) {
-    Optional<String> given = fields.document(name);
-    OptionalLong millis = given.map(DurationText::parse).orElse(OptionalLong.empty());
-    if (given.isPresent() && millis.isEmpty()) {
-      fields.addError(name, DurationText.FAULT);
-    }
-    return millis.isEmpty() ? Optional.empty() : Optional.of(Duration.ofMillis(millis.getAsLong()));
-  }
-
-  /** Parses the long-poll timeout from the query parameter {@code wait}. */
-  public static Optional<Duration> wait(Exchange exchange, Duration max) throws ApiErrorException {
-    return wait(exchange.parameter("wait").orElse(null), max);
-  }
-
   /** Parses the long-poll timeout from the query parameter {@code wait}. */
   public static Optional<Duration> wait(@Nullable String wait, Duration max)
       throws ApiErrorException {
@@ -124,24 +105,5 @@ public final class Requests {
           .asException();
     }
     return Optional.of(Duration.ofMillis(millis.getAsLong()));
-  }
-
-  /** Returns the enum constant with the given {@link #apiName}. */
-  public static <E extends Enum<E>> Optional<E> constant(Class<E> type, String word) {
-    return Arrays.stream(type.getEnumConstants())
-        .filter(constant -> apiName(constant).equals(word))
-        .findFirst();
-  }
-
-  /** Lists the API names of an enum's constants, for messages. */
-  public static <E extends Enum<E>> String apiNames(Class<E> type) {
-    return Arrays.stream(type.getEnumConstants())
-        .map(Requests::apiName)
-        .collect(Collectors.joining(", "));
-  }
-
-  /** Returns the API name of a constant, normally its name in lower case. */
-  public static String apiName(Enum<?> constant) {
-    return constant instanceof Role role ? role.word() : constant.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -9,12 +9,9 @@ import io.micronaut.http.MutableHttpResponse;
 import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.micronaut.http.server.types.files.StreamedFile;
 import io.tidemark.http.json.ApiJson;
-import io.tidemark.http.json.JsonWriting;
-import io.tidemark.http.json.JsonWriting.Content;
 import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.problem.ProblemType;
-import io.tidemark.node.service.request.Result;
 import jakarta.inject.Singleton;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -34,24 +31,12 @@ public final class ResponseFactory {
   /** The header that carries the request id. */
   public static final String REQUEST_ID = "X-Request-Id";
 
-  private static final int OBJECT_LENGTH_GUESS = 512;
-
   private final Ticker ticker;
   private final CorsPolicy crossOrigin;
 
   ResponseFactory(Ticker ticker, CorsPolicy crossOrigin) {
     this.ticker = ticker;
     this.crossOrigin = crossOrigin;
-  }
-
-  /** Returns a JSON object with status 200. */
-  public MutableHttpResponse<byte[]> json(Exchange exchange, Content content) {
-    return json(exchange, HttpStatus.OK, content);
-  }
-
-  /** Returns a JSON object with the given status. */
-  public MutableHttpResponse<byte[]> json(Exchange exchange, HttpStatus status, Content content) {
-    return bytes(exchange, status, JSON, JsonWriting.object(OBJECT_LENGTH_GUESS, content));
   }
 
   /** Serializes the record that is the body of a response. */
@@ -120,14 +105,6 @@ public final class ResponseFactory {
     }
     byte[] body = refusal.json(exchange.id(), false);
     return finished(exchange, response, ApiError.MEDIA_TYPE, body);
-  }
-
-  /** Returns the value of a successful result, or throws its failure. */
-  public <T> T valueOrThrow(Result<T> result) throws ApiErrorException {
-    return switch (result) {
-      case Result.Success<T>(T value) -> value;
-      case Result.Failure<T>(var problem) -> throw ApiError.of(problem).asException();
-    };
   }
 
   /**

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Invokes the resource method that Micronaut's router has matched, and writes its result.
  *
- * <p>This replaces Micronaut's own binding, which reads a body before the caller is authenticated,
+ * <p>This replaces Micronaut's own binding, which parses a body before the caller is authenticated,
  * selects the parser by {@code Content-Type} although {@code curl -d} labels JSON as a form, and
  * stops at the first invalid field.
  *
@@ -48,8 +48,7 @@ final class RouteInvoker {
   @RequestFilter
   CompletionStage<@Nullable HttpResponse<?>> invoke(HttpRequest<?> request) {
     if (!(RouteAttributes.getRouteMatch(request).orElse(null)
-            instanceof MethodBasedRouteMatch<?, ?> route)
-        || Stream.of(route.getArguments()).anyMatch(each -> each.getType() == HttpRequest.class)) {
+        instanceof MethodBasedRouteMatch<?, ?> route)) {
       return CompletableFuture.completedFuture(null);
     }
     CompletionStage<HttpResponse<?>> response;

@@ -6,6 +6,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.openapi.QueryParameters;
 import io.tidemark.http.problem.ApiError;
@@ -179,9 +180,7 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
 
   private static Optional<Kind> kind(JsonFields fields, String format) {
     Optional<Kind> named =
-        format.equals(ALIAS_OF_UUID7)
-            ? Optional.of(Kind.UUID7)
-            : Requests.constant(Kind.class, format);
+        format.equals(ALIAS_OF_UUID7) ? Optional.of(Kind.UUID7) : ApiNames.find(Kind.class, format);
     Optional<Kind> kind = named.filter(Kind::isBuiltIn);
     if (kind.isEmpty()) {
       fields.addError(
@@ -196,7 +195,7 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
   private static String builtIn() {
     return Arrays.stream(Kind.values())
         .filter(Kind::isBuiltIn)
-        .map(Requests::apiName)
+        .map(ApiNames::of)
         .collect(Collectors.joining(", "));
   }
 }

@@ -63,8 +63,12 @@ public final class JsonFields implements FieldErrors {
    * @param body a JSON object; an empty body is treated as an empty object
    */
   public static JsonFields parse(byte[] body) throws MalformedJsonException {
+    return of(JsonParsing.parse(body));
+  }
+
+  static JsonFields of(@Nullable JsonValue body) {
     JsonFields fields = new JsonFields("", new ArrayList<>());
-    switch (JsonParsing.parse(body)) {
+    switch (body) {
       case null -> {}
       case Members members -> fields.addAll("", members, fields.unconsumed);
       case JsonValue other ->

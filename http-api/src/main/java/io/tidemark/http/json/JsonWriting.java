@@ -3,43 +3,18 @@ package io.tidemark.http.json;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** Serializes JSON. */
-public final class JsonWriting {
+/** Serializes a parsed JSON value. */
+final class JsonWriting {
 
   private static final JsonFactory FACTORY =
       JsonFactory.builder().recyclerPool(JsonRecyclerPools.sharedConcurrentDequePool()).build();
 
   private JsonWriting() {}
-
-  /** Writes one JSON object. */
-  @FunctionalInterface
-  public interface Content {
-    /** Writes the fields of the object, without the enclosing braces. */
-    void write(JsonGenerator json) throws IOException;
-  }
-
-  /**
-   * Returns a JSON object as UTF-8.
-   *
-   * @param lengthGuess the estimated size in bytes
-   */
-  public static byte[] object(int lengthGuess, Content content) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(lengthGuess);
-    try (JsonGenerator json = FACTORY.createGenerator(bytes)) {
-      json.writeStartObject();
-      content.write(json);
-      json.writeEndObject();
-    } catch (IOException e) {
-      throw new UncheckedIOException("writing to memory can't fail", e);
-    }
-    return bytes.toByteArray();
-  }
 
   /** Returns a parsed value as compact JSON. */
   static String text(JsonValue value) {

@@ -1,14 +1,8 @@
 package io.tidemark.http.json;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import io.tidemark.http.json.JsonValue.Bool;
 import io.tidemark.http.json.JsonValue.Field;
-import io.tidemark.http.json.JsonValue.Items;
 import io.tidemark.http.json.JsonValue.Members;
 import io.tidemark.http.json.JsonValue.Null;
-import io.tidemark.http.json.JsonValue.Numeral;
-import io.tidemark.http.json.JsonValue.Text;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,8 +13,6 @@ import java.util.Set;
  * and nested objects are merged in the same way.
  */
 public final class MergePatch {
-
-  private static final int LENGTH_GUESS = 1_024;
 
   private MergePatch() {}
 
@@ -41,10 +33,10 @@ public final class MergePatch {
     List<Field> kept =
         target.fields().stream().filter(field -> !without.contains(field.name())).toList();
     return switch (JsonParsing.parse(patch)) {
-      case null -> written(new Members(kept));
-      case Members members -> written(merged(kept, members, true));
+      case null -> JsonFields.of(new Members(kept));
+      case Members members -> JsonFields.of(merged(kept, members, true));
       case JsonValue _ -> {
-        JsonFields fields = written(new Members(kept));
+        JsonFields fields = JsonFields.of(new Members(kept));
         fields.addError("body", "must be a JSON object with the fields to change");
         yield fields;
       }
@@ -75,38 +67,5 @@ public final class MergePatch {
         .map(value -> ((Members) value).fields())
         .findFirst()
         .orElse(List.of());
-  }
-
-  private static JsonFields written(Members members) throws MalformedJsonException {
-    return JsonFields.parse(
-        JsonWriting.object(LENGTH_GUESS, json -> writeFields(json, members.fields())));
-  }
-
-  private static void writeFields(JsonGenerator json, List<Field> fields) throws IOException {
-    for (Field field : fields) {
-      json.writeFieldName(field.name());
-      write(json, field.value());
-    }
-  }
-
-  private static void write(JsonGenerator json, JsonValue value) throws IOException {
-    switch (value) {
-      case Text(String text) -> json.writeString(text);
-      case Numeral(String literal) -> json.writeNumber(literal);
-      case Bool(boolean bool) -> json.writeBoolean(bool);
-      case Null() -> json.writeNull();
-      case Items(List<JsonValue> values) -> {
-        json.writeStartArray();
-        for (JsonValue item : values) {
-          write(json, item);
-        }
-        json.writeEndArray();
-      }
-      case Members(List<Field> fields) -> {
-        json.writeStartObject();
-        writeFields(json, fields);
-        json.writeEndObject();
-      }
-    }
   }
 }

@@ -49,9 +49,7 @@ final class GeneratedDocument {
     for (Map.Entry<String, JsonNode> path : json.path("paths").properties()) {
       for (Map.Entry<String, JsonNode> method : path.getValue().properties()) {
         String route = method.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey();
-        if (method.getValue().has("tags")) {
-          operations.add(new Operation(route, (ObjectNode) method.getValue()));
-        }
+        operations.add(new Operation(route, (ObjectNode) method.getValue()));
       }
     }
     return operations;

@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Decides which query parameters each route rejects, based on the OpenAPI operations.
@@ -68,21 +67,6 @@ public final class QueryParameters implements QueryCheck {
         groups
             .computeIfAbsent(ISSUING.contains(tag) ? "" : tag, _ -> new ArrayList<>())
             .add(names(document, operation));
-      }
-      Set<String> generated =
-          document.operations().stream()
-              .map(GeneratedDocument.Operation::route)
-              .collect(Collectors.toSet());
-      for (LegacyDocument.Subject subject : LegacyDocument.SUBJECTS) {
-        subject.calls().stream()
-            .filter(call -> !generated.contains(call.route()))
-            .forEach(
-                call ->
-                    groups
-                        .computeIfAbsent(
-                            ISSUING.contains(subject.name()) ? "" : subject.name(),
-                            _ -> new ArrayList<>())
-                        .add(new Names(call.route(), call.queryParameters(), call.bodyFields())));
       }
       Map<String, Map<String, String>> table = new HashMap<>();
       for (List<Names> related : groups.values()) {

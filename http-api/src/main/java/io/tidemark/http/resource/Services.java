@@ -4,7 +4,6 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.node.service.NodeServices;
@@ -19,11 +18,9 @@ import java.util.Optional;
 public final class Services {
 
   private final NodeServices node;
-  private final ResponseFactory responses;
 
-  Services(NodeServices node, ResponseFactory responses) {
+  Services(NodeServices node) {
     this.node = node;
-    this.responses = responses;
   }
 
   /** Returns the request's context, switched to {@code tenant} if one is given. */
@@ -33,7 +30,7 @@ public final class Services {
     return tenant.isEmpty()
         ? context
         : new RequestContext(
-            responses.valueOrThrow(node.admission().switchTenant(context.caller(), tenant.get())),
+            ApiError.valueOrThrow(node.admission().switchTenant(context.caller(), tenant.get())),
             context.requestId());
   }
 
@@ -48,6 +45,6 @@ public final class Services {
 
   /** Returns the node's services, or rejects the request while the node is starting or stopping. */
   public ServingNode open() throws ApiErrorException {
-    return responses.valueOrThrow(node.serving());
+    return ApiError.valueOrThrow(node.serving());
   }
 }
