@@ -16,14 +16,18 @@ import java.util.stream.Collectors;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Replication among three members. */
 @Tag("slow")
 @Isolated("Expects one leader throughout, which a starved JVM would not keep")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReplicationTest {
 
   @TempDir static Path home;
@@ -44,6 +48,7 @@ class ReplicationTest {
   }
 
   @Test
+  @Order(1) // Before other tests add registrations.
   void everyMemberHasTheSameStateAtTheSamePosition() {
     cluster.awaitEqual();
     assertEquals(Set.of(31L), each(Member::nextIncarnation));
