@@ -12,12 +12,17 @@ import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.IdempotencyBatch;
 import io.tidemark.core.state.IdempotencyCount;
+import io.tidemark.core.state.IdempotencyIndex;
 import io.tidemark.core.state.IdempotencyRecord;
 import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.OneRow;
+import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /** Encodes the commands, outcomes and records of idempotent requests and refs. */
 final class IdempotencyEncoding {
@@ -47,10 +52,7 @@ final class IdempotencyEncoding {
       new TableEncoding<>(
           IdempotencyCount.TABLE,
           (out, key) -> out.cluster(),
-          in -> {
-            in.cluster();
-            return OneRow.KEY;
-          },
+          IdempotencyEncoding::readOneRow,
           (out, count) -> out.array(2).number(VERSION).number(count.requests()).end(),
           in -> {
             in.open().version(VERSION);
@@ -89,10 +91,7 @@ final class IdempotencyEncoding {
       new TableEncoding<>(
           AgeRecord.TABLE,
           (out, key) -> out.cluster(),
-          in -> {
-            in.cluster();
-            return OneRow.KEY;
-          },
+          IdempotencyEncoding::readOneRow,
           (out, age) -> out.array(2).number(VERSION).number(age.lostMillis()).end(),
           in -> {
             in.open().version(VERSION);
@@ -101,7 +100,33 @@ final class IdempotencyEncoding {
             return age;
           });
 
+  /** The derived tables of the {@link IdempotencyIndex}. */
+  static final List<TableEncoding<?, ?>> INDEX =
+      List.of(
+          numbers(
+              IdempotencyIndex.REQUESTS,
+              (out, key) -> out.text(key.tenant().value()).text(key.request().hex()),
+              in -> new IdempotencyRecordKey(new TenantId(in.text()), new RequestHash(in.text()))),
+          numbers(
+              IdempotencyIndex.TENANTS,
+              (out, key) -> out.text(key.value()),
+              in -> new TenantId(in.text())),
+          numbers(
+              IdempotencyIndex.FIRST, (out, _) -> out.cluster(), IdempotencyEncoding::readOneRow),
+          numbers(
+              IdempotencyIndex.LAST, (out, _) -> out.cluster(), IdempotencyEncoding::readOneRow));
+
   private IdempotencyEncoding() {}
+
+  private static <K extends Comparable<? super K>> TableEncoding<K, Long> numbers(
+      TableId<K, Long> id, BiConsumer<KeyWriter, K> keyWriting, Function<KeyReader, K> keyReading) {
+    return new TableEncoding<>(id, keyWriting, keyReading, CborWriter::number, CborReader::number);
+  }
+
+  private static OneRow readOneRow(KeyReader in) {
+    in.cluster();
+    return OneRow.KEY;
+  }
 
   /** Begins the command's array and writes its items. */
   static void writeCommand(CborWriter out, IdempotentCommand command) {

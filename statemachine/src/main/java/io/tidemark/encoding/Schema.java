@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The tables of the replicated state, in the order in which a snapshot stores them. */
 public final class Schema {
@@ -52,6 +53,7 @@ public final class Schema {
   private static final int ABSENT = -1;
 
   private final List<TableEncoding<?, ?>> tables;
+  private final List<TableEncoding<?, ?>> stored;
   private final int[] indexByTag = new int[TableId.TAG_MAX + 1];
 
   /**
@@ -59,10 +61,11 @@ public final class Schema {
    */
   public Schema(List<TableEncoding<?, ?>> tables) {
     this.tables = List.copyOf(tables);
+    this.stored = Stream.concat(tables.stream(), IdempotencyEncoding.INDEX.stream()).toList();
     Arrays.fill(indexByTag, ABSENT);
     Set<String> names = new HashSet<>(Set.of("meta"));
-    for (int i = 0; i < tables.size(); i++) {
-      TableId<?, ?> id = tables.get(i).id();
+    for (int i = 0; i < stored.size(); i++) {
+      TableId<?, ?> id = stored.get(i).id();
       if (!names.add(id.name()) || id.tag() == CLUSTER_TAG || indexByTag[id.tag()] != ABSENT) {
         throw new IllegalArgumentException(
             "the name or the tag %d of table %s is taken".formatted(id.tag(), id));
@@ -71,18 +74,24 @@ public final class Schema {
     }
   }
 
+  /** Returns the tables of a logical snapshot. */
   public List<TableEncoding<?, ?>> tables() {
     return tables;
   }
 
+  /** Returns the tables of a store: those of a snapshot, followed by the ones derived from them. */
+  public List<TableEncoding<?, ?>> stored() {
+    return stored;
+  }
+
   /**
-   * Returns the table's index in {@link #tables}.
+   * Returns the table's index in {@link #stored}.
    *
    * @throws IllegalArgumentException if the table is not in the schema
    */
   public int indexOf(TableId<?, ?> id) {
     int index = indexByTag[id.tag()];
-    if (index == ABSENT || !tables.get(index).id().equals(id)) {
+    if (index == ABSENT || !stored.get(index).id().equals(id)) {
       throw new IllegalArgumentException("table %s is missing in the schema".formatted(id));
     }
     return index;

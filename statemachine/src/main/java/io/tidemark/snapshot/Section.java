@@ -1,5 +1,7 @@
 package io.tidemark.snapshot;
 
+import io.tidemark.core.state.IdempotencyBatch;
+import io.tidemark.core.state.IdempotencyIndex;
 import io.tidemark.core.state.ReadableTable;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
@@ -56,6 +58,9 @@ record Section<K extends Comparable<? super K>, V>(TableEncoding<K, V> encoding)
   Consumer<Tables> put(byte[] key, byte[] record) {
     K decodedKey = encoding.decodeKey(key);
     V decoded = encoding.decode(record);
+    if (decoded instanceof IdempotencyBatch batch) {
+      return tables -> new IdempotencyIndex(tables).append((Long) decodedKey, batch);
+    }
     return tables -> tables.table(encoding.id()).put(decodedKey, decoded);
   }
 }

@@ -34,14 +34,14 @@ record LmdbDatabases(
         schema,
         open(env, "meta"),
         new LastRecord<>(RecordEncoding::decodeCluster),
-        schema.tables().stream()
+        schema.stored().stream()
             .<OfTable<?, ?>>map(table -> new OfTable<>(open(env, table.id().name()), table))
             .toList());
   }
 
   /** Returns how many databases {@link #open} opens. */
   static int count(Schema schema) {
-    return schema.tables().size() + 1;
+    return schema.stored().size() + 1;
   }
 
   /** Allocates a reusable key buffer. LMDB only reads keys from off-heap memory. */

@@ -1,6 +1,5 @@
 package io.tidemark.store;
 
-import io.tidemark.core.state.RequestIndex;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
@@ -14,7 +13,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.lmdbjava.Env;
 import org.lmdbjava.EnvFlags;
 import org.lmdbjava.LmdbException;
@@ -61,9 +59,6 @@ public final class LmdbStore implements Store {
   private final LmdbReaders readers;
 
   private final Queue<ByteBuffer> keyBuffers = new ConcurrentLinkedQueue<>();
-
-  /** Only used by the writer. Null until first needed, and after an aborted transaction. */
-  private @Nullable RequestIndex requests;
 
   private LmdbStore(Path directory, long mapSizeBytes, Env<ByteBuffer> env, Schema schema) {
     this.directory = directory;
@@ -157,7 +152,6 @@ public final class LmdbStore implements Store {
     }
     return lock.writing(
         () -> {
-          boolean committed = false;
           try (Txn<ByteBuffer> txn = storing(env::txnWrite)) {
             R result = in(txn, change);
             storing(
@@ -165,12 +159,7 @@ public final class LmdbStore implements Store {
                   txn.commit();
                   return txn;
                 });
-            committed = true;
             return result;
-          } finally {
-            if (!committed) {
-              requests = null;
-            }
           }
         });
   }
@@ -202,16 +191,6 @@ public final class LmdbStore implements Store {
       scope.end();
       keyBuffers.add(key);
     }
-  }
-
-  /** Returns the idempotency index of the write transaction's tables, building it if necessary. */
-  RequestIndex requests(LmdbTables tables) {
-    RequestIndex known = requests;
-    if (known == null) {
-      known = RequestIndex.of(tables);
-      requests = known;
-    }
-    return known;
   }
 
   /** Runs one LMDB call, and translates its exceptions to {@link StoreFailedException}. */

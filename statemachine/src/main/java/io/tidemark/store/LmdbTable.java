@@ -13,25 +13,11 @@ final class LmdbTable<K extends Comparable<? super K>, V> implements Table<K, V>
   private final LmdbRows rows;
   private final TableEncoding<K, V> encoding;
   private final LastRecord<V> records;
-  private final @Nullable Watch<K, V> watch;
 
-  /** Observes changes to the table. */
-  @FunctionalInterface
-  interface Watch<K, V> {
-
-    /** Called before the row is written, so the table does not show the change yet. */
-    void changes(K key, @Nullable V before, @Nullable V after);
-  }
-
-  LmdbTable(
-      LmdbRows rows,
-      TableEncoding<K, V> encoding,
-      LastRecord<V> records,
-      @Nullable Watch<K, V> watch) {
+  LmdbTable(LmdbRows rows, TableEncoding<K, V> encoding, LastRecord<V> records) {
     this.rows = rows;
     this.encoding = encoding;
     this.records = records;
-    this.watch = watch;
   }
 
   @Override
@@ -68,17 +54,11 @@ final class LmdbTable<K extends Comparable<? super K>, V> implements Table<K, V>
 
   @Override
   public void put(K key, V value) {
-    if (watch != null) {
-      watch.changes(key, get(key), value);
-    }
     rows.put(encoding.encodeKey(key), encoding.encode(value));
   }
 
   @Override
   public void delete(K key) {
-    if (watch != null) {
-      watch.changes(key, get(key), null);
-    }
     rows.delete(encoding.encodeKey(key));
   }
 }

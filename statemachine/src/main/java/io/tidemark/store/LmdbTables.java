@@ -2,8 +2,6 @@ package io.tidemark.store;
 
 import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.state.ClusterRecord;
-import io.tidemark.core.state.IdempotencyBatch;
-import io.tidemark.core.state.RequestIndex;
 import io.tidemark.core.state.Table;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.Tables;
@@ -71,19 +69,7 @@ final class LmdbTables implements Tables {
 
   private <K extends Comparable<? super K>, V> LmdbTable<K, V> open(
       LmdbDatabases.OfTable<K, V> table) {
-    return new LmdbTable<>(
-        rows(table.rows()),
-        table.encoding(),
-        table.records(),
-        table.encoding().id().equals(IdempotencyBatch.TABLE)
-            ? (key, before, after) ->
-                requests().changed((Long) key, (IdempotencyBatch) before, (IdempotencyBatch) after)
-            : null);
-  }
-
-  @Override
-  public RequestIndex requests() {
-    return store.requests(this);
+    return new LmdbTable<>(rows(table.rows()), table.encoding(), table.records());
   }
 
   private LmdbRows rows(Dbi<ByteBuffer> database) {

@@ -16,6 +16,6 @@ record MemoryVersion(@Nullable ClusterRecord cluster, List<NavigableMap<?, ?>> t
 
   static MemoryVersion empty(Schema schema) {
     return new MemoryVersion(
-        null, Collections.nCopies(schema.tables().size(), Collections.emptyNavigableMap()));
+        null, Collections.nCopies(schema.stored().size(), Collections.emptyNavigableMap()));
   }
 }

@@ -27,7 +27,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EventHead;
-import io.tidemark.core.state.IdempotencyBatch;
+import io.tidemark.core.state.IdempotencyIndex;
 import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Tables;
@@ -212,11 +212,9 @@ final class BrokenCore {
       (tables, position, entry) -> {
         for (Envelope envelope : entry.envelopes()) {
           if (envelope.command() instanceof IdempotentCommand.Execute execute) {
-            List<Long> ends = new ArrayList<>();
             tables
-                .requests()
-                .find(new IdempotencyRecordKey(envelope.tenant(), execute.request()), ends::add);
-            ends.forEach(tables.table(IdempotencyBatch.TABLE)::delete);
+                .table(IdempotencyIndex.REQUESTS)
+                .delete(new IdempotencyRecordKey(envelope.tenant(), execute.request()));
           }
         }
         return Decider.REAL.apply(tables, position, entry);

@@ -43,7 +43,7 @@ final class SimulatedStore implements Store, Tables {
 
   SimulatedStore(String clusterId) {
     this.cluster = ClusterRecord.genesis(clusterId);
-    Schema.CURRENT.tables().forEach(table -> tables.add(new Rows<>(table.id().tag(), undo)));
+    Schema.CURRENT.stored().forEach(table -> tables.add(new Rows<>(table.id().tag(), undo)));
   }
 
   private SimulatedStore(SimulatedStore other) {
@@ -77,7 +77,7 @@ final class SimulatedStore implements Store, Tables {
   long rows() {
     long rows = 0;
     for (int i = 0; i < tables.size(); i++) {
-      rows += Schema.CURRENT.tables().get(i).id().hasBudget() ? 0 : tables.get(i).rows();
+      rows += Schema.CURRENT.stored().get(i).id().hasBudget() ? 0 : tables.get(i).rows();
     }
     return rows;
   }

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.fault.BrokenInvariantException;
-import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.incarnation.IncarnationRecord;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
@@ -16,8 +15,6 @@ import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.line.RangeRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.ClusterRecord;
-import io.tidemark.core.state.IdempotencyBatch;
-import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.ReadableTable;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.Table;
@@ -25,7 +22,6 @@ import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.PeriodLabel;
-import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -134,56 +130,6 @@ abstract class StoreConformance {
     assertThrows(BrokenInvariantException.class, () -> store.read(view -> view.cluster()));
     store.writeOnly(tables -> tables.table(LineRecord.TABLE).put(line("a", 1, ""), mark(3)));
     assertEquals(Optional.of(mark(3)), stored(store, line("a", 1, "")));
-  }
-
-  @Test
-  void theRequestIndexReflectsOnlyCommittedWrites() {
-    store.writeOnly(tables -> tables.table(IdempotencyBatch.TABLE).put(7L, recordFor("a")));
-    assertThrows(
-        IllegalStateException.class,
-        () ->
-            store.writeOnly(
-                tables -> {
-                  tables.table(IdempotencyBatch.TABLE).put(8L, recordFor("b"));
-                  tables.table(IdempotencyBatch.TABLE).delete(7L);
-                  throw new IllegalStateException("on purpose");
-                }));
-    assertEquals(List.of(7L), store.write(tables -> batchesOf(tables, "a")));
-    assertEquals(List.of(), store.write(tables -> batchesOf(tables, "b")));
-    store.writeOnly(tables -> tables.table(IdempotencyBatch.TABLE).put(7L, recordFor("b")));
-    assertEquals(List.of(), store.write(tables -> batchesOf(tables, "a")));
-    assertEquals(List.of(7L), store.write(tables -> batchesOf(tables, "b")));
-  }
-
-  /**
-   * This happens when a snapshot is loaded. Counting them twice would exhaust a tenant's share
-   * sooner than on other nodes.
-   */
-  @Test
-  void requestsStoredBeforeTheFirstLookupAreCountedOnce() {
-    store.writeOnly(tables -> tables.table(IdempotencyBatch.TABLE).put(7L, recordFor("a")));
-    assertEquals(List.of(7L), store.write(tables -> batchesOf(tables, "a")));
-
-    store.writeOnly(tables -> tables.table(IdempotencyBatch.TABLE).delete(7L));
-    assertEquals(List.of(), store.write(tables -> batchesOf(tables, "a")));
-  }
-
-  private static IdempotencyRecordKey request(String name) {
-    return new IdempotencyRecordKey(TenantId.DEFAULT, RequestHash.of(List.of(name)));
-  }
-
-  private static IdempotencyBatch recordFor(String name) {
-    return new IdempotencyBatch(
-        1,
-        List.of(
-            new IdempotencyBatch.Item(
-                request(name), RequestHash.LOWEST, new IncarnationOutcome.ClockReported())));
-  }
-
-  private static List<Long> batchesOf(Tables tables, String name) {
-    List<Long> found = new ArrayList<>();
-    tables.requests().find(request(name), found::add);
-    return found;
   }
 
   @Test

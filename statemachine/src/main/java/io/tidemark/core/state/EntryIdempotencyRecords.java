@@ -18,8 +18,7 @@ public final class EntryIdempotencyRecords {
   private static final long SLACK_MILLIS = 1_000;
 
   private final EntryTables tables;
-  private final EntryTable<Long, IdempotencyBatch> stored;
-  private final RequestIndex index;
+  private final IdempotencyIndex index;
   private final long sizeBefore;
 
   /** The records that this entry added, in order. */
@@ -28,10 +27,9 @@ public final class EntryIdempotencyRecords {
   private long endMillis;
   private long deletionsMin;
 
-  EntryIdempotencyRecords(EntryTables tables, RequestIndex index) {
+  EntryIdempotencyRecords(EntryTables tables) {
     this.tables = tables;
-    this.stored = tables.table(IdempotencyBatch.TABLE);
-    this.index = index;
+    this.index = new IdempotencyIndex(tables);
     this.sizeBefore = IdempotencyCount.of(tables);
   }
 
@@ -58,27 +56,14 @@ public final class EntryIdempotencyRecords {
   /** Returns the latest record of a request, or null. */
   public @Nullable IdempotencyRecord get(IdempotencyRecordKey key) {
     IdempotencyRecord now = added.get(key);
-    if (now != null) {
-      return now;
-    }
-    List<IdempotencyRecord> found = new ArrayList<>(1);
-    index.find(
-        key,
-        end -> {
-          IdempotencyBatch batch = stored.get(end);
-          IdempotencyRecord record = batch == null ? null : batch.find(key, end);
-          if (record != null && (found.isEmpty() || found.getFirst().endMillis() < end)) {
-            found.addFirst(record);
-          }
-        });
-    return found.isEmpty() ? null : found.getFirst();
+    return now != null ? now : index.get(key);
   }
 
   /** Returns the expiry time of a record created now: a day from now, plus up to a second. */
   long endMillis(long nowMillis) {
     long needed = nowMillis + IdempotencyRecord.KEPT_MILLIS;
     if (endMillis < needed) {
-      endMillis = Math.max(needed + SLACK_MILLIS, Math.max(endMillis, index.last()) + 1);
+      endMillis = Math.max(needed + SLACK_MILLIS, Math.max(endMillis, index.lastEndMillis()) + 1);
     }
     return endMillis;
   }
@@ -105,7 +90,7 @@ public final class EntryIdempotencyRecords {
             batches
                 .computeIfAbsent(record.endMillis(), end -> new ArrayList<>())
                 .add(new IdempotencyBatch.Item(key, record.fingerprint(), record.outcome())));
-    batches.forEach((end, items) -> stored.put(end, new IdempotencyBatch(epoch, items)));
+    batches.forEach((end, items) -> index.append(end, new IdempotencyBatch(epoch, items)));
     long size = size() - deleteExpired(nowMillis);
     if (size != sizeBefore) {
       tables.table(IdempotencyCount.TABLE).put(OneRow.KEY, new IdempotencyCount(size));
@@ -114,15 +99,12 @@ public final class EntryIdempotencyRecords {
 
   private long deleteExpired(long nowMillis) {
     long deleted = 0;
-    while (deleted < deletionsMin && index.lowest() <= nowMillis) {
-      List<Map.Entry<Long, IdempotencyBatch>> first = new ArrayList<>(1);
-      stored.scanAll((end, batch) -> !first.add(Map.entry(end, batch)));
-      long lowest = first.isEmpty() ? Long.MAX_VALUE : first.getFirst().getKey();
-      index.beginsAt(lowest);
-      if (lowest <= nowMillis) {
-        stored.delete(lowest);
-        deleted += first.getFirst().getValue().items().size();
+    while (deleted < deletionsMin) {
+      int count = index.deleteFirstIfExpired(nowMillis);
+      if (count == 0) {
+        break;
       }
+      deleted += count;
     }
     return deleted;
   }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * The tables as one log entry reads and changes them. The commands of an entry mostly touch the
  * same few rows, so each row is read once and written once. Used by one thread, for one entry.
  */
-final class EntryTables implements View {
+final class EntryTables implements Tables {
 
   private final Tables stored;
   private @Nullable EntryIdempotencyRecords idempotencyRecords;
@@ -35,11 +35,16 @@ final class EntryTables implements View {
     return (EntryTable<K, V>) known;
   }
 
+  @Override
+  public void putCluster(ClusterRecord cluster) {
+    stored.putCluster(cluster);
+  }
+
   /** Returns the idempotency records. */
   EntryIdempotencyRecords idempotencyRecords() {
     EntryIdempotencyRecords known = idempotencyRecords;
     if (known == null) {
-      known = new EntryIdempotencyRecords(this, stored.requests());
+      known = new EntryIdempotencyRecords(this);
       idempotencyRecords = known;
     }
     return known;
@@ -59,6 +64,6 @@ final class EntryTables implements View {
         table.store();
       }
     }
-    stored.putCluster(cluster);
+    putCluster(cluster);
   }
 }

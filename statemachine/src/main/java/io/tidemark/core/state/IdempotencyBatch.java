@@ -10,9 +10,8 @@ import org.jspecify.annotations.Nullable;
  * The idempotency records that one log entry created. The key is their expiry time, which is unique
  * to the batch.
  *
- * <p>Idempotency keys are random. With one row per key, each request would write its own pages all
- * over the table, and wait for the disk once the table outgrows memory. So the records are stored
- * in time order, and a {@link RequestIndex} finds them.
+ * <p>Records are stored in time order, so that expiry deletes them from one end. The {@link
+ * IdempotencyIndex} finds them by key.
  *
  * @param epoch the cluster's epoch when the requests were executed
  */

@@ -27,7 +27,7 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.EventHead;
 import io.tidemark.core.state.IdempotencyBatch;
 import io.tidemark.core.state.IdempotencyCount;
-import io.tidemark.core.state.RequestIndex;
+import io.tidemark.core.state.IdempotencyIndex;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
@@ -108,7 +108,8 @@ final class IdempotencyRulesTest {
     assertFalse(n1.granted(IdempotentOutcome.Executed.class, numbers("old", 1)).replayed());
     n1.propose(numbers("new", 1));
     assertEquals(2L, cluster.find(IdempotencyCount::of).orElseThrow());
-    assertEquals(2L, cluster.find(view -> RequestIndex.of(view).size()).orElseThrow());
+    assertEquals(
+        2L, cluster.find(view -> view.table(IdempotencyIndex.REQUESTS).rows()).orElseThrow());
   }
 
   @Test
