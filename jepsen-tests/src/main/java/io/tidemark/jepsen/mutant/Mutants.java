@@ -85,9 +85,9 @@ final class Mutants {
             true,
             List.of(
                 new Edit(
-                    "http-api/src/main/java/io/tidemark/http/resource/transaction/TransactionBody.java",
-                    "return Long.parseLong(text.get());",
-                    "return TransactionAttempts.NONE;"))),
+                    "http-api/src/main/java/io/tidemark/http/api/transaction/AttemptRequest.java",
+                    "Long.parseLong(attempt);",
+                    "TransactionAttempts.NONE;"))),
         new Mutant(
             "number-told-before-the-commit",
             "documents",
