@@ -66,6 +66,7 @@
     <ratis.thirdparty.version>1.0.11</ratis.thirdparty.version>
     <asm.version>9.8</asm.version>
     <lmdbjava.version>0.9.3</lmdbjava.version>
+    <rocksdb.version>11.8.1</rocksdb.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <nimbus.version>10.10</nimbus.version>
     <commons-compress.version>1.28.0</commons-compress.version>
@@ -202,6 +203,11 @@
         <groupId>org.lmdbjava</groupId>
         <artifactId>lmdbjava</artifactId>
         <version>${lmdbjava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rocksdb</groupId>
+        <artifactId>rocksdbjni</artifactId>
+        <version>${rocksdb.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>

@@ -97,6 +97,12 @@ public final class Schema {
     return index;
   }
 
+  /** Returns the encoding of a table. */
+  @SuppressWarnings("unchecked") // An encoding has the type arguments of its id.
+  public <K extends Comparable<? super K>, V> TableEncoding<K, V> encodingOf(TableId<K, V> id) {
+    return (TableEncoding<K, V>) stored.get(indexOf(id));
+  }
+
   /** Returns whether any table has the tag. */
   public boolean knows(int tag) {
     return tag > 0 && indexByTag[tag] != ABSENT;

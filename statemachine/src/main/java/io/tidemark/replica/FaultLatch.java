@@ -75,7 +75,9 @@ final class FaultLatch {
       case BrokenInvariantException ignored -> Fault.Cause.STATE_BROKEN;
       case LaterLevelException ignored -> Fault.Cause.STATE_BROKEN;
       case EncodingException ignored -> Fault.Cause.STATE_BROKEN;
-      case StoreFailedException ignored -> Fault.Cause.STORE_FAILED;
+      case StoreFailedException e ->
+          e.isCorruptHistory() ? Fault.Cause.SNAPSHOT_BROKEN : Fault.Cause.STORE_FAILED;
+      case BrokenSnapshotException ignored -> Fault.Cause.SNAPSHOT_BROKEN;
       default -> Fault.Cause.UNEXPECTED;
     };
   }
@@ -90,7 +92,7 @@ final class FaultLatch {
     try {
       step.run();
     } catch (StoreFailedException e) {
-      throw notLoaded(Fault.Cause.STORE_FAILED, e);
+      throw notLoaded(causeOf(e), e);
     } catch (IOException
         | UncheckedIOException
         | BrokenSnapshotException

@@ -3,7 +3,9 @@ package io.tidemark.replica;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
+import io.tidemark.replica.disk.CheckpointStorage;
 import io.tidemark.replica.disk.DurableFiles;
+import io.tidemark.store.HybridStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,8 +48,23 @@ final class LiveStore {
 
   /** Fills a new store and makes it current. If that fails, the old store stays current. */
   void replace(Consumer<? super Store> fill) throws IOException {
-    Path home = Files.createDirectory(directory.resolve(Integer.toString(++opened)));
-    Store store = stores.openEmpty(home);
+    Path home = newHome();
+    replace(home, stores.openEmpty(home), fill);
+  }
+
+  /** Like {@link #replace}, with a store whose history starts as a checkpoint. */
+  void replace(CheckpointStorage checkpoints, String manifestId, Consumer<? super HybridStore> fill)
+      throws IOException {
+    Path home = newHome();
+    checkpoints.link(manifestId, HybridStore.historyIn(home));
+    replace(home, stores.openCheckpoint(home), fill);
+  }
+
+  private Path newHome() throws IOException {
+    return Files.createDirectory(directory.resolve(Integer.toString(++opened)));
+  }
+
+  private <S extends Store> void replace(Path home, S store, Consumer<? super S> fill) {
     boolean filled = false;
     try {
       fill.accept(store);
@@ -70,12 +87,23 @@ final class LiveStore {
    * @throws IllegalStateException before startup or after closing
    */
   <R> R read(Function<? super View, R> query) {
+    return use(store -> store.read(query));
+  }
+
+  /** Like {@link #read}, for work that needs the store itself. It must not write. */
+  <R> R use(Function<Store, R> work) {
     Lease lease = lease();
     try {
-      return lease.store.read(query);
+      return work.apply(lease.store);
     } finally {
       lease.leave();
     }
+  }
+
+  /** Returns whether the store has neither been replaced nor closed. */
+  boolean isCurrent(Store store) {
+    Lease lease = current;
+    return lease != null && lease.store.equals(store);
   }
 
   <R> R write(Function<? super Tables, R> change) {

@@ -6,9 +6,9 @@ import io.tidemark.core.command.Reply;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.LaterLevelException;
 import io.tidemark.core.state.ClusterRecord;
-import io.tidemark.core.state.Store;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
 import io.tidemark.encoding.UnsupportedVersionException;
@@ -21,11 +21,14 @@ import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.replica.disk.StartCheck;
 import io.tidemark.replica.disk.StoredConfiguration;
 import io.tidemark.snapshot.SnapshotFile;
+import io.tidemark.store.HybridStore;
+import io.tidemark.store.StoreFailedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -61,11 +64,15 @@ final class Replica {
   private final SnapshotStorage snapshots;
   private final SnapshotSchedule schedule;
   private final SnapshotWriter writer;
+  private final Scrubber scrubber;
   private volatile LogPosition applied = LogPosition.NOTHING;
   private volatile @Nullable Opened opened;
 
   /** Only used by the apply thread. */
   private boolean appliedSinceStart;
+
+  /** Whether the newest snapshot was checked at feature level 6. Only used by the apply thread. */
+  private boolean migrationChecked;
 
   /** The state that is available once Ratis has opened its storage. */
   private record Opened(
@@ -86,6 +93,7 @@ final class Replica {
     this.snapshots = new SnapshotStorage(directory);
     this.schedule = new SnapshotSchedule(bounds, snapshots, () -> applied.index(), faults, events);
     this.writer = new SnapshotWriter(live, snapshots, directory.outgoing(), schedule);
+    this.scrubber = new Scrubber(live, snapshots, faults);
   }
 
   /**
@@ -108,6 +116,7 @@ final class Replica {
           }
           markerFile.update(last -> last.withSnapshot(snapshots.position()));
         });
+    scrubber.start();
   }
 
   /**
@@ -176,6 +185,7 @@ final class Replica {
       throw new UncheckedIOException("can't record the retry of a previously failed entry", e);
     }
     listener.applied(position, entry, replies);
+    schedule.executed(entry.envelopes().size());
     afterApply(position, entryBytes);
     return replies;
   }
@@ -186,7 +196,7 @@ final class Replica {
    * and responded.
    */
   private void recordFailure(LogPosition position, RuntimeException thrown) {
-    if (FaultLatch.causeOf(thrown) == Fault.Cause.STORE_FAILED
+    if (thrown instanceof StoreFailedException
         || thrown instanceof LaterLevelException
         || thrown instanceof UnsupportedVersionException) {
       return;
@@ -296,6 +306,13 @@ final class Replica {
    */
   long snapshot() {
     faults.requireHealthy();
+    if (!migrationChecked && live.read(View::cluster).featureLevel() >= FeatureLevel.REGISTRY) {
+      migrationChecked = true;
+      if (needsMigration()) {
+        LOG.info("migrating to snapshots with checkpoints; the next snapshot completes that");
+        schedule.takeSoon();
+      }
+    }
     return schedule.poll(applied.index(), () -> writer.begin(opened().markerFile()));
   }
 
@@ -310,7 +327,11 @@ final class Replica {
   }
 
   <R> R read(Function<? super View, R> query) {
-    return live.read(query);
+    try {
+      return live.read(query);
+    } catch (StoreFailedException e) {
+      throw faults.halt(FaultLatch.causeOf(e), "a read failed: " + e.getMessage(), e);
+    }
   }
 
   /** Returns the position of the last applied entry. */
@@ -327,6 +348,7 @@ final class Replica {
    * marker.
    */
   void close() throws IOException {
+    scrubber.close();
     writer.close();
     live.close();
     Opened files = opened;
@@ -339,7 +361,8 @@ final class Replica {
   private void rebuild() throws IOException {
     String clusterId = opened().clusterId();
     LogPosition position = snapshots.position();
-    live.replace(store -> fill(store, clusterId));
+    load(clusterId);
+    migrationChecked = false;
     ClusterRecord cluster = live.read(View::cluster);
     if (!cluster.applied().equals(position) || !cluster.clusterId().equals(clusterId)) {
       throw new IOException(
@@ -351,12 +374,32 @@ final class Replica {
     publishApplied(position);
   }
 
-  private void fill(Store store, String clusterId) {
+  private void load(String clusterId) throws IOException {
     Path snapshot = snapshots.latestFile();
     if (snapshot == null) {
-      store.writeOnly(tables -> ReplicatedState.begin(tables, clusterId));
+      live.replace(store -> store.writeOnly(tables -> ReplicatedState.begin(tables, clusterId)));
+      return;
+    }
+    Optional<String> manifestId = SnapshotFile.claimedManifest(snapshot);
+    if (manifestId.isEmpty()) {
+      live.replace(store -> schedule.found(SnapshotFile.load(snapshot, store)));
     } else {
-      schedule.found(SnapshotFile.load(snapshot, store));
+      live.replace(
+          snapshots.checkpoints(),
+          manifestId.get(),
+          store -> schedule.found(SnapshotFile.loadOntoCheckpoint(snapshot, store)));
+    }
+  }
+
+  /** Returns whether the next start would load the history row by row, although it needn't. */
+  private boolean needsMigration() {
+    Path snapshot = snapshots.latestFile();
+    try {
+      return snapshot != null
+          && live.use(store -> store instanceof HybridStore)
+          && SnapshotFile.claimedManifest(snapshot).isEmpty();
+    } catch (IOException e) {
+      return false; // An installation has moved it away.
     }
   }
 

@@ -2,6 +2,7 @@ package io.tidemark.replica;
 
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.state.Store;
+import io.tidemark.replica.disk.CheckpointStorage;
 import io.tidemark.replica.disk.DurabilityMarker;
 import io.tidemark.replica.disk.DurabilityMarkerFile;
 import io.tidemark.replica.disk.DurableFiles;
@@ -23,12 +24,13 @@ public final class RestoredReplica {
   private RestoredReplica() {}
 
   /**
-   * Writes the files durably. The same backup and restoration always produce the same snapshot.
+   * Writes the files durably. The same backup and restoration always produce the same rows.
    *
    * @param backup read as a stream, so no plaintext copy of an encrypted backup is made
    * @param checksum the checksum of the backup that the restoration was prepared for
    * @param directory the replica's own directory, which must be empty
    * @param stores opens a temporary store in which the state is modified
+   * @return the summary of those rows as a logical snapshot, which is the same on every node
    * @throws io.tidemark.snapshot.BrokenSnapshotException if the backup is invalid
    * @throws IOException if the disk fails, or the backup has changed in the meantime
    */
@@ -43,18 +45,20 @@ public final class RestoredReplica {
     Files.createDirectories(home.snapshots());
     Files.createDirectories(home.live());
     Path file = home.snapshots().resolve(SnapshotStorage.nameOf(Restoration.BEGIN));
+    SnapshotSummary state;
     try (Store store = stores.openEmpty(home.live())) {
       if (!SnapshotFile.load(backup, store).checksum().equals(checksum)) {
         throw new IOException("%s was changed while it was restored".formatted(backup.file()));
       }
       store.writeOnly(restoration::applyTo);
-      store.read(view -> SnapshotFile.write(view, file));
+      SnapshotWriter.write(store, file, new CheckpointStorage(home.checkpoints()));
+      state = store.read(SnapshotFile::summarize);
     }
     DurableFiles.deleteTree(home.live());
-    SnapshotSummary written = SnapshotFile.verify(file);
+    SnapshotFile.verify(file);
     DurabilityMarkerFile.open(home.durabilityMarker())
         .begin(DurabilityMarker.empty(restoration.clusterId()).withSnapshot(Restoration.BEGIN));
     DurableFiles.fsyncDirectory(home.root());
-    return written;
+    return state;
   }
 }

@@ -33,6 +33,9 @@ public record SnapshotBounds(
    */
   static final long ENTRIES_BY_BYTES_MAX = 50_000;
 
+  /** How many commands count as much as one entry towards the next snapshot. */
+  private static final long COMMANDS_PER_ENTRY = 25;
+
   /** Startup replays this much log in seconds. */
   private static final long REPLAYED_BYTES = 256 << 20;
 
@@ -51,6 +54,18 @@ public record SnapshotBounds(
           "snapshots after %d entries or %d bytes, %d entries or %d bytes kept: must be positive"
               .formatted(entriesMin, bytesMin, keptEntriesMax, keptBytesMax));
     }
+  }
+
+  /**
+   * Returns after how many commands the next snapshot is due. Under load an entry has hundreds, so
+   * they determine how long a start replays.
+   *
+   * @param snapshotRows the rows in the newest snapshot's file, which excludes a checkpoint
+   */
+  long commandsDue(long snapshotRows) {
+    return Math.max(
+        Math.min(entriesMin, Long.MAX_VALUE / COMMANDS_PER_ENTRY) * COMMANDS_PER_ENTRY,
+        snapshotRows);
   }
 
   /**

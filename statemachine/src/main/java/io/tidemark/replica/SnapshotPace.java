@@ -19,6 +19,8 @@ final class SnapshotPace {
   private long snapshotBytes;
   private long totalBytes;
   private long totalBytesAtSnapshot;
+  private long commandsSinceSnapshot;
+  private boolean due;
 
   /** How many bytes had been applied up to an entry. */
   private record Mark(long index, long totalBytes) {}
@@ -35,10 +37,20 @@ final class SnapshotPace {
     }
   }
 
+  void executed(int commands) {
+    commandsSinceSnapshot += commands;
+  }
+
+  void makeDue() {
+    due = true;
+  }
+
   /** Restarts the count, because a snapshot was started, loaded or installed. */
   void began(long index) {
     snapshotIndex = index;
     totalBytesAtSnapshot = totalBytes;
+    commandsSinceSnapshot = 0;
+    due = false;
   }
 
   /** Records the size of the newest snapshot. */
@@ -54,7 +66,9 @@ final class SnapshotPace {
             Math.min(
                 snapshotBytes / SnapshotBounds.BYTES_PER_ENTRY,
                 SnapshotBounds.ENTRIES_BY_BYTES_MAX));
-    return appliedIndex - snapshotIndex >= Math.max(bounds.entriesMin(), entriesBySize)
+    return due
+        || commandsSinceSnapshot >= bounds.commandsDue(snapshotRows)
+        || appliedIndex - snapshotIndex >= Math.max(bounds.entriesMin(), entriesBySize)
         || totalBytes - totalBytesAtSnapshot >= bounds.bytesDue(snapshotBytes);
   }
 

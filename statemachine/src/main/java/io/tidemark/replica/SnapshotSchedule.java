@@ -57,6 +57,16 @@ final class SnapshotSchedule implements SnapshotWriter.Report {
     pace.applied(index, entryBytes);
   }
 
+  /** Counts the commands of an applied entry. */
+  void executed(int commands) {
+    pace.executed(commands);
+  }
+
+  /** Makes a snapshot due, whatever was applied since the last one. */
+  void takeSoon() {
+    pace.makeDue();
+  }
+
   /** Records an existing snapshot. */
   void found(SnapshotSummary snapshot) {
     newest = snapshot;

@@ -1,16 +1,21 @@
 package io.tidemark.replica;
 
 import io.tidemark.core.fault.BrokenInvariantException;
+import io.tidemark.core.state.Store;
 import io.tidemark.core.state.View;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.encoding.Schema;
 import io.tidemark.encoding.TableEncoding;
+import io.tidemark.replica.disk.CheckpointStorage;
 import io.tidemark.replica.disk.DurabilityMarker;
 import io.tidemark.replica.disk.DurabilityMarkerFile;
+import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.SnapshotSummary;
+import io.tidemark.store.HybridStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -20,12 +25,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes snapshots and the durability marker in the background, so that they don't block the apply
  * thread. One thread runs the tasks in submission order.
  */
 final class SnapshotWriter {
+
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriter.class);
 
   /** How long closing waits for a snapshot that is being written. */
   static final long CLOSE_MILLIS_MAX = 5_000;
@@ -126,20 +135,65 @@ final class SnapshotWriter {
 
   private void take(DurabilityMarkerFile marker) throws IOException {
     Path file = work.resolve("snapshot");
-    SnapshotSummary snapshot = live.read(view -> write(view, file));
-    SnapshotFile.verify(file);
-    if (storage.publish(file, snapshot.applied())) {
-      marker.update(last -> last.withSnapshot(snapshot.applied()));
-      report.taken(snapshot);
+    try {
+      SnapshotSummary snapshot = live.use(store -> write(store, file, storage.checkpoints()));
+      SnapshotFile.verify(file);
+      if (storage.publish(file, snapshot.applied())) {
+        marker.update(last -> last.withSnapshot(snapshot.applied()));
+        report.taken(snapshot);
+      }
+    } finally {
+      deleteUnusedFiles();
+    }
+  }
+
+  private void deleteUnusedFiles() {
+    try {
+      storage.deleteUnusedCheckpointFiles();
+    } catch (IOException | BrokenSnapshotException e) {
+      LOG.warn("unused checkpoint files can't be deleted; the next snapshot tries again", e);
     }
   }
 
   /**
-   * Writes a snapshot and checks its row count. Otherwise a row that the live store lost would be
-   * lost permanently.
+   * Writes a snapshot of a store. Below feature level 6 it is a logical one, which nodes of the
+   * previous release can read.
+   *
+   * @throws UncheckedIOException if the disk fails
    */
+  static SnapshotSummary write(Store store, Path file, CheckpointStorage checkpoints) {
+    if (!(store instanceof HybridStore hybrid)
+        || store.read(View::cluster).featureLevel() < FeatureLevel.REGISTRY) {
+      return store.read(view -> write(view, file));
+    }
+    Path checkpoint = file.resolveSibling("checkpoint");
+    unchecked(() -> DurableFiles.deleteTree(checkpoint));
+    return hybrid.checkpoint(
+        checkpoint,
+        view -> {
+          try {
+            return requireAllRows(
+                view, SnapshotFile.writeWithCheckpoint(view, checkpoints.add(checkpoint), file));
+          } catch (IOException e) {
+            throw new UncheckedIOException("the checkpoint can't be stored: " + e.getMessage(), e);
+          }
+        });
+  }
+
+  private static void unchecked(Work work) {
+    try {
+      work.run();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
+  }
+
   static SnapshotSummary write(View view, Path file) {
-    SnapshotSummary summary = SnapshotFile.write(view, file);
+    return requireAllRows(view, SnapshotFile.write(view, file));
+  }
+
+  /** Checks the row count. Otherwise a row that the live store lost would be lost permanently. */
+  private static SnapshotSummary requireAllRows(View view, SnapshotSummary summary) {
     long put = view.cluster().rows() + rowsWithBudgets(view);
     if (summary.rows() != put) {
       throw new BrokenInvariantException(

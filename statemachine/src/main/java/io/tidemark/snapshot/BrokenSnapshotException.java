@@ -44,6 +44,15 @@ public final class BrokenSnapshotException extends RuntimeException {
     return new BrokenSnapshotException(file, found, REMEDY, cause);
   }
 
+  /** Creates the exception for an invalid file of a snapshot's checkpoint. */
+  static BrokenSnapshotException inCheckpoint(Path file, String found) {
+    return new BrokenSnapshotException(
+        file,
+        found,
+        "all snapshots of this node may share the file, so remove the node from the cluster and let"
+            + " it rejoin with an empty data directory");
+  }
+
   static BrokenSnapshotException ofLaterVersion(Path file, String found) {
     return new BrokenSnapshotException(file, found, "upgrade this node");
   }

@@ -3,9 +3,12 @@ package io.tidemark.snapshot;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.View;
 import io.tidemark.encoding.Schema;
+import io.tidemark.snapshot.SnapshotInput.Extent;
+import io.tidemark.store.HybridStore;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UTFDataFormatException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -15,9 +18,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the replicated state as one file. The same state always produces the same bytes.
+ * Reads and writes snapshot files. A logical one has all rows, and the same state always produces
+ * the same bytes. The other kind names a checkpoint, which holds the history.
  *
  * <ol>
  *   <li>A file with its final name is complete: it was fsynced before the rename, and its directory
@@ -47,10 +52,15 @@ public final class SnapshotFile {
   }
 
   static SnapshotSummary write(View view, Path file, Sealing sealing, Schema schema) {
+    return write(view, null, file, sealing, schema);
+  }
+
+  private static SnapshotSummary write(
+      View view, @Nullable String manifest, Path file, Sealing sealing, Schema schema) {
     Path absolute = file.toAbsolutePath();
     Path temporary = absolute.resolveSibling(absolute.getFileName() + ".tmp");
     try {
-      SnapshotSummary summary = SnapshotOutput.write(view, temporary, sealing, schema);
+      SnapshotSummary summary = SnapshotOutput.write(view, manifest, temporary, sealing, schema);
       Files.move(temporary, absolute, StandardCopyOption.ATOMIC_MOVE);
       syncDirectoryOf(absolute);
       return summary;
@@ -60,17 +70,35 @@ public final class SnapshotFile {
   }
 
   /**
-   * Reads and verifies the whole file.
+   * Writes a snapshot whose history is in a checkpoint, like {@link #write(View, Path)}.
+   *
+   * @param view the rows that are not history
+   */
+  public static SnapshotSummary writeWithCheckpoint(View view, Manifest manifest, Path file) {
+    return write(view, manifest.id(), file, Sealing.NONE, Schema.CURRENT);
+  }
+
+  /** Returns the summary that a logical snapshot of the view would have. */
+  public static SnapshotSummary summarize(View view) {
+    try {
+      return SnapshotOutput.write(view, null, OutputStream.nullOutputStream(), Schema.CURRENT);
+    } catch (IOException e) {
+      throw new UncheckedIOException("writing to nowhere failed", e);
+    }
+  }
+
+  /**
+   * Reads and verifies the whole file, but not its checkpoint.
    *
    * @throws BrokenSnapshotException if it is invalid
    * @throws UncheckedIOException if the disk fails
    */
   public static SnapshotSummary verify(Path file) {
-    return inspect(file).summary();
+    return read(SnapshotSource.of(file), Extent.FILE_ONLY, Section::put, Schema.CURRENT).summary();
   }
 
   /**
-   * Reads and verifies the whole file, and returns its metadata.
+   * Reads and verifies the whole file and its checkpoint, and returns the metadata.
    *
    * @throws BrokenSnapshotException if it is invalid
    * @throws UncheckedIOException if the disk fails
@@ -81,7 +109,7 @@ public final class SnapshotFile {
 
   /** Like {@link #inspect(Path)}, for a source that may be encrypted. */
   public static SnapshotContent inspect(SnapshotSource source) {
-    return read(source, Section::put, Schema.CURRENT);
+    return read(source, Extent.WITH_HISTORY, Section::put, Schema.CURRENT);
   }
 
   /**
@@ -90,9 +118,23 @@ public final class SnapshotFile {
    * @return empty if the file does not start like a snapshot of a known version
    */
   public static Optional<String> claimedCluster(Path file) throws IOException {
+    return header(file).map(SnapshotHeader::clusterId);
+  }
+
+  /**
+   * Returns the id of the manifest that the file's header names, without verifying the file.
+   *
+   * @return empty for a logical snapshot, or if the file does not start like a snapshot
+   */
+  public static Optional<String> claimedManifest(Path file) throws IOException {
+    return header(file).map(SnapshotHeader::manifest);
+  }
+
+  private static Optional<SnapshotHeader> header(Path file) throws IOException {
     try (DataInputStream in = new DataInputStream(Files.newInputStream(file))) {
-      return SnapshotHeader.skipMagic(in) && in.readInt() == SnapshotHeader.VERSION
-          ? Optional.of(SnapshotHeader.readAfterVersion(in).clusterId())
+      int version = SnapshotHeader.skipMagic(in) ? in.readInt() : 0;
+      return version >= SnapshotHeader.LOGICAL && version <= SnapshotHeader.VERSION
+          ? Optional.of(SnapshotHeader.readAfterVersion(in, version))
           : Optional.empty();
     } catch (EOFException | UTFDataFormatException e) {
       return Optional.empty();
@@ -100,8 +142,8 @@ public final class SnapshotFile {
   }
 
   /**
-   * Fills an empty store from the file, in transactions of bounded size. The cluster record is
-   * written last.
+   * Fills an empty store from the file and its checkpoint, in transactions of bounded size. The
+   * cluster record is written last.
    *
    * @throws IllegalArgumentException if the store is not empty
    * @throws BrokenSnapshotException if the file is invalid; if that is only detected during
@@ -120,18 +162,38 @@ public final class SnapshotFile {
   static SnapshotSummary load(SnapshotSource source, Store emptyStore, Schema schema) {
     try (SnapshotLoad load = new SnapshotLoad(emptyStore, schema)) {
       load.requireEmpty();
-      SnapshotContent content = read(source, load, schema);
+      SnapshotContent content = read(source, Extent.WITH_HISTORY, load, schema);
+      load.finish(content.cluster());
+      return content.summary();
+    }
+  }
+
+  /**
+   * Like {@link #load(Path, Store)}, for a store that was opened on the snapshot's checkpoint.
+   *
+   * @throws BrokenSnapshotException also if the checkpoint is at another log index than the file
+   */
+  public static SnapshotSummary loadOntoCheckpoint(Path file, HybridStore store) {
+    long checkpointIndex = store.historyTotals().index();
+    try (SnapshotLoad load = new SnapshotLoad(store, Schema.CURRENT)) {
+      SnapshotContent content =
+          read(SnapshotSource.of(file), Extent.FILE_ONLY, load, Schema.CURRENT);
+      long index = content.cluster().applied().index();
+      if (checkpointIndex != index) {
+        throw BrokenSnapshotException.of(
+            file, "is at log index %d, but its checkpoint at %d".formatted(index, checkpointIndex));
+      }
       load.finish(content.cluster());
       return content.summary();
     }
   }
 
   private static SnapshotContent read(
-      SnapshotSource source, SnapshotInput.Rows rows, Schema schema) {
+      SnapshotSource source, Extent extent, SnapshotInput.Rows rows, Schema schema) {
     Path file = source.file();
     try {
       SnapshotInput.requireIntact(source);
-      return SnapshotInput.read(source, rows, schema);
+      return SnapshotInput.read(source, extent, rows, schema);
     } catch (NoSuchFileException e) {
       throw BrokenSnapshotException.of(file, "is missing", e);
     } catch (IOException e) {

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.UTFDataFormatException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** Reads what {@link SnapshotOutput} writes. An instance reads one file and is not thread-safe. */
 final class SnapshotInput {
@@ -25,6 +26,12 @@ final class SnapshotInput {
   interface Rows {
 
     void add(Section<?, ?> section, byte[] key, byte[] record);
+  }
+
+  /** Whether to read the checkpoint of a snapshot that has one. */
+  enum Extent {
+    FILE_ONLY,
+    WITH_HISTORY
   }
 
   private final Path file;
@@ -52,10 +59,20 @@ final class SnapshotInput {
   }
 
   /** Reads a file that has passed {@link #requireIntact}, verifying the checksum again. */
-  static SnapshotContent read(SnapshotSource source, Rows rows, Schema schema) throws IOException {
+  static SnapshotContent read(SnapshotSource source, Extent extent, Rows rows, Schema schema)
+      throws IOException {
     Path file = source.file();
     try (SnapshotBody body = new SnapshotBody(source)) {
-      return new SnapshotInput(file, body, rows, schema).read();
+      SnapshotInput input = new SnapshotInput(file, body, rows, schema);
+      SnapshotHeader header = input.readHeader();
+      String manifest = header.manifest();
+      if (manifest == null || extent == Extent.FILE_ONLY) {
+        return input.read(header, null);
+      }
+      try (SnapshotHistory history =
+          SnapshotHistory.open(source, manifest, header.applied().index())) {
+        return input.read(header, history);
+      }
     } catch (EOFException e) {
       throw BrokenSnapshotException.of(file, "ends too soon", e);
     } catch (UTFDataFormatException e) {
@@ -67,9 +84,10 @@ final class SnapshotInput {
     }
   }
 
-  private SnapshotContent read() throws IOException {
-    SnapshotHeader header = readHeader();
+  private SnapshotContent read(SnapshotHeader header, @Nullable SnapshotHistory history)
+      throws IOException {
     long count = 0;
+    long historyCount = 0;
     AccessRecord access = null;
     int tag = in.readByte();
     for (Section<?, ?> section : Section.of(schema)) {
@@ -89,6 +107,9 @@ final class SnapshotInput {
         count++;
         tag = in.readByte();
       }
+      if (history != null) {
+        historyCount += history.read(section, rows);
+      }
     }
     ClusterRecord cluster = readCluster(tag, header);
     if (in.readByte() != Section.END_TAG || in.readLong() != count || in.read() != -1) {
@@ -100,7 +121,7 @@ final class SnapshotInput {
             header.clusterId(),
             header.epoch(),
             header.applied(),
-            count,
+            count + historyCount,
             body.sizeBytes(),
             checksum),
         cluster,
@@ -121,7 +142,7 @@ final class SnapshotInput {
     if (version < 1) {
       throw broken(file, "has the impossible format version " + version);
     }
-    return SnapshotHeader.readAfterVersion(in);
+    return SnapshotHeader.readAfterVersion(in, version);
   }
 
   private ClusterRecord readCluster(int tag, SnapshotHeader header) throws IOException {
@@ -136,7 +157,7 @@ final class SnapshotInput {
     byte[] record = readBytes(in.readInt(), Integer.MAX_VALUE);
     ClusterRecord cluster = RecordEncoding.decodeCluster(record);
     if (!Arrays.equals(key, RecordEncoding.clusterKey())
-        || !SnapshotHeader.of(cluster).equals(header)) {
+        || !SnapshotHeader.of(cluster, header.manifest()).equals(header)) {
       throw broken(file, "has a header that does not match its content");
     }
     return cluster;

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the bytes of a snapshot: header, rows, count of rows, SHA-256 over all of these. */
 final class SnapshotOutput {
@@ -24,38 +25,54 @@ final class SnapshotOutput {
   private SnapshotOutput() {}
 
   /** Writes and syncs the file, not its directory. */
-  static SnapshotSummary write(View view, Path file, Sealing sealing, Schema schema)
+  static SnapshotSummary write(
+      View view, @Nullable String manifest, Path file, Sealing sealing, Schema schema)
       throws IOException {
-    SnapshotHeader header = SnapshotHeader.of(view.cluster());
-    MessageDigest digest = Sha256.begin();
-    long rows;
-    byte[] checksum;
     try (FileOutputStream raw = new FileOutputStream(PrivateFiles.recreate(file).toFile())) {
+      SnapshotSummary plain;
       try (OutputStream sealed = sealing.over(file, new Unclosed(raw))) {
-        DataOutputStream out =
-            new DataOutputStream(
-                new BufferedOutputStream(new DigestOutputStream(sealed, digest), BUFFER_BYTES));
-        header.write(out);
-        rows = new RowOutput(out, schema).write(view);
-        out.writeByte(Section.END_TAG);
-        out.writeLong(rows);
-        out.flush();
-        checksum = digest.digest();
-        sealed.write(checksum);
+        plain = write(view, manifest, sealed, schema);
       }
       raw.getFD().sync();
+      return new SnapshotSummary(
+          plain.clusterId(),
+          plain.epoch(),
+          plain.applied(),
+          plain.rows(),
+          Files.size(file),
+          plain.checksum());
     }
+  }
+
+  /** Writes the bytes to a stream, and leaves it open. */
+  static SnapshotSummary write(
+      View view, @Nullable String manifest, OutputStream target, Schema schema) throws IOException {
+    SnapshotHeader header = SnapshotHeader.of(view.cluster(), manifest);
+    MessageDigest digest = Sha256.begin();
+    Unclosed counted = new Unclosed(target);
+    DataOutputStream out =
+        new DataOutputStream(
+            new BufferedOutputStream(new DigestOutputStream(counted, digest), BUFFER_BYTES));
+    header.write(out);
+    long rows = new RowOutput(out, schema).write(view);
+    out.writeByte(Section.END_TAG);
+    out.writeLong(rows);
+    out.flush();
+    byte[] checksum = digest.digest();
+    counted.write(checksum);
     return new SnapshotSummary(
         header.clusterId(),
         header.epoch(),
         header.applied(),
         rows,
-        Files.size(file),
+        counted.sizeBytes,
         HexFormat.of().formatHex(checksum));
   }
 
-  /** Keeps the file open, so that it can be fsynced after the last byte. */
+  /** Keeps the file open, so that it can be fsynced after the last byte, and counts the bytes. */
   private static final class Unclosed extends FilterOutputStream {
+
+    private long sizeBytes;
 
     Unclosed(OutputStream out) {
       super(out);
@@ -64,6 +81,7 @@ final class SnapshotOutput {
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
       out.write(bytes, offset, length);
+      sizeBytes += length;
     }
 
     @Override

@@ -21,6 +21,11 @@ public interface SnapshotSource {
    */
   InputStream open() throws IOException;
 
+  /** Returns an existing directory for the few temporary files that reading a checkpoint needs. */
+  default Path workDirectory() {
+    return Path.of(System.getProperty("java.io.tmpdir"));
+  }
+
   /** Returns a source for an unencrypted file. */
   static SnapshotSource of(Path file) {
     return new SnapshotSource() {

@@ -18,7 +18,7 @@ import org.lmdbjava.Txn;
  * corruption is thus detected when a row is read, before it affects a decision or gets into a
  * snapshot.
  */
-final class LmdbRows {
+final class LmdbRows implements Rows {
 
   private static final int CHECKSUM_BYTES = Integer.BYTES;
 
@@ -44,13 +44,15 @@ final class LmdbRows {
     this.keyBuffer = keyBuffer;
   }
 
-  byte @Nullable [] get(byte[] key) {
+  @Override
+  public byte @Nullable [] get(byte[] key) {
     scope.checkReadable();
     ByteBuffer found = store.storing(() -> database.get(txn, buffered(key)));
     return found == null ? null : record(key, found);
   }
 
-  void put(byte[] key, byte[] value) {
+  @Override
+  public void put(byte[] key, byte[] value) {
     scope.checkWritable();
     store
         .storing(() -> database.reserve(txn, buffered(key), value.length + CHECKSUM_BYTES))
@@ -58,21 +60,25 @@ final class LmdbRows {
         .putInt(checksum(key, value));
   }
 
-  void delete(byte[] key) {
+  @Override
+  public void delete(byte[] key) {
     scope.checkWritable();
     store.storing(() -> database.delete(txn, buffered(key)));
   }
 
-  long count() {
+  @Override
+  public long count() {
     scope.checkReadable();
     return store.storing(() -> database.stat(txn).entries);
   }
 
-  void scan(byte[] from, BiPredicate<byte[], byte[]> visitor) {
+  @Override
+  public void scan(byte[] from, BiPredicate<byte[], byte[]> visitor) {
     scan(cursor -> cursor.get(buffered(from), GetOp.MDB_SET_RANGE), visitor);
   }
 
-  void scanAll(BiPredicate<byte[], byte[]> visitor) {
+  @Override
+  public void scanAll(BiPredicate<byte[], byte[]> visitor) {
     scan(Cursor::first, visitor);
   }
 

@@ -19,7 +19,8 @@ import org.lmdbjava.LmdbException;
 import org.lmdbjava.Txn;
 
 /**
- * The live store: one memory-mapped LMDB environment, with a database per table.
+ * A store in one memory-mapped LMDB environment, with a database per table. It is the part of
+ * {@link HybridStore} that holds marks and rules.
  *
  * <ol>
  *   <li>It is a cache of the snapshot and the log. It is never fsynced, so a file from an earlier
@@ -141,11 +142,19 @@ public final class LmdbStore implements Store {
 
   @Override
   public <R> R read(Function<? super View, R> query) {
+    return readTables(query);
+  }
+
+  <R> R readTables(Function<? super LmdbTables, R> query) {
     return lock.reading(() -> storing(() -> readers.read(txn -> in(txn, query))));
   }
 
   @Override
   public <R> R write(Function<? super Tables, R> change) {
+    return writeTables(change);
+  }
+
+  <R> R writeTables(Function<? super LmdbTables, R> change) {
     if (Thread.currentThread().isVirtual()) {
       throw new IllegalStateException(
           "LMDB's write lock belongs to a platform thread; a virtual thread can't hold it");

@@ -7,12 +7,15 @@ import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.Tables;
 import io.tidemark.encoding.RecordEncoding;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.lmdbjava.Dbi;
 import org.lmdbjava.Txn;
 
 /** The tables inside one transaction of a {@link LmdbStore}. Used by one thread. */
 final class LmdbTables implements Tables {
+
+  private static final byte[] HISTORY_GENERATION = "history".getBytes(StandardCharsets.US_ASCII);
 
   private final LmdbStore store;
   private final LmdbDatabases databases;
@@ -22,7 +25,7 @@ final class LmdbTables implements Tables {
   private final LmdbRows meta;
 
   /** In schema order; each table is opened lazily. */
-  private final @Nullable LmdbTable<?, ?>[] tables;
+  private final @Nullable EncodedTable<?, ?>[] tables;
 
   LmdbTables(
       LmdbStore store,
@@ -36,7 +39,7 @@ final class LmdbTables implements Tables {
     this.scope = scope;
     this.keyBuffer = keyBuffer;
     this.meta = rows(databases.meta());
-    this.tables = new LmdbTable<?, ?>[databases.tables().size()];
+    this.tables = new EncodedTable<?, ?>[databases.tables().size()];
   }
 
   @Override
@@ -59,17 +62,32 @@ final class LmdbTables implements Tables {
   @SuppressWarnings("unchecked") // The schema's encoding for this id has the same type arguments.
   public <K extends Comparable<? super K>, V> Table<K, V> table(TableId<K, V> id) {
     int index = databases.schema().indexOf(id);
-    LmdbTable<?, ?> opened = tables[index];
+    EncodedTable<?, ?> opened = tables[index];
     if (opened == null) {
       opened = open(databases.tables().get(index));
       tables[index] = opened;
     }
-    return (LmdbTable<K, V>) opened;
+    return (EncodedTable<K, V>) opened;
   }
 
-  private <K extends Comparable<? super K>, V> LmdbTable<K, V> open(
+  private <K extends Comparable<? super K>, V> EncodedTable<K, V> open(
       LmdbDatabases.OfTable<K, V> table) {
-    return new LmdbTable<>(rows(table.rows()), table.encoding(), table.records());
+    return new EncodedTable<>(rows(table.rows()), table.encoding(), table.records());
+  }
+
+  /** Returns a table's encoded rows. */
+  Rows rows(TableId<?, ?> id) {
+    return rows(databases.tables().get(databases.schema().indexOf(id)).rows());
+  }
+
+  /** Returns the generation of the history that belongs to these tables; see {@link History}. */
+  long historyGeneration() {
+    byte[] stored = meta.get(HISTORY_GENERATION);
+    return stored == null ? 0 : ByteBuffer.wrap(stored).getLong();
+  }
+
+  void putHistoryGeneration(long generation) {
+    meta.put(HISTORY_GENERATION, ByteBuffer.allocate(Long.BYTES).putLong(generation).array());
   }
 
   private LmdbRows rows(Dbi<ByteBuffer> database) {

@@ -181,14 +181,14 @@ final class SnapshotFileTest {
   @Test
   void aSnapshotOfALaterVersionIsRefusedWithAnUpgradeHint() throws IOException {
     byte[] later = smallSnapshot();
-    ByteBuffer.wrap(later).putInt(VERSION_OFFSET, 2);
+    ByteBuffer.wrap(later).putInt(VERSION_OFFSET, 3);
     Files.write(file(), resealed(later));
     BrokenSnapshotException refused =
         assertThrows(BrokenSnapshotException.class, () -> SnapshotFile.verify(file()));
     assertTrue(
         refused
             .toString()
-            .endsWith("has format version 2, this node knows up to 1; upgrade this node"),
+            .endsWith("has format version 3, this node knows up to 2; upgrade this node"),
         refused.toString());
   }
 

@@ -20,6 +20,7 @@ import io.tidemark.snapshot.StateHash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -39,10 +40,10 @@ final class StoresAgreeTest {
   @Property(tries = 30)
   void theSameLogGivesTheSameRepliesAndTheSameRows(@ForAll long seed) throws IOException {
     Path directory = Files.createTempDirectory("stores-agree");
-    try (LmdbStore lmdb = LmdbStore.openEmpty(directory, MAP_BYTES);
+    try (HybridStore live = HybridStore.openEmpty(directory, MAP_BYTES);
         MemoryStore memory = new MemoryStore()) {
       RandomTraffic traffic = new RandomTraffic(seed);
-      lmdb.writeOnly(traffic::begin);
+      live.writeOnly(traffic::begin);
       memory.writeOnly(new RandomTraffic(seed)::begin);
       for (int i = 0; i < ENTRIES; i++) {
         Entry entry = traffic.nextEntry();
@@ -51,14 +52,14 @@ final class StoresAgreeTest {
         List<Reply> replies =
             memory.write(tables -> ReplicatedState.apply(tables, position, entry));
         assertEquals(
-            replies, lmdb.write(tables -> ReplicatedState.apply(tables, position, travelled)));
+            replies, live.write(tables -> ReplicatedState.apply(tables, position, travelled)));
         assertEquals(replies, ReplyEncoding.decode(ReplyEncoding.encode(replies)));
         if (i % 10 == 0) {
-          assertEquals(memory.read(StateHash::of), lmdb.read(StateHash::of));
+          assertEquals(memory.read(StateHash::of), live.read(StateHash::of));
         }
         traffic.learn(replies);
       }
-      assertEquals(memory.read(StateHash::of), lmdb.read(StateHash::of));
+      assertEquals(memory.read(StateHash::of), live.read(StateHash::of));
     } finally {
       delete(directory);
     }
@@ -99,11 +100,10 @@ final class StoresAgreeTest {
 
   private static void delete(Path directory) throws IOException {
     // The directory also has the native library, if this is the first store of the process.
-    try (Stream<Path> files = Files.list(directory)) {
-      for (Path file : files.toList()) {
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(file);
       }
     }
-    Files.delete(directory);
   }
 }

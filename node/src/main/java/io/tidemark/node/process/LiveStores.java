@@ -2,7 +2,7 @@ package io.tidemark.node.process;
 
 import io.tidemark.core.state.Store;
 import io.tidemark.replica.StoreFactory;
-import io.tidemark.store.LmdbStore;
+import io.tidemark.store.HybridStore;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class LiveStores implements StoreFactory {
 
   private final long bytesMax;
-  private volatile @Nullable LmdbStore latest;
+  private volatile @Nullable HybridStore latest;
 
   /**
    * @param bytesMax address space for each store; the file grows only as it is filled
@@ -21,7 +21,15 @@ public final class LiveStores implements StoreFactory {
 
   @Override
   public Store openEmpty(Path directory) {
-    LmdbStore opened = LmdbStore.openEmpty(directory, bytesMax);
+    return track(HybridStore.openEmpty(directory, bytesMax));
+  }
+
+  @Override
+  public HybridStore openCheckpoint(Path directory) {
+    return track(HybridStore.openCheckpoint(directory, bytesMax));
+  }
+
+  private HybridStore track(HybridStore opened) {
     latest = opened;
     return opened;
   }
@@ -32,11 +40,11 @@ public final class LiveStores implements StoreFactory {
 
   /** Returns how much of the map is in use; -1 if no store is open. */
   long usedBytes() {
-    LmdbStore store = latest;
+    HybridStore store = latest;
     try {
       return store == null ? -1 : store.mapUsedBytes();
     } catch (IllegalStateException e) {
-      return -1; // // The store was closed, for replacement or shutdown.
+      return -1; // The store was closed, for replacement or shutdown.
     }
   }
 }

@@ -8,6 +8,7 @@ import io.tidemark.node.identity.StartRefusedException.Kind;
 import io.tidemark.replica.RestoredReplica;
 import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.snapshot.SnapshotSummary;
+import io.tidemark.store.HybridStore;
 import io.tidemark.store.LmdbStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +42,7 @@ public final class RestoredDirectory {
               plan.restoration(),
               home.replica(),
               store ->
-                  LmdbStore.openEmpty(
+                  HybridStore.openEmpty(
                       store, LmdbStore.mapBytesFor(plan.backup().cluster().rowsMax())));
       home.record(Identity.restored(plan.clusterId(), node, plan.peers()));
       return state;

@@ -1,5 +1,6 @@
 package io.tidemark.replica.disk;
 
+import io.tidemark.snapshot.Manifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,11 @@ public record ReplicaDirectory(Path root) {
    */
   public Path snapshots() {
     return root.resolve("snapshots");
+  }
+
+  /** Returns the directory of the checkpoint files that snapshots share. */
+  public Path checkpoints() {
+    return root.resolve(Manifest.DIRECTORY);
   }
 
   /** Returns the directory in which Ratis collects the chunks of a snapshot from the leader. */

@@ -1,6 +1,7 @@
 package io.tidemark.replica.disk;
 
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.snapshot.Manifest;
 import io.tidemark.snapshot.SnapshotFile;
 import java.io.File;
 import java.io.IOException;
@@ -8,7 +9,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -46,11 +52,81 @@ public final class SnapshotStorage implements StateMachineStorage {
   private static final String MOVED_AWAY = ".tmp";
 
   private final ReplicaDirectory directory;
+  private final CheckpointStorage checkpoints;
+
+  /** The number of users of each pinned snapshot file. */
+  private final Map<Path, Integer> pins = new HashMap<>();
+
   private volatile @Nullable SingleFileSnapshotInfo latest;
   private boolean installing;
 
   public SnapshotStorage(ReplicaDirectory directory) {
     this.directory = directory;
+    this.checkpoints = new CheckpointStorage(directory.checkpoints());
+  }
+
+  /** Returns the storage of the snapshots' checkpoints. */
+  public CheckpointStorage checkpoints() {
+    return checkpoints;
+  }
+
+  /**
+   * A snapshot that is kept, with its checkpoint, until the pin is closed. An installation still
+   * replaces the file.
+   */
+  public final class Pin implements AutoCloseable {
+    private final SingleFileSnapshotInfo snapshot;
+    private final Optional<String> manifestId;
+    private boolean closed;
+
+    private Pin(SingleFileSnapshotInfo snapshot) throws IOException {
+      this.snapshot = snapshot;
+      this.manifestId = SnapshotFile.claimedManifest(file());
+      pins.merge(file(), 1, Integer::sum);
+      manifestId.ifPresent(checkpoints::retain);
+    }
+
+    public SingleFileSnapshotInfo snapshot() {
+      return snapshot;
+    }
+
+    public Path file() {
+      return snapshot.getFile().getPath();
+    }
+
+    /** Returns the id of the checkpoint's manifest; empty for a logical snapshot. */
+    public Optional<String> manifestId() {
+      return manifestId;
+    }
+
+    @Override
+    public void close() {
+      synchronized (SnapshotStorage.this) {
+        if (!closed) {
+          closed = true;
+          pins.computeIfPresent(file(), (_, users) -> users == 1 ? null : users - 1);
+          manifestId.ifPresent(checkpoints::release);
+        }
+      }
+    }
+  }
+
+  /** Pins the newest snapshot. Returns null if there is none, or if it is being replaced. */
+  public synchronized @Nullable Pin pinLatest() throws IOException {
+    SingleFileSnapshotInfo snapshot = latest;
+    return snapshot == null || installing ? null : new Pin(snapshot);
+  }
+
+  /** Deletes the checkpoint files that no snapshot needs. Call it on the thread that adds them. */
+  public synchronized void deleteUnusedCheckpointFiles() throws IOException {
+    if (installing) {
+      return;
+    }
+    Set<String> manifestIds = new HashSet<>();
+    for (Path snapshot : snapshotsIn(directory.snapshots())) {
+      SnapshotFile.claimedManifest(snapshot).ifPresent(manifestIds::add);
+    }
+    checkpoints.deleteAllExcept(manifestIds);
   }
 
   /** Cleans up after an interrupted run and finds the newest snapshot. */
@@ -174,11 +250,16 @@ public final class SnapshotStorage implements StateMachineStorage {
     }
   }
 
-  private static boolean accept(Path received) throws IOException {
+  private boolean accept(Path received) throws IOException {
     for (Path file : snapshotsIn(received)) {
       // Ratis writes the MD5 file when the last chunk has come: without it, this is a leftover.
       if (Files.exists(received.resolve(file.getFileName() + ".md5"))) {
         SnapshotFile.verify(file);
+        Optional<String> manifestId = SnapshotFile.claimedManifest(file);
+        if (manifestId.isPresent()) {
+          Manifest.read(directory.checkpoints(), manifestId.get())
+              .requireFiles(directory.checkpoints());
+        }
         DurableFiles.fsyncWithFiles(received);
         return true;
       }
@@ -210,7 +291,9 @@ public final class SnapshotStorage implements StateMachineStorage {
   private void deleteOld() throws IOException {
     List<Path> all = snapshotsIn(directory.snapshots());
     for (Path old : all.subList(0, Math.max(0, all.size() - SNAPSHOTS_KEPT))) {
-      Files.deleteIfExists(old);
+      if (!pins.containsKey(old)) {
+        Files.deleteIfExists(old);
+      }
     }
   }
 

@@ -7,14 +7,14 @@ import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** One table inside one transaction. */
-final class LmdbTable<K extends Comparable<? super K>, V> implements Table<K, V>, EncodedRows {
+/** A table of records on top of its encoded rows, inside one transaction. */
+final class EncodedTable<K extends Comparable<? super K>, V> implements Table<K, V>, EncodedRows {
 
-  private final LmdbRows rows;
+  private final Rows rows;
   private final TableEncoding<K, V> encoding;
   private final LastRecord<V> records;
 
-  LmdbTable(LmdbRows rows, TableEncoding<K, V> encoding, LastRecord<V> records) {
+  EncodedTable(Rows rows, TableEncoding<K, V> encoding, LastRecord<V> records) {
     this.rows = rows;
     this.encoding = encoding;
     this.records = records;

@@ -1,0 +1,135 @@
+package io.tidemark.replica;
+
+import io.tidemark.core.fault.Fault;
+import io.tidemark.replica.disk.SnapshotStorage;
+import io.tidemark.snapshot.BrokenSnapshotException;
+import io.tidemark.snapshot.Manifest;
+import io.tidemark.store.HybridStore;
+import io.tidemark.store.StoreFailedException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the whole history in the background, and halts the node if anything is corrupt. Most of it
+ * is rarely read otherwise, so damage would stay unnoticed until the other copies are damaged too.
+ */
+final class Scrubber {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
+
+  /** Leaves the CPU to a node that is starting. */
+  private static final Duration FIRST_DELAY =
+      Duration.ofSeconds(Long.getLong("tidemark.scrub.delay.seconds", 300));
+
+  private static final Duration INTERVAL = Duration.ofDays(1);
+
+  /** Pauses are this many times as long as the work before them. */
+  private static final int PAUSE_FACTOR = 19;
+
+  private final LiveStore live;
+  private final SnapshotStorage snapshots;
+  private final FaultLatch faults;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private long resumedNanos;
+
+  Scrubber(LiveStore live, SnapshotStorage snapshots, FaultLatch faults) {
+    this.live = live;
+    this.snapshots = snapshots;
+    this.faults = faults;
+  }
+
+  void start() {
+    Thread.ofPlatform()
+        .daemon()
+        .name("tidemark-scrub")
+        .start(
+            () -> {
+              for (Duration delay = FIRST_DELAY; sleep(delay.toNanos()); delay = INTERVAL) {
+                scrub();
+              }
+            });
+  }
+
+  /** Verifies the checkpoint's files, and then the rows of the live store. */
+  void scrub() {
+    resumedNanos = System.nanoTime();
+    try {
+      verifyFiles();
+      live.use(
+          store -> {
+            if (store instanceof HybridStore hybrid) {
+              hybrid.verifyHistory(() -> live.isCurrent(store) && pause());
+            }
+            return store;
+          });
+      LOG.debug("the scrub found no damage");
+    } catch (BrokenSnapshotException | StoreFailedException e) {
+      faults.halt(FaultLatch.causeOf(e), "the scrub failed: " + e.getMessage(), e);
+    } catch (IOException e) {
+      faults.halt(
+          Fault.Cause.STORE_FAILED,
+          "the scrub can't read the checkpoint: %s; check the disk".formatted(e),
+          e);
+    } catch (IllegalStateException e) {
+      LOG.debug("the scrub ended because the replica was closed", e);
+    }
+  }
+
+  /**
+   * Verifies one file at a time, each from the checkpoint that is then the newest. Keeping one
+   * checkpoint throughout would also keep every file that compactions replace meanwhile.
+   */
+  private void verifyFiles() throws IOException {
+    List<Manifest.Entry> files = new ArrayList<>();
+    withNewestCheckpoint(manifest -> files.addAll(manifest.files()));
+    for (Manifest.Entry file : files) {
+      withNewestCheckpoint(
+          manifest -> {
+            if (manifest.files().contains(file)) {
+              file.verify(snapshots.checkpoints().directory(), true);
+            }
+          });
+      if (!pause()) {
+        return;
+      }
+    }
+  }
+
+  private interface ManifestTask {
+    void run(Manifest manifest) throws IOException;
+  }
+
+  private void withNewestCheckpoint(ManifestTask task) throws IOException {
+    try (SnapshotStorage.Pin pin = snapshots.pinLatest()) {
+      if (pin != null && pin.manifestId().isPresent()) {
+        task.run(Manifest.read(snapshots.checkpoints().directory(), pin.manifestId().get()));
+      }
+    }
+  }
+
+  /** Limits the scrub to a twentieth of one core. Returns false once the replica is closed. */
+  private boolean pause() {
+    boolean open = sleep((System.nanoTime() - resumedNanos) * PAUSE_FACTOR);
+    resumedNanos = System.nanoTime();
+    return open;
+  }
+
+  private boolean sleep(long nanos) {
+    try {
+      return !closed.await(nanos, TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  void close() {
+    closed.countDown();
+  }
+}

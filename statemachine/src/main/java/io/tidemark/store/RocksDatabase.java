@@ -1,0 +1,226 @@
+package io.tidemark.store;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.Checkpoint;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
+import org.rocksdb.Snapshot;
+import org.rocksdb.Status;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
+
+/**
+ * A RocksDB database of history rows.
+ *
+ * <ol>
+ *   <li>A failed read is an exception, never an absent row. Block checksums are verified on every
+ *       read, and a scan checks why it ended.
+ *   <li>RocksDB's write-ahead log is off, because the Raft log replaces it. Only checkpoints are
+ *       durable.
+ * </ol>
+ */
+final class RocksDatabase implements AutoCloseable {
+
+  /** The value that marks a deletion in a set of changes. No record is empty. */
+  static final byte[] DELETED = new byte[0];
+
+  private final Path directory;
+  private final Options options;
+  private final RocksDB db;
+  private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
+
+  /** How a database is opened. */
+  enum Mode {
+    CREATE,
+    EXISTING,
+    READ_ONLY
+  }
+
+  private RocksDatabase(Path directory, Options options, RocksDB db) {
+    this.directory = directory;
+    this.options = options;
+    this.db = db;
+  }
+
+  /** Opens the database in a directory, whose parent must be writable. */
+  static RocksDatabase open(Path directory, Mode mode) {
+    Path absolute = directory.toAbsolutePath();
+    RocksLibrary.load(Objects.requireNonNull(absolute.getParent()));
+    Options options =
+        RocksOptions.create()
+            .setCreateIfMissing(mode == Mode.CREATE)
+            .setErrorIfExists(mode == Mode.CREATE);
+    try {
+      String path = absolute.toString();
+      return new RocksDatabase(
+          absolute,
+          options,
+          mode == Mode.READ_ONLY
+              ? RocksDB.openReadOnly(options, path)
+              : RocksDB.open(options, path));
+    } catch (RocksDBException e) {
+      options.close();
+      throw failed(absolute, e);
+    }
+  }
+
+  /** Returns the totals that were stored with the latest batch. */
+  HistoryTotals totals() {
+    try (Reader reader = new Reader()) {
+      byte[] stored = reader.get(HistoryTotals.KEY);
+      if (stored == null) {
+        throw StoreFailedException.corruptHistory(directory + " has no totals", null);
+      }
+      return HistoryTotals.decode(stored);
+    }
+  }
+
+  /** Writes the changes and the resulting totals atomically. */
+  void write(Map<byte[], byte[]> changes, HistoryTotals totals) {
+    try (WriteBatch batch = new WriteBatch()) {
+      batch.put(HistoryTotals.KEY, totals.encode());
+      for (Map.Entry<byte[], byte[]> change : changes.entrySet()) {
+        if (change.getValue().length == 0) {
+          batch.delete(change.getKey());
+        } else {
+          batch.put(change.getKey(), change.getValue());
+        }
+      }
+      db.write(writeOptions, batch);
+    } catch (RocksDBException e) {
+      throw failed(directory, e);
+    }
+  }
+
+  /**
+   * Flushes everything that was written, and links the database's files into a new directory.
+   *
+   * @throws IOException if the disk is full or fails
+   */
+  void checkpoint(Path target) throws IOException {
+    try (Checkpoint checkpoint = Checkpoint.create(db)) {
+      checkpoint.createCheckpoint(target.toAbsolutePath().toString());
+    } catch (RocksDBException e) {
+      if (isCorruption(e)) {
+        throw failed(directory, e);
+      }
+      throw new IOException(
+          "the checkpoint %s can't be written: %s".formatted(target, e.getMessage()), e);
+    }
+  }
+
+  /** Returns one of RocksDB's numeric properties, such as {@code rocksdb.live-sst-files-size}. */
+  long property(String name) {
+    try {
+      return db.getLongProperty(name);
+    } catch (RocksDBException e) {
+      throw failed(directory, e);
+    }
+  }
+
+  /** Closes the database. All readers must be closed. */
+  @Override
+  public void close() {
+    db.close();
+    writeOptions.close();
+    options.close();
+  }
+
+  private static StoreFailedException failed(Path directory, RocksDBException cause) {
+    return isCorruption(cause)
+        ? StoreFailedException.corruptHistory(String.valueOf(cause.getMessage()), cause)
+        : new StoreFailedException(
+            "the history in %s failed: %s; check the disk".formatted(directory, cause.getMessage()),
+            cause);
+  }
+
+  private static boolean isCorruption(RocksDBException e) {
+    return e.getStatus() != null && e.getStatus().getCode() == Status.Code.Corruption;
+  }
+
+  /** Reads the rows as they were when it was created. Thread-safe. */
+  final class Reader implements AutoCloseable {
+    private final Snapshot snapshot = db.getSnapshot();
+    private final ReadOptions readOptions = new ReadOptions().setSnapshot(snapshot);
+
+    byte @Nullable [] get(byte[] key) {
+      try {
+        return db.get(readOptions, key);
+      } catch (RocksDBException e) {
+        throw failed(directory, e);
+      }
+    }
+
+    /**
+     * Opens a cursor on the rows from {@code from} up to, but excluding, {@code end}.
+     *
+     * @param cached false for long scans, which would evict the blocks that requests need
+     */
+    Cursor cursor(byte[] from, byte[] end, boolean cached) {
+      return new Cursor(snapshot, from, end, cached);
+    }
+
+    @Override
+    public void close() {
+      readOptions.close();
+      db.releaseSnapshot(snapshot);
+    }
+  }
+
+  /** A position in a range of rows. Not thread-safe. */
+  final class Cursor implements AutoCloseable {
+    private final Slice end;
+    private final ReadOptions readOptions;
+    private final RocksIterator iterator;
+
+    private Cursor(Snapshot snapshot, byte[] from, byte[] end, boolean cached) {
+      this.end = new Slice(end);
+      this.readOptions =
+          new ReadOptions()
+              .setSnapshot(snapshot)
+              .setIterateUpperBound(this.end)
+              .setFillCache(cached);
+      this.iterator = db.newIterator(readOptions);
+      iterator.seek(from);
+    }
+
+    /** Returns the current row's key, or null at the end of the range. */
+    byte @Nullable [] key() {
+      if (iterator.isValid()) {
+        return iterator.key();
+      }
+      try {
+        // A corrupt block also makes an iterator invalid.
+        iterator.status();
+        return null;
+      } catch (RocksDBException e) {
+        throw failed(directory, e);
+      }
+    }
+
+    byte[] value() {
+      return iterator.value();
+    }
+
+    /** Moves on, and returns the new {@link #key}. */
+    byte @Nullable [] next() {
+      iterator.next();
+      return key();
+    }
+
+    @Override
+    public void close() {
+      iterator.close();
+      readOptions.close();
+      end.close();
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package io.tidemark.store;
+
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
+import org.rocksdb.Cache;
+import org.rocksdb.CompressionType;
+import org.rocksdb.Filter;
+import org.rocksdb.IndexType;
+import org.rocksdb.InfoLogLevel;
+import org.rocksdb.LRUCache;
+import org.rocksdb.Options;
+
+/** The settings of RocksDB. {@code docs/internals/history.md} explains them. */
+final class RocksOptions {
+
+  private static final long MIB = 1 << 20;
+
+  /** The container's memory limit, or else the machine's memory. */
+  private static final long MEMORY_BYTES =
+      ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize();
+
+  /** The system property that overrides the size of the block cache. */
+  private static final String CACHE_MIB = "tidemark.history.cache.mib";
+
+  /**
+   * Holds filters, indexes and rows for all databases of the process. The page cache is behind it.
+   */
+  private static final Cache CACHE =
+      new LRUCache(
+          Long.getLong(CACHE_MIB, Math.clamp(MEMORY_BYTES / 8 / MIB, 16, 256)) * MIB,
+          4,
+          false,
+          0.8);
+
+  /** Nearly every lookup of a ref or an idempotency key is for one that doesn't exist. */
+  private static final Filter FILTER = new BloomFilter(10);
+
+  private RocksOptions() {}
+
+  /** Returns new options, which the caller closes. */
+  static Options create() {
+    BlockBasedTableConfig files =
+        new BlockBasedTableConfig()
+            .setBlockCache(CACHE)
+            .setBlockSize(8 << 10)
+            .setFilterPolicy(FILTER)
+            // Partitions are cached separately, so memory doesn't grow with the history.
+            .setIndexType(IndexType.kTwoLevelIndexSearch)
+            .setPartitionFilters(true)
+            .setCacheIndexAndFilterBlocks(true)
+            .setCacheIndexAndFilterBlocksWithHighPriority(true)
+            .setPinTopLevelIndexAndFilter(true)
+            .setPinL0FilterAndIndexBlocksInCache(true);
+    return new Options()
+        .setTableFormatConfig(files)
+        .setCompressionType(CompressionType.LZ4_COMPRESSION)
+        .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION)
+        .setWriteBufferSize(Math.clamp(MEMORY_BYTES / 32, 8 * MIB, 32 * MIB))
+        .setMaxWriteBufferNumber(3)
+        .setMemtableWholeKeyFiltering(true)
+        .setMemtablePrefixBloomSizeRatio(0.02)
+        .setAllowConcurrentMemtableWrite(false)
+        // Every checkpoint flushes, so files of level 0 are small and many.
+        .setLevel0FileNumCompactionTrigger(8)
+        .setLevel0SlowdownWritesTrigger(64)
+        .setLevel0StopWritesTrigger(128)
+        .setMaxBytesForLevelBase(64 * MIB)
+        .setTargetFileSizeBase(32 * MIB)
+        // Written pages reach the disk gradually, and don't hold up the Raft log's fsync.
+        .setBytesPerSync(MIB)
+        .setAllowFAllocate(false)
+        // A start opens files on demand, however many there are.
+        .setMaxOpenFiles(4096)
+        .setSkipStatsUpdateOnDbOpen(true)
+        // Every checkpoint copies RocksDB's MANIFEST.
+        .setMaxManifestFileSize(MIB)
+        // The live store is discarded at the next start.
+        .setAvoidFlushDuringShutdown(true)
+        .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
+        .setMaxLogFileSize(MIB)
+        .setKeepLogFileNum(2)
+        .setStatsDumpPeriodSec(0);
+  }
+}

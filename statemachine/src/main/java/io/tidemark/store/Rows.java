@@ -1,0 +1,22 @@
+package io.tidemark.store;
+
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** The encoded rows of one table inside one transaction. Keys are ordered as unsigned bytes. */
+interface Rows {
+
+  byte @Nullable [] get(byte[] key);
+
+  void put(byte[] key, byte[] value);
+
+  void delete(byte[] key);
+
+  long count();
+
+  /** Visits the rows from a key on, until the visitor returns false. */
+  void scan(byte[] from, BiPredicate<byte[], byte[]> visitor);
+
+  /** Visits all rows, until the visitor returns false. */
+  void scanAll(BiPredicate<byte[], byte[]> visitor);
+}
