@@ -339,6 +339,11 @@ final class Replica {
     return applied;
   }
 
+  /** Scrubs the history now, on the calling thread. */
+  void scrub() {
+    scrubber.scrub();
+  }
+
   SnapshotStorage snapshots() {
     return snapshots;
   }
