@@ -62,6 +62,7 @@ final class LayeringTest {
           "transaction",
           "lease",
           "tenant",
+          "limit",
           "restore");
 
   private static final int FILES_MAX = 30;

@@ -8,6 +8,7 @@ import io.tidemark.core.lease.LeaseRecord;
 import io.tidemark.core.lease.PoolNumberKey;
 import io.tidemark.core.lease.PoolNumberRecord;
 import io.tidemark.core.lease.PoolRecord;
+import io.tidemark.core.limit.TableLimits;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.ReadableTable;
@@ -135,7 +136,7 @@ public final class TenantShares {
   /** Returns the number of free rows if a tenant could have reached its share; otherwise 0. */
   private static long left(View view, Share<?> share) {
     long rows = view.table(share.id()).rows();
-    long left = share.id().userRowsMax() - rows;
+    long left = TableLimits.limit(view, share.id()) - rows;
     return rows >= left && left > 0 && TenantRecord.areSeveral(view) && !share.evicts().test(view)
         ? left
         : 0;

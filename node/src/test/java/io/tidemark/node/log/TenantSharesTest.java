@@ -3,6 +3,7 @@ package io.tidemark.node.log;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.lease.PoolRecord;
@@ -14,6 +15,7 @@ import io.tidemark.store.MemoryStore;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.Function;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class TenantSharesTest {
@@ -34,6 +36,11 @@ final class TenantSharesTest {
           },
           ticker,
           counting::add);
+
+  @BeforeEach
+  void formCluster() {
+    store.writeOnly(tables -> ReplicatedState.begin(tables, "cluster"));
+  }
 
   private static NamespaceKey pool(TenantId tenant, int number) {
     return new NamespaceKey(tenant, new NamespaceName("p" + number));

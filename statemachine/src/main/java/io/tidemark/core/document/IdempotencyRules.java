@@ -14,7 +14,6 @@ import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.state.EntryIdempotencyRecords;
-import io.tidemark.core.state.IdempotencyBatch;
 import io.tidemark.core.state.IdempotencyRecord;
 import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.Transition;
@@ -80,7 +79,7 @@ public final class IdempotencyRules {
         refusal(
             transition.view(),
             envelope.tenant(),
-            records.size(),
+            transition.limits().idempotencyRecords() - records.size(),
             records.sizeOf(envelope.tenant()));
     if (full != null) {
       return full;
@@ -96,11 +95,10 @@ public final class IdempotencyRules {
   /**
    * Returns a rejection if there is no room for another record of the tenant, or null.
    *
-   * @param size the number of records of all tenants
+   * @param left how many more records the limit allows
    * @param own the number of records of this tenant
    */
-  static @Nullable Rejected refusal(View view, TenantId tenant, long size, long own) {
-    long left = IdempotencyBatch.TABLE.userRowsMax() - size;
+  static @Nullable Rejected refusal(View view, TenantId tenant, long left, long own) {
     if (left <= 0) {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED,
@@ -171,7 +169,7 @@ public final class IdempotencyRules {
           RejectionReason.BAD_COMMAND,
           "a document has one number, and a name of 1..255 characters");
     }
-    if (transition.isNearlyFull(RefRecord.TABLE)) {
+    if (transition.view().table(RefRecord.TABLE).rows() >= transition.limits().documents()) {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED, "the cluster has reached its limit of documents");
     }

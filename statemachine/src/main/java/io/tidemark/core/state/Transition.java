@@ -291,9 +291,14 @@ public final class Transition {
     return rows >= before.rowsMax() / 5 * 4;
   }
 
-  /** Returns whether a table with its own row limit is too full for users to add rows. */
+  /** Returns whether a table with a fixed row limit is too full for users to add rows. */
   public boolean isNearlyFull(TableId<?, ?> id) {
     return tables.table(id).rows() >= id.userRowsMax();
+  }
+
+  /** Returns the limits in effect, including this entry's changes. */
+  public HistoryLimits limits() {
+    return HistoryLimits.of(tables, featureLevel);
   }
 
   /** Stores the record, replacing any previous one. */

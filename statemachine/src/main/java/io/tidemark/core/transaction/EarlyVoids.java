@@ -54,7 +54,7 @@ final class EarlyVoids {
         return TransactionRules.unknown(key);
       }
       TransactionEnds.expireOverdue(transition, TransactionEnds.COUNT_MAX);
-      if (transition.isNearlyFull(TransactionRecord.TABLE)) {
+      if (TransactionLimits.isFull(transition)) {
         return TransactionRules.unknown(key);
       }
       voided = first(transition, envelope, key, command.reason());

@@ -50,9 +50,7 @@ public final class TransactionEnds {
     for (TransactionDeadline end : over(transition, false, served, countMax)) {
       expire(transition, end.transaction(), stored(transition, end.transaction()));
     }
-    // Optional history may use up to half of the row limit.
-    long rows = transition.view().table(TransactionRecord.TABLE).rows();
-    long kept = rows > TransactionRecord.ROWS_MAX / 2 ? 0 : TransactionRecord.KEPT_MILLIS_MAX;
+    long kept = TransactionLimits.hasSpareRoom(transition) ? TransactionRecord.KEPT_MILLIS_MAX : 0;
     for (TransactionDeadline end : over(transition, true, served - kept, countMax)) {
       deleteUnlessNeeded(transition, end.transaction(), stored(transition, end.transaction()));
     }

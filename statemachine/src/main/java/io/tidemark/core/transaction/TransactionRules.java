@@ -150,13 +150,13 @@ public final class TransactionRules {
           RejectionReason.BAD_COMMAND, "a field of the transaction is out of bounds");
     }
     TransactionEnds.expireOverdue(transition, TransactionEnds.COUNT_MAX);
-    if (transition.isNearlyFull(TransactionRecord.TABLE)) {
+    if (TransactionLimits.isFull(transition)) {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED,
           "the cluster has reached its limit of transactions; voided ones may be deleted after a"
               + " day, committed ones after a week");
     }
-    return transition.isNearlyFull(GapRecord.TABLE)
+    return TransactionLimits.hasTooManyGaps(transition)
             && command.wanted().stream().anyMatch(Wanted::early)
         ? Rejected.of(
             RejectionReason.LIMIT_REACHED,

@@ -126,7 +126,12 @@ final class IdempotencyRulesTest {
   }
 
   private boolean isRefused(TenantId tenant, long size, long own) {
-    return cluster.find(view -> IdempotencyRules.refusal(view, tenant, size, own)).isPresent();
+    return cluster
+        .find(
+            view ->
+                IdempotencyRules.refusal(
+                    view, tenant, IdempotencyBatch.TABLE.userRowsMax() - size, own))
+        .isPresent();
   }
 
   @Test
