@@ -11,6 +11,7 @@ import io.tidemark.store.StoreFailedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,8 @@ final class FaultLatch {
   private final FaultHandler handler;
   private final AtomicReference<@Nullable Fault> fault = new AtomicReference<>();
 
+  private volatile Consumer<Fault> beforeHalt = _ -> {};
+
   FaultLatch(FaultHandler handler) {
     this.handler = handler;
   }
@@ -31,6 +34,11 @@ final class FaultLatch {
   @FunctionalInterface
   interface Step {
     void run() throws IOException;
+  }
+
+  /** Sets what runs before the node halts. It must not throw. */
+  void beforeHalt(Consumer<Fault> action) {
+    beforeHalt = action;
   }
 
   boolean isHealthy() {
@@ -51,6 +59,7 @@ final class FaultLatch {
   IllegalStateException halt(Fault.Cause cause, String detail, @Nullable Throwable thrown) {
     Fault found = new Fault(cause, detail, thrown);
     if (fault.compareAndSet(null, found)) {
+      beforeHalt.accept(found);
       handler.halt(found);
     }
     return new IllegalStateException(detail, thrown);

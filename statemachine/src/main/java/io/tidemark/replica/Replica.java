@@ -12,6 +12,7 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
 import io.tidemark.encoding.UnsupportedVersionException;
+import io.tidemark.replica.disk.CorruptionMarker;
 import io.tidemark.replica.disk.DurabilityMarker;
 import io.tidemark.replica.disk.DurabilityMarkerFile;
 import io.tidemark.replica.disk.RaftFiles;
@@ -20,11 +21,13 @@ import io.tidemark.replica.disk.SkippedEntries;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.replica.disk.StartCheck;
 import io.tidemark.replica.disk.StoredConfiguration;
+import io.tidemark.snapshot.Manifest;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.store.HybridStore;
 import io.tidemark.store.StoreFailedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -93,7 +96,7 @@ final class Replica {
     this.snapshots = new SnapshotStorage(directory);
     this.schedule = new SnapshotSchedule(bounds, snapshots, () -> applied.index(), faults, events);
     this.writer = new SnapshotWriter(live, snapshots, directory.outgoing(), schedule);
-    this.scrubber = new Scrubber(live, snapshots, faults);
+    this.scrubber = new Scrubber(live, snapshots, new CorruptionMarker(directory), faults);
   }
 
   /**
@@ -111,6 +114,7 @@ final class Replica {
           opened = new Opened(clusterId, raft, markerFile, SkippedEntries.open(directory.root()));
           live.clear();
           rebuild();
+          scrubber.verifyIfSuspect();
           if (markerFile.marker() == null) {
             markerFile.begin(DurabilityMarker.empty(clusterId));
           }
@@ -389,6 +393,9 @@ final class Replica {
     if (manifestId.isEmpty()) {
       live.replace(store -> schedule.found(SnapshotFile.load(snapshot, store)));
     } else {
+      if (!Files.exists(directory.checkpoints().resolve(Manifest.storedName(manifestId.get())))) {
+        SnapshotFile.verify(snapshot); // The damage may be in the snapshot's header instead.
+      }
       live.replace(
           snapshots.checkpoints(),
           manifestId.get(),

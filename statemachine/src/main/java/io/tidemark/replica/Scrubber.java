@@ -1,6 +1,7 @@
 package io.tidemark.replica;
 
 import io.tidemark.core.fault.Fault;
+import io.tidemark.replica.disk.CorruptionMarker;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.Manifest;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,17 +36,34 @@ final class Scrubber {
 
   private final LiveStore live;
   private final SnapshotStorage snapshots;
+  private final CorruptionMarker marker;
   private final FaultLatch faults;
   private final CountDownLatch closed = new CountDownLatch(1);
   private long resumedNanos;
 
-  Scrubber(LiveStore live, SnapshotStorage snapshots, FaultLatch faults) {
+  Scrubber(LiveStore live, SnapshotStorage snapshots, CorruptionMarker marker, FaultLatch faults) {
+    this.marker = marker;
     this.live = live;
     this.snapshots = snapshots;
     this.faults = faults;
   }
 
+  /**
+   * Verifies everything at full speed if the previous process found corruption. Call it before the
+   * node serves.
+   *
+   * @throws RuntimeException if the history is still corrupt
+   */
+  void verifyIfSuspect() throws IOException {
+    if (marker.isSet()) {
+      LOG.warn("verifying the whole history, because this node halted on corrupt data");
+      verify(() -> true);
+      marker.clear();
+    }
+  }
+
   void start() {
+    faults.beforeHalt(this::remember);
     Thread.ofPlatform()
         .daemon()
         .name("tidemark-scrub")
@@ -56,18 +75,20 @@ final class Scrubber {
             });
   }
 
-  /** Verifies the checkpoint's files, and then the rows of the live store. */
+  private void remember(Fault fault) {
+    try {
+      if (fault.cause() == Fault.Cause.SNAPSHOT_BROKEN) {
+        marker.set(fault.detail());
+      }
+    } catch (IOException e) {
+      LOG.error("can't record the corruption; do not start this node on this data directory", e);
+    }
+  }
+
   void scrub() {
     resumedNanos = System.nanoTime();
     try {
-      verifyFiles();
-      live.use(
-          store -> {
-            if (store instanceof HybridStore hybrid) {
-              hybrid.verifyHistory(() -> live.isCurrent(store) && pause());
-            }
-            return store;
-          });
+      verify(this::pause);
       LOG.debug("the scrub found no damage");
     } catch (BrokenSnapshotException | StoreFailedException e) {
       faults.halt(FaultLatch.causeOf(e), "the scrub failed: " + e.getMessage(), e);
@@ -81,11 +102,23 @@ final class Scrubber {
     }
   }
 
+  /** Verifies the checkpoint's files, and then the rows of the live store. */
+  private void verify(BooleanSupplier proceed) throws IOException {
+    verifyFiles(proceed);
+    live.use(
+        store -> {
+          if (store instanceof HybridStore hybrid) {
+            hybrid.verifyHistory(() -> live.isCurrent(store) && proceed.getAsBoolean());
+          }
+          return store;
+        });
+  }
+
   /**
    * Verifies one file at a time, each from the checkpoint that is then the newest. Keeping one
    * checkpoint throughout would also keep every file that compactions replace meanwhile.
    */
-  private void verifyFiles() throws IOException {
+  private void verifyFiles(BooleanSupplier proceed) throws IOException {
     List<Manifest.Entry> files = new ArrayList<>();
     withNewestCheckpoint(manifest -> files.addAll(manifest.files()));
     for (Manifest.Entry file : files) {
@@ -95,7 +128,7 @@ final class Scrubber {
               file.verify(snapshots.checkpoints().directory(), true);
             }
           });
-      if (!pause()) {
+      if (!proceed.getAsBoolean()) {
         return;
       }
     }

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lists the files of a checkpoint. They and the manifest itself are stored under their SHA-256 in
@@ -23,6 +25,7 @@ public record Manifest(List<Entry> files) {
   /** The name of the directory, which lies beside that of the snapshots. */
   public static final String DIRECTORY = "checkpoints";
 
+  private static final Logger LOG = LoggerFactory.getLogger(Manifest.class);
   private static final String FIRST_LINE = "tidemark checkpoint 1";
   private static final Pattern CHECKSUM = Pattern.compile("[0-9a-f]{64}");
   private static final Pattern LINE =
@@ -155,7 +158,8 @@ public record Manifest(List<Entry> files) {
       Files.createLink(link, stored);
       return true;
     } catch (IOException | UnsupportedOperationException e) {
-      return false; // The file system has no hard links.
+      LOG.warn("copying {}, because it can't be hard-linked: {}", stored, e.toString());
+      return false;
     }
   }
 

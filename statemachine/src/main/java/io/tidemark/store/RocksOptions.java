@@ -2,10 +2,13 @@ package io.tidemark.store;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.Properties;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
+import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
 import org.rocksdb.Filter;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
@@ -53,7 +56,8 @@ final class RocksOptions {
             .setCacheIndexAndFilterBlocksWithHighPriority(true)
             .setPinTopLevelIndexAndFilter(true)
             .setPinL0FilterAndIndexBlocksInCache(true);
-    return new Options()
+    return withMemtableChecksums()
+        .setParanoidFileChecks(true)
         .setTableFormatConfig(files)
         .setCompressionType(CompressionType.LZ4_COMPRESSION)
         .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION)
@@ -82,5 +86,19 @@ final class RocksOptions {
         .setMaxLogFileSize(MIB)
         .setKeepLogFileNum(2)
         .setStatsDumpPeriodSec(0);
+  }
+
+  /**
+   * Otherwise a bit that flips in memory would be flushed with a valid checksum. This option has no
+   * setter.
+   */
+  private static Options withMemtableChecksums() {
+    Properties properties = new Properties();
+    properties.setProperty("memtable_protection_bytes_per_key", "4");
+    try (DBOptions database = new DBOptions();
+        ColumnFamilyOptions columns =
+            ColumnFamilyOptions.getColumnFamilyOptionsFromProps(properties)) {
+      return new Options(database, columns);
+    }
   }
 }

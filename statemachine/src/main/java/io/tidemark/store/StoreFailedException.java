@@ -25,13 +25,13 @@ public final class StoreFailedException extends RuntimeException {
   /** Returns the exception for history files that don't hold what was written to them. */
   static StoreFailedException corruptHistory(String found, @Nullable Throwable cause) {
     return new StoreFailedException(
-        "the history is corrupt: %s; this node's snapshots share these files, so check the disk, remove the node from the cluster, and let it rejoin with an empty data directory"
+        "the history is corrupt: %s; check the disk and start the node again, which verifies all of it; if that fails too, remove the node from the cluster and let it rejoin with an empty data directory"
             .formatted(found),
         cause,
         true);
   }
 
-  /** Returns whether the damage is in files that snapshots share, so that a restart won't help. */
+  /** Returns whether the damage may be in files that snapshots share, and so outlast a restart. */
   public boolean isCorruptHistory() {
     return corruptHistory;
   }

@@ -36,6 +36,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.replica.disk.CorruptionMarker;
 import io.tidemark.replica.disk.DurabilityMarker;
 import io.tidemark.replica.disk.DurabilityMarkerFile;
 import io.tidemark.replica.disk.DurableFiles;
@@ -247,6 +248,22 @@ class CheckpointTest {
 
     replica.scrub();
     assertEquals(List.of(Fault.Cause.SNAPSHOT_BROKEN), faults.causes());
+  }
+
+  @Test
+  void afterCorruptionANodeOnlyStartsOnceAllFilesVerify() throws Exception {
+    checkpoint();
+    Path table = storedFile(".sst");
+    damage(table, "flip");
+    replica.scrub();
+    replica.close();
+    assertThrows(IOException.class, this::open);
+
+    replica.close();
+    damage(table, "flip");
+    open();
+    bind(0, 1_001);
+    assertFalse(new CorruptionMarker(directory).isSet());
   }
 
   /** Pins format 2, including RocksDB's own files, which later versions of it must still open. */

@@ -1,12 +1,14 @@
 package io.tidemark.replica.disk;
 
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.Manifest;
 import io.tidemark.snapshot.SnapshotFile;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -123,7 +125,16 @@ public final class SnapshotStorage implements StateMachineStorage {
       return;
     }
     Set<String> manifestIds = new HashSet<>();
-    for (Path snapshot : snapshotsIn(directory.snapshots())) {
+    List<Path> snapshots = snapshotsIn(directory.snapshots());
+    Path newest = latestFile();
+    // An unreadable directory or header must not make files look unused.
+    if (newest != null && !snapshots.contains(newest)) {
+      throw new NoSuchFileException(newest.toString());
+    }
+    for (Path snapshot : snapshots) {
+      if (SnapshotFile.claimedCluster(snapshot).isEmpty()) {
+        throw BrokenSnapshotException.of(snapshot, "has a corrupt header");
+      }
       SnapshotFile.claimedManifest(snapshot).ifPresent(manifestIds::add);
     }
     checkpoints.deleteAllExcept(manifestIds);
