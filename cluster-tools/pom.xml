@@ -144,6 +144,34 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <!--
+              RocksDB's jar holds 15 native libraries. The distribution gets its classes, and the
+              libraries of the platforms that LMDB supports too; build/own-runtime keeps only one.
+            -->
+            <id>rocksdb</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="home" location="${project.build.directory}/tidemark"/>
+                <delete dir="${home}/native"/>
+                <delete>
+                  <fileset dir="${home}/lib" includes="rocksdbjni-*.jar"/>
+                </delete>
+                <zip destfile="${home}/lib/rocksdbjni-${rocksdb.version}.jar" filesonly="true">
+                  <zipfileset src="${org.rocksdb:rocksdbjni:jar}" excludes="librocksdbjni-*"/>
+                </zip>
+                <unzip src="${org.rocksdb:rocksdbjni:jar}" dest="${home}/native">
+                  <patternset includes="*-linux64*.so,*-linux-aarch64*.so,*-osx-*.jnilib"/>
+                  <!-- The names that RocksDB.loadLibrary(List) looks for. -->
+                  <globmapper from="librocksdbjni-*" to="librocksdbjnijni-*"/>
+                </unzip>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <id>stamp</id>
             <phase>package</phase>
             <goals>

@@ -8,7 +8,7 @@
 
 ARG DISTRIBUTION=sources
 
-# ---- The distribution: jars, the same for every architecture ----
+# ---- The distribution, the same for every architecture ----
 
 FROM --platform=$BUILDPLATFORM maven:3.9-eclipse-temurin-25 AS sources
 ARG REVISION=unknown
@@ -41,9 +41,9 @@ COPY --from=distribution /distribution /opt/tidemark
 COPY docker/conf docker/pack build/own-runtime /pack/
 RUN sh /pack/pack
 
-# ---- The final image: a C library and no shell ----
+# ---- The final image: the C and C++ libraries, and no shell ----
 
-FROM gcr.io/distroless/base-nossl-debian12:nonroot
+FROM gcr.io/distroless/cc-debian12:nonroot
 ARG VERSION=0.1.0-SNAPSHOT
 ARG REVISION=unknown
 LABEL org.opencontainers.image.title="Tidemark" \
@@ -55,7 +55,10 @@ COPY --from=image /opt/tidemark /opt/tidemark
 COPY --from=image --chown=65532:65532 /pack/volume /var/lib/tidemark
 # The Compose files store their keys here.
 COPY --from=image --chown=65532:65532 /pack/volume /run/tidemark
+# The launcher script, which the image doesn't use, explains MALLOC_ARENA_MAX and ROCKSDB_MUSL_LIBC.
 ENV PATH=/opt/tidemark \
+    MALLOC_ARENA_MAX=2 \
+    ROCKSDB_MUSL_LIBC=false \
     TIDEMARK_DATA_DIR=/var/lib/tidemark/node \
     TIDEMARK_HTTP=0.0.0.0:8080 \
     TIDEMARK_RAFT=0.0.0.0:7400

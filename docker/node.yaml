@@ -32,7 +32,7 @@ services:
     sysctls:
       # Connections to a vanished peer time out after about 13 s instead of 15 minutes.
       net.ipv4.tcp_retries2: 5
-    mem_limit: ${TIDEMARK_MEMORY:-512m}
+    mem_limit: ${TIDEMARK_MEMORY:-768m}
     restart: unless-stopped
     # A drain takes 9 s at most.
     stop_grace_period: 20s

@@ -8,6 +8,10 @@
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
+      <excludes>
+        <!-- pom.xml splits it into classes and native libraries. -->
+        <exclude>org.rocksdb:rocksdbjni</exclude>
+      </excludes>
     </dependencySet>
     <dependencySet>
       <outputDirectory>lib/ship</outputDirectory>

@@ -49,10 +49,17 @@ final class TrainCommand implements Callable<Integer> {
         TrainingCluster cluster = new TrainingCluster(start, directory.path())) {
       ExitCode result = train(cluster);
       if (result == ExitCode.OK) {
+        takeSnapshots(new ApiClient(cluster.endpoints()));
         cluster.stop();
-        result = train(cluster); // Also train a restart with existing data.
+        result = train(cluster); // Also train a restart from a checkpoint.
       }
       return result.code();
+    }
+  }
+
+  private static void takeSnapshots(ApiClient client) {
+    for (String member : List.of("n1", "n2")) {
+      call(client, "POST", "/v1/cluster/members/%s/snapshot".formatted(member), null);
     }
   }
 

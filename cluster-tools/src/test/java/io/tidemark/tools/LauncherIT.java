@@ -87,7 +87,8 @@ final class LauncherIT {
   void aStaleCacheIsKeptAndTheFixIsReported() throws Exception {
     Path copy = copy(DISTRIBUTION, directory.resolve("copy"));
     try (Stream<Path> jars = Files.list(copy.resolve("lib"))) {
-      Files.write(jars.findAny().orElseThrow(), new byte[] {0}, StandardOpenOption.APPEND);
+      Path jar = jars.filter(Files::isRegularFile).findAny().orElseThrow();
+      Files.write(jar, new byte[] {0}, StandardOpenOption.APPEND);
     }
 
     Finished finished = run(copy, environment -> {}, "server", "--help");
