@@ -54,6 +54,9 @@ final class Dispatcher {
               .formatted(needed, transition.featureLevel()));
     }
     boolean registers = envelope.command() instanceof IncarnationCommand.RegisterIncarnation;
+    if (envelope.command() instanceof IncarnationCommand.FinishUpgrade finish) {
+      return incarnation(transition, envelope, finish); // Valid even from a superseded process.
+    }
     if (!transition.admits(envelope.proposer())) {
       return IncarnationRules.notAMember(transition, envelope);
     }
@@ -84,6 +87,8 @@ final class Dispatcher {
       case IncarnationCommand.RegisterIncarnation c ->
           IncarnationRules.register(transition, envelope, c);
       case IncarnationCommand.ReportClock _ -> cleanUp(transition);
+      case IncarnationCommand.FinishUpgrade c ->
+          IncarnationRules.finishUpgrade(transition, envelope, c);
     };
   }
 

@@ -31,6 +31,7 @@ final class CommandEncoding {
         }
       }
       case IncarnationCommand.ReportClock ignored -> out.array(1).text("clock");
+      case IncarnationCommand.FinishUpgrade c -> out.array(2).text("upgrade").number(c.level());
       case LineCommand.ReserveRange c ->
           out.array(6 + (c.late() ? 2 : ValueEncoding.periodItems(c.period())))
               .text("reserve")
@@ -121,6 +122,7 @@ final class CommandEncoding {
                   in.hasMore() ? in.optional(s -> new ClusterSecret(s.text())) : null,
                   in.hasMore() ? in.smallNumber() : 1);
           case "clock" -> new IncarnationCommand.ReportClock();
+          case "upgrade" -> new IncarnationCommand.FinishUpgrade(in.smallNumber());
           case "reserve" ->
               new LineCommand.ReserveRange(
                   readNamespace(in),

@@ -2,6 +2,7 @@ package io.tidemark.encoding;
 
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
+import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import java.util.List;
@@ -12,8 +13,15 @@ import java.util.List;
  */
 public final class EntryEncoding {
 
-  /** The format version that this node writes, and the highest that it reads. */
-  public static final int VERSION = 1;
+  /**
+   * The highest format version that this node reads. Only an entry that finishes an upgrade has it.
+   * Earlier releases would reject that command as unknown, and then apply the rest of the log at
+   * the wrong feature level. The version makes them halt instead.
+   */
+  public static final int VERSION = 2;
+
+  /** The format version of all other entries. */
+  private static final int ORDINARY_VERSION = 1;
 
   /** The maximum number of envelopes in an entry. */
   public static final int ENVELOPES_MAX = 10_000;
@@ -61,12 +69,17 @@ public final class EntryEncoding {
   private static void write(CborWriter out, Entry entry) {
     boolean hasClocks = !entry.clockMillis().isEmpty();
     out.array(hasClocks ? 3 : 2)
-        .number(VERSION)
+        .number(finishesUpgrade(entry) ? VERSION : ORDINARY_VERSION)
         .list(entry.envelopes(), EntryEncoding::writeEnvelope);
     if (hasClocks) {
       RecordEncoding.writeByNode(out, entry.clockMillis(), Long::longValue);
     }
     out.end();
+  }
+
+  private static boolean finishesUpgrade(Entry entry) {
+    return entry.envelopes().stream()
+        .anyMatch(envelope -> envelope.command() instanceof IncarnationCommand.FinishUpgrade);
   }
 
   private static Entry read(CborReader in) {

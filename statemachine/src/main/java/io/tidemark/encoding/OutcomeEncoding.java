@@ -22,6 +22,8 @@ final class OutcomeEncoding {
       case IncarnationOutcome.IncarnationRegistered o ->
           out.array(3).text("registered").number(o.number().value()).number(o.epoch());
       case IncarnationOutcome.ClockReported ignored -> out.array(1).text("clock");
+      case IncarnationOutcome.UpgradeFinished o ->
+          out.array(3).text("upgraded").number(o.from()).number(o.to());
       case LineOutcome.RangeReserved o ->
           out.array(5 + ValueEncoding.periodItems(o.period()))
               .text("reserved")
@@ -75,6 +77,8 @@ final class OutcomeEncoding {
               new IncarnationOutcome.IncarnationRegistered(
                   ValueEncoding.readIncarnation(in), in.number());
           case "clock" -> new IncarnationOutcome.ClockReported();
+          case "upgraded" ->
+              new IncarnationOutcome.UpgradeFinished(in.smallNumber(), in.smallNumber());
           case "reserved" ->
               new LineOutcome.RangeReserved(
                   in.number(),

@@ -33,12 +33,20 @@ final class EntryEncodingTest {
 
   @Test
   void anEntryOfALaterVersionIsRefusedWithAnUpgradeHint() {
-    byte[] later = CborWriter.encode(out -> out.array(3).number(2).array(0).end().flag(true).end());
+    byte[] later = CborWriter.encode(out -> out.array(3).number(3).array(0).end().flag(true).end());
     UnsupportedVersionException refused =
         assertThrows(UnsupportedVersionException.class, () -> EntryEncoding.decode(later));
     assertEquals(
-        "an entry has format version 2, this node knows up to 1; upgrade this node",
+        "an entry has format version 3, this node knows up to 2; upgrade this node",
         refused.getMessage());
+  }
+
+  @Test
+  void onlyAnEntryThatFinishesAnUpgradeHasAVersionThatEarlierReleasesRefuse() {
+    Envelope clock = Samples.envelope(new IncarnationCommand.ReportClock());
+    Envelope finish = Samples.envelope(new IncarnationCommand.FinishUpgrade(6));
+    assertEquals(1, EntryEncoding.encode(new Entry(List.of(clock)))[1]);
+    assertEquals(2, EntryEncoding.encode(new Entry(List.of(clock, finish)))[1]);
   }
 
   @Test

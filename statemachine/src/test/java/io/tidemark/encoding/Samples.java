@@ -249,7 +249,8 @@ final class Samples {
             new Precondition.None()),
         new NamespaceCommand.DeleteNamespace(ORDERS, new Precondition.AtGeneration(4)),
         new LineCommand.SealRange(12, new PeriodLabel("2026-11-22"), 1_000, 1_250),
-        new LineCommand.RaiseHighWaterMark(ORDERS, PeriodLabel.NONE, 50_000));
+        new LineCommand.RaiseHighWaterMark(ORDERS, PeriodLabel.NONE, 50_000),
+        new IncarnationCommand.FinishUpgrade(6));
   }
 
   static final TimeWindow DAY = new TimeWindow(1_795_302_000_000L, 1_795_388_400_000L);
@@ -363,7 +364,8 @@ final class Samples {
         new Outcome.Rejected(
             RejectionReason.RULE_INVALID,
             "the rule of orders is not valid",
-            List.of(new FieldFault("step", "0 is not within 1..10"))));
+            List.of(new FieldFault("step", "0 is not within 1..10"))),
+        new IncarnationOutcome.UpgradeFinished(5, 6));
   }
 
   /** One rejection for each reason of the first release. */

@@ -87,6 +87,17 @@ public final class EventRules {
         new EventText().put("incarnation", number.value()));
   }
 
+  /** Records that an operator raised the feature level. */
+  public static void upgraded(Transition transition, Envelope envelope, int levelBefore) {
+    Actor caller = actor(transition, envelope);
+    EventChain.add(
+        transition,
+        new Actor(TenantId.DEFAULT, caller.principal(), envelope.requestId(), caller.clockMillis()),
+        "cluster.upgraded",
+        transition.cluster().clusterId(),
+        new EventText().put("from", levelBefore).put("to", transition.featureLevel()));
+  }
+
   /** Records a membership change. */
   public static void members(Transition transition, Membership members) {
     EventText facts =

@@ -5,7 +5,7 @@ import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.FeatureLevel;
 import org.jspecify.annotations.Nullable;
 
-/** Commands by which a process registers and reports its clock. */
+/** Commands by which a process registers, reports its clock, and finishes an upgrade. */
 public sealed interface IncarnationCommand extends Command {
 
   /**
@@ -14,8 +14,9 @@ public sealed interface IncarnationCommand extends Command {
    *
    * @param processNonce a random identifier of the process, 1 to 64 characters
    * @param offer a random secret, used if the cluster has none; ignored below feature level 2
-   * @param knownLevel the highest feature level that the process supports; the cluster advances to
-   *     the highest level that the current processes of all voters support
+   * @param knownLevel the highest feature level that the process supports, or a lower one if it
+   *     holds back an upgrade; the cluster advances to the lowest one among the current processes
+   *     of all voters
    */
   record RegisterIncarnation(String processNonce, @Nullable ClusterSecret offer, int knownLevel)
       implements IncarnationCommand {
@@ -33,4 +34,11 @@ public sealed interface IncarnationCommand extends Command {
 
   /** Reports the proposer's clock, which is in the envelope. */
   record ReportClock() implements IncarnationCommand {}
+
+  /**
+   * Raises the feature level, whatever the voters have announced. It is never rejected: versions
+   * that don't know it halt at its entry, so once it is in the log there is no way back. The
+   * proposer therefore checks first that every member supports the level.
+   */
+  record FinishUpgrade(int level) implements IncarnationCommand {}
 }

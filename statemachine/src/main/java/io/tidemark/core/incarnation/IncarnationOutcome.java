@@ -12,4 +12,7 @@ public sealed interface IncarnationOutcome extends Outcome {
 
   /** The clock was recorded. */
   record ClockReported() implements IncarnationOutcome {}
+
+  /** The feature level before and after the command; equal if it was high enough already. */
+  record UpgradeFinished(int from, int to) implements IncarnationOutcome {}
 }

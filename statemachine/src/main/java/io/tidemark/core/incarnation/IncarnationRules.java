@@ -75,6 +75,23 @@ public final class IncarnationRules {
     return new IncarnationOutcome.IncarnationRegistered(number, transition.cluster().epoch());
   }
 
+  /** Raises the feature level at an operator's request. */
+  public static Outcome finishUpgrade(
+      Transition transition, Envelope envelope, IncarnationCommand.FinishUpgrade command) {
+    if (command.level() > FeatureLevel.LATEST) {
+      throw new LaterLevelException(command.level());
+    }
+    int levelBefore = transition.featureLevel();
+    transition.raiseFeatureLevel(command.level());
+    if (transition.isCurrent(envelope)) {
+      transition.reportClock(envelope.proposer(), envelope.clockMillis());
+    }
+    if (transition.featureLevel() > levelBefore) {
+      EventRules.upgraded(transition, envelope, levelBefore);
+    }
+    return new IncarnationOutcome.UpgradeFinished(levelBefore, transition.featureLevel());
+  }
+
   /**
    * Raises the level to the highest one that the current processes of all voters support. The level
    * depends only on the log, so a listener or a downgraded voter may not support it.
