@@ -1,6 +1,7 @@
 package io.tidemark.replica;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.replica.transfer.TransferEvents;
 import io.tidemark.snapshot.SnapshotSummary;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Port: is notified of events of this Raft member. It is called on Ratis threads, some of which
  * hold Ratis locks, so it must not block or call the server.
  */
-public interface RaftEvents {
+public interface RaftEvents extends TransferEvents {
 
   /** An observer that ignores everything. */
   RaftEvents NONE = new RaftEvents() {};
@@ -40,9 +41,6 @@ public interface RaftEvents {
    */
   default void snapshotFailed(IOException reason) {}
 
-  /**
-   * A snapshot from the leader was rejected and discarded. The leader resends it, without backoff,
-   * until it has a newer one.
-   */
+  /** A snapshot from the leader was rejected and discarded. The leader sends it again. */
   default void snapshotRefused(RuntimeException reason) {}
 }

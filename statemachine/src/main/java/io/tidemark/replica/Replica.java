@@ -21,6 +21,9 @@ import io.tidemark.replica.disk.SkippedEntries;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.replica.disk.StartCheck;
 import io.tidemark.replica.disk.StoredConfiguration;
+import io.tidemark.replica.transfer.CheckpointReceiver;
+import io.tidemark.replica.transfer.CheckpointSender;
+import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.Manifest;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.store.HybridStore;
@@ -68,6 +71,8 @@ final class Replica {
   private final SnapshotSchedule schedule;
   private final SnapshotWriter writer;
   private final Scrubber scrubber;
+  private final CheckpointSender sender;
+  private final CheckpointReceiver receiver;
   private volatile LogPosition applied = LogPosition.NOTHING;
   private volatile @Nullable Opened opened;
 
@@ -94,8 +99,18 @@ final class Replica {
     this.events = events;
     this.live = new LiveStore(directory.live(), stores);
     this.snapshots = new SnapshotStorage(directory);
-    this.schedule = new SnapshotSchedule(bounds, snapshots, () -> applied.index(), faults, events);
+    this.sender =
+        new CheckpointSender(
+            snapshots,
+            (detail, cause) -> faults.halt(Fault.Cause.SNAPSHOT_BROKEN, detail, cause),
+            events,
+            System::nanoTime);
+    this.schedule =
+        new SnapshotSchedule(bounds, snapshots, sender, () -> applied.index(), faults, events);
     this.writer = new SnapshotWriter(live, snapshots, directory.outgoing(), schedule);
+    this.receiver =
+        new CheckpointReceiver(
+            snapshots.checkpoints(), writer::deleteUnusedFilesSoon, events, System::nanoTime);
     this.scrubber = new Scrubber(live, snapshots, new CorruptionMarker(directory), faults);
   }
 
@@ -109,6 +124,7 @@ final class Replica {
         () -> {
           directory.create();
           snapshots.open();
+          receiver.open();
           DurabilityMarkerFile markerFile = DurabilityMarkerFile.open(directory.durabilityMarker());
           new StartCheck(raft, snapshots.position()).require(markerFile.marker(), clusterId);
           opened = new Opened(clusterId, raft, markerFile, SkippedEntries.open(directory.root()));
@@ -133,6 +149,9 @@ final class Replica {
     try {
       snapshots.beginInstall(loading);
     } catch (RuntimeException e) {
+      if (e instanceof BrokenSnapshotException) {
+        receiver.recheck();
+      }
       events.snapshotRefused(e);
       throw e;
     }
@@ -149,6 +168,10 @@ final class Replica {
         () -> {
           snapshots.endInstall();
           rebuild();
+          Path installed = snapshots.latestFile();
+          if (installed != null) {
+            SnapshotFile.claimedManifest(installed).ifPresent(receiver::installed);
+          }
           opened().markerFile().update(last -> last.withSnapshot(snapshots.position()));
         });
   }
@@ -317,6 +340,7 @@ final class Replica {
         schedule.takeSoon();
       }
     }
+    receiver.discardIfIdle();
     return schedule.poll(applied.index(), () -> writer.begin(opened().markerFile()));
   }
 
@@ -348,6 +372,14 @@ final class Replica {
     scrubber.scrub();
   }
 
+  CheckpointSender sender() {
+    return sender;
+  }
+
+  CheckpointReceiver receiver() {
+    return receiver;
+  }
+
   SnapshotStorage snapshots() {
     return snapshots;
   }
@@ -357,6 +389,7 @@ final class Replica {
    * marker.
    */
   void close() throws IOException {
+    receiver.close();
     scrubber.close();
     writer.close();
     live.close();

@@ -1,6 +1,7 @@
 package io.tidemark.replica;
 
 import io.tidemark.replica.disk.SnapshotStorage;
+import io.tidemark.replica.transfer.CheckpointSender;
 import io.tidemark.snapshot.SnapshotSummary;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
@@ -25,6 +26,7 @@ final class SnapshotSchedule implements SnapshotWriter.Report {
 
   private final SnapshotPace pace;
   private final SnapshotStorage snapshots;
+  private final CheckpointSender sender;
   private final LongSupplier appliedIndex;
   private final FaultLatch faults;
   private final RaftEvents events;
@@ -42,11 +44,13 @@ final class SnapshotSchedule implements SnapshotWriter.Report {
   SnapshotSchedule(
       SnapshotBounds bounds,
       SnapshotStorage snapshots,
+      CheckpointSender sender,
       LongSupplier appliedIndex,
       FaultLatch faults,
       RaftEvents events) {
     this.pace = new SnapshotPace(bounds);
     this.snapshots = snapshots;
+    this.sender = sender;
     this.appliedIndex = appliedIndex;
     this.faults = faults;
     this.events = events;
@@ -55,6 +59,7 @@ final class SnapshotSchedule implements SnapshotWriter.Report {
   /** Counts an applied entry. */
   void applied(long index, int entryBytes) {
     pace.applied(index, entryBytes);
+    sender.applied(entryBytes);
   }
 
   /** Counts the commands of an applied entry. */
@@ -104,7 +109,7 @@ final class SnapshotSchedule implements SnapshotWriter.Report {
 
   /** Returns the index to purge up to. Ratis does not accept one below an earlier one. */
   private long purgeable(long covered) {
-    long upTo = pace.purgeable(covered);
+    long upTo = Math.min(pace.purgeable(covered), sender.purgeLimit(covered));
     if (upTo <= purgeReported) {
       return NO_SNAPSHOT;
     }

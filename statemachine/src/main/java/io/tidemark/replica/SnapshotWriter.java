@@ -123,6 +123,11 @@ final class SnapshotWriter {
     submit(() -> marker.update(change));
   }
 
+  /** Deletes the checkpoint files that nothing needs, asynchronously. */
+  void deleteUnusedFilesSoon() {
+    submit(this::deleteUnusedFiles);
+  }
+
   /** Stops accepting work, and waits a bounded time for work in progress. */
   void close() {
     thread.shutdown();

@@ -50,6 +50,12 @@ final class CallerCheck implements ServerInterceptor {
     if (request instanceof Probe.Request probe) {
       return probe.node();
     }
+    if (request instanceof OfferCheckpoint.Request offer) {
+      return offer.leader();
+    }
+    if (request instanceof ReadCheckpoint.Request read) {
+      return read.node();
+    }
     RaftRpcRequestProto header = RaftMessages.requestHeader(request);
     return header == null ? null : header.getRequestorId().toStringUtf8();
   }

@@ -55,6 +55,8 @@ public final class ExchangeService {
     addMethod(builder, PeerRpc.DRAIN, exchange);
     addMethod(builder, PeerRpc.TAKE_SNAPSHOT, exchange);
     addMethod(builder, PeerRpc.PENDING, exchange);
+    addMethod(builder, PeerRpc.OFFER_CHECKPOINT, exchange);
+    addMethod(builder, PeerRpc.READ_CHECKPOINT, exchange);
     return builder.build();
   }
 

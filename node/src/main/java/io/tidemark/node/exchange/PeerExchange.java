@@ -31,4 +31,14 @@ public interface PeerExchange {
   CompletableFuture<TakeSnapshot.Response> takeSnapshot(TakeSnapshot.Request request);
 
   CompletableFuture<Pending.Response> pending(Pending.Request request);
+
+  default CompletableFuture<OfferCheckpoint.Response> offerCheckpoint(
+      OfferCheckpoint.Request request) {
+    return CompletableFuture.failedFuture(new IllegalStateException("Raft is not running yet"));
+  }
+
+  default CompletableFuture<ReadCheckpoint.Response> readCheckpoint(
+      ReadCheckpoint.Request request) {
+    return CompletableFuture.failedFuture(new IllegalStateException("Raft is not running yet"));
+  }
 }

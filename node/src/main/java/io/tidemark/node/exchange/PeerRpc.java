@@ -77,6 +77,20 @@ public final class PeerRpc<Q, A> {
       new PeerRpc<>(
           "Pending", Pending.Request.class, Pending.Response.class, PeerExchange::pending);
 
+  public static final PeerRpc<OfferCheckpoint.Request, OfferCheckpoint.Response> OFFER_CHECKPOINT =
+      new PeerRpc<>(
+          "OfferCheckpoint",
+          OfferCheckpoint.Request.class,
+          OfferCheckpoint.Response.class,
+          PeerExchange::offerCheckpoint);
+
+  public static final PeerRpc<ReadCheckpoint.Request, ReadCheckpoint.Response> READ_CHECKPOINT =
+      new PeerRpc<>(
+          "ReadCheckpoint",
+          ReadCheckpoint.Request.class,
+          ReadCheckpoint.Response.class,
+          PeerExchange::readCheckpoint);
+
   private final MethodDescriptor<Q, A> descriptor;
   private final BiFunction<PeerExchange, Q, CompletableFuture<A>> handler;
 

@@ -66,6 +66,14 @@ public final class CheckpointStorage {
     return manifest;
   }
 
+  /**
+   * Gives a verified and fsynced file of a retained manifest its name. The lock ensures that no
+   * deletion is still running that began before a downloaded manifest could be read.
+   */
+  public synchronized void addDownloaded(Path file, String storedName) throws IOException {
+    DurableFiles.move(file, directory.resolve(storedName));
+  }
+
   /** Creates the directory durably, unless it exists. */
   public void create() throws IOException {
     if (!Files.isDirectory(directory)) {

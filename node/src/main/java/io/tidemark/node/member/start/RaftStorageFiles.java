@@ -4,6 +4,7 @@ import io.tidemark.node.identity.DurableFile;
 import io.tidemark.replica.disk.DamagedLogException;
 import io.tidemark.replica.disk.StoredLog;
 import io.tidemark.replica.disk.StoredTerm;
+import io.tidemark.snapshot.Manifest;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -61,12 +62,17 @@ public final class RaftStorageFiles {
 
   /**
    * Deletes the log and the snapshots, and creates empty storage. Only for a node that no
-   * configuration has included since its admission.
+   * configuration has included since its admission. Checkpoint files stay, so that a download
+   * resumes; they are verified before they are used.
    *
    * @param properties name the storage directory
    */
   public void startOver(RaftProperties properties) throws IOException {
-    deleteTree(replica);
+    for (Path child : list(replica)) {
+      if (!child.endsWith(Manifest.DIRECTORY)) {
+        deleteTree(child);
+      }
+    }
     format(properties);
   }
 
