@@ -3,13 +3,20 @@ package io.tidemark.tools.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.snapshot.Manifest;
+import io.tidemark.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,6 +38,7 @@ final class DiskFaultIT {
   private static final int LOG_FAILED = 70;
   private static final int SNAPSHOT_BROKEN = 72;
   private static final int STORE_FAILED = 73;
+  private static final int DOCUMENTS = 150;
 
   @AutoClose private final RealCluster cluster = RealCluster.of(3);
   private final Load load = Load.paced();
@@ -146,6 +154,62 @@ final class DiskFaultIT {
   }
 
   @Test
+  void aDamagedCheckpointHaltsTheNodeAndEveryDocumentKeepsItsNumber() throws IOException {
+    cluster.put("invoices", "{\"kind\":\"sequence\",\"mode\":\"gapless\"}");
+    RealNode victim = follower();
+    List<String> numbers = documents(victim);
+    Answer taken =
+        victim.call(
+            "POST", "/v1/cluster/members/%s/snapshot".formatted(victim.name()), Map.of(), "");
+    assertTrue(taken.ok(), taken::toString);
+    victim.kill();
+
+    Path checkpoints = victim.dataDir().resolve("replica/checkpoints");
+    Path snapshot =
+        Collections.max(
+            files(victim, "replica/snapshots/snapshot.*"),
+            Comparator.comparingLong(
+                file -> Long.parseLong(file.toString().replaceAll(".*_", ""))));
+    String id = SnapshotFile.claimedManifest(snapshot).orElseThrow();
+    Manifest manifest = Manifest.read(checkpoints, id);
+    Path sst = checkpoints.resolve(storedName(manifest, ".*\\.sst"));
+    // A start doesn't read SST files, so it takes the scrub to find a flipped bit in any of them.
+    victim
+        .variables()
+        .put("TIDEMARK_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Dtidemark.scrub.delay.seconds=0");
+    for (Path file :
+        List.of(
+            checkpoints.resolve(Manifest.storedName(id)),
+            checkpoints.resolve(storedName(manifest, "MANIFEST-.*")),
+            sst)) {
+      byte[] before = Files.readAllBytes(file);
+      Files.write(file, Arrays.copyOf(before, before.length / 2));
+      assertHaltsFor(victim, file);
+      Files.delete(file);
+      assertHaltsFor(victim, file);
+      byte[] flipped = before.clone();
+      flipped[flipped.length / 2] ^= 0x10;
+      Files.write(file, flipped);
+      if (file.equals(sst)) {
+        // A read may find it first, and knows the file by another name.
+        cluster.start(victim);
+        assertEquals(SNAPSHOT_BROKEN, victim.process().exitCode(), victim::logText);
+        assertTrue(lastLine(victim).contains(".sst"), lastLine(victim));
+      } else {
+        assertHaltsFor(victim, file);
+        Files.write(file, before);
+      }
+    }
+
+    victim.wipe();
+    cluster.startJoining(victim);
+    cluster.run("member", "rejoin", victim.name(), "--yes");
+    victim.awaitReady(RealCluster.PATIENCE);
+    cluster.run("cluster", "transfer-leader", victim.name());
+    assertEquals(numbers, documents(victim));
+  }
+
+  @Test
   void aLiveStoreThatIsCorruptedOnDiskIsNeverTrusted() throws IOException {
     System.out.println("DiskFaultIT seed " + SEED);
     RealNode victim = follower();
@@ -165,6 +229,33 @@ final class DiskFaultIT {
     cluster.start(victim);
     victim.awaitReady(RealCluster.PATIENCE);
     victim.issue(IdKind.SEQUENCE);
+  }
+
+  /** Returns the numbers of always the same documents. */
+  private static List<String> documents(RealNode node) {
+    List<String> numbers = new ArrayList<>();
+    for (int i = 0; i < DOCUMENTS; i++) {
+      Answer issued =
+          node.generate("{\"namespace\":\"invoices\",\"ref\":\"order-%d\"}".formatted(i));
+      assertTrue(issued.ok(), issued::toString);
+      numbers.add(issued.json().required("id").asText());
+    }
+    return numbers;
+  }
+
+  private static String storedName(Manifest manifest, String name) {
+    return manifest.files().stream()
+        .filter(file -> file.name().matches(name))
+        .findFirst()
+        .orElseThrow()
+        .storedName();
+  }
+
+  private void assertHaltsFor(RealNode node, Path file) {
+    cluster.start(node);
+    assertEquals(SNAPSHOT_BROKEN, node.process().exitCode(), () -> file + "\n" + node.logText());
+    assertTrue(lastLine(node).contains(file.getFileName().toString()), lastLine(node));
+    System.out.println(lastLine(node));
   }
 
   private RealNode follower() {
@@ -251,6 +342,11 @@ final class DiskFaultIT {
           .filter(file -> pattern.matcher(node.dataDir().relativize(file).toString()).matches())
           .sorted(Comparator.comparing(Path::toString))
           .toList();
+    } catch (UncheckedIOException e) {
+      if (e.getCause() instanceof NoSuchFileException) {
+        return files(node, path); // The running node has just deleted a file.
+      }
+      throw e;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

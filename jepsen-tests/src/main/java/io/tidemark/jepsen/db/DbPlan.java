@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param fakeClocks whether nodes use clocks that can be changed
  * @param dataMebibytes size of the file system that each data directory is; 0 for none of its own
  * @param powerCuts whether fsyncs are recorded, to simulate power cuts
+ * @param uncachedHistory whether nodes cache none of their history, and scrub it after every start
  * @param mutant directory of classes that override the distribution's; null for none
  */
 public record DbPlan(
@@ -28,6 +29,7 @@ public record DbPlan(
     boolean fakeClocks,
     int dataMebibytes,
     boolean powerCuts,
+    boolean uncachedHistory,
     @Nullable Path mutant) {
 
   public DbPlan {

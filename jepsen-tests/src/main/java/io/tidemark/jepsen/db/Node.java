@@ -30,6 +30,8 @@ public final class Node {
   public static final String PROBE = "probe";
 
   private static final long END_SECONDS_MAX = 60;
+  private static final String UNCACHED_HISTORY =
+      "-Dtidemark.history.cache.mib=0 -Dtidemark.scrub.delay.seconds=1";
 
   private final String name;
   private final Network network;
@@ -112,13 +114,20 @@ public final class Node {
 
   /** Bytes that its data directory takes on disk. */
   public long bytesOnDisk() {
-    return Long.parseLong(
-        Shell.run("du", "-s", "--block-size=1", dataDir.toString()).split("\\s+", 2)[0]);
+    // It warns and fails if the node deletes a file meanwhile, but still ends with the total.
+    String output =
+        Shell.tryRun(List.of("du", "-s", "--block-size=1", dataDir.toString())).output();
+    return Long.parseLong(output.lines().toList().getLast().split("\\s+", 2)[0]);
   }
 
   /** Returns the data directory. */
   public Path dataDir() {
     return dataDir;
+  }
+
+  /** Returns the directory of the snapshots' checkpoints. */
+  public Path checkpoints() {
+    return dataDir.resolve("replica/checkpoints");
   }
 
   /** Returns a path outside the data directory, possibly on another file system. */
@@ -259,6 +268,9 @@ public final class Node {
     builder.environment().keySet().removeIf(variable -> variable.startsWith("TIDEMARK_"));
     if (hostNames != null) {
       builder.environment().putAll(hostNames.variables());
+    }
+    if (plan.uncachedHistory()) {
+      builder.environment().put("JAVA_TOOL_OPTIONS", UNCACHED_HISTORY);
     }
     List<String> libraries = new ArrayList<>();
     if (clock != null) {

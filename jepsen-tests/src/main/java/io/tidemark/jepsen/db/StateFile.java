@@ -19,6 +19,7 @@ import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.StateHash;
 import io.tidemark.store.MemoryStore;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
 /** A copy of the state, as a file. */
@@ -36,6 +37,23 @@ public final class StateFile {
     try (MemoryStore store = new MemoryStore()) {
       SnapshotFile.load(file, store);
       return store.read(view -> describe(view, to));
+    }
+  }
+
+  /** Replaces a node's snapshot by one that holds all rows, as below feature level 6. */
+  public static void makeLogical(Path snapshot) {
+    try (MemoryStore store = new MemoryStore()) {
+      SnapshotFile.load(snapshot, store);
+      store.read(view -> SnapshotFile.write(view, snapshot));
+    }
+  }
+
+  /** Returns whether a snapshot's history is in a checkpoint. */
+  public static boolean hasCheckpoint(Path snapshot) {
+    try {
+      return SnapshotFile.claimedManifest(snapshot).isPresent();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

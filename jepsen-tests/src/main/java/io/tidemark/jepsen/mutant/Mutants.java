@@ -2,6 +2,7 @@ package io.tidemark.jepsen.mutant;
 
 import io.tidemark.jepsen.mutant.Mutant.Edit;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** All broken builds. */
 final class Mutants {
@@ -12,6 +13,10 @@ final class Mutants {
   private Mutants() {}
 
   static List<Mutant> all() {
+    return Stream.concat(general().stream(), HistoryMutants.all().stream()).toList();
+  }
+
+  private static List<Mutant> general() {
     return List.of(
         new Mutant(
             "publish-before-commit",

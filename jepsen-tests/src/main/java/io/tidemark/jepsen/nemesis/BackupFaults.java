@@ -1,21 +1,18 @@
 package io.tidemark.jepsen.nemesis;
 
+import io.tidemark.jepsen.client.CallResult;
 import io.tidemark.jepsen.db.Db;
 import io.tidemark.jepsen.db.Node;
 import io.tidemark.jepsen.db.OperatorCommand;
 import io.tidemark.jepsen.nemesis.Fault.Injection;
 import io.tidemark.jepsen.nemesis.Fault.Need;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Faults that destroy the cluster and restore a new one from a slightly stale backup. */
+/** Faults that destroy the cluster and restore a new one from a backup or a surviving disk. */
 final class BackupFaults {
   private static final Duration AGE = Duration.ofSeconds(10);
 
@@ -25,7 +22,9 @@ final class BackupFaults {
   private BackupFaults() {}
 
   static List<Fault> all() {
-    return List.of(new Fault("restore-backup", Need.REWIND, BackupFaults::restore));
+    return List.of(
+        new Fault("restore-backup", Need.REWIND, BackupFaults::restore),
+        new Fault("restore-survivor", Need.RESTORE, BackupFaults::restoreSurvivor));
   }
 
   private static Injection restore(Db db, SplittableRandom random) {
@@ -37,9 +36,33 @@ final class BackupFaults {
     return Injection.of(db.nodes(), Duration.ZERO, Injection::nothing);
   }
 
+  /** Loses all nodes but the leader, whose state has every change that was acknowledged. */
+  private static Injection restoreSurvivor(Db db, SplittableRandom random) {
+    Node survivor = Victims.leader(db, random);
+    db.others(survivor).parallelStream().forEach(Node::kill);
+    restoreFromDisk(db, survivor);
+    db.startAll();
+    return Injection.of(db.nodes(), Duration.ZERO, Injection::nothing);
+  }
+
+  /** Restores the cluster from a running node's last state, which it can save without a quorum. */
+  static void restoreFromDisk(Db db, Node survivor) {
+    CallResult taken =
+        survivor.client().post("/v1/cluster/members/%s/snapshot".formatted(survivor.name()), "");
+    survivor.kill();
+    List<Path> snapshots = DataFiles.snapshots(survivor);
+    if (snapshots.isEmpty()) {
+      throw new IllegalStateException("%s has no snapshot: %s".formatted(survivor, taken));
+    }
+    // The whole disk, because a snapshot is incomplete without its checkpoint.
+    Path copy = survivor.beside("-survivor");
+    survivor.copyTo(copy);
+    restoreFrom(db, copy.resolve(survivor.dataDir().relativize(snapshots.getLast())));
+    Node.remove(copy);
+  }
+
   /** Stops the cluster permanently and restores the data directories of a new one. */
-  static void restoreFrom(Db db, Path file) {
-    Path backup = copyOf(file, db.nodes().getFirst().beside(".backup"));
+  private static void restoreFrom(Db db, Path backup) {
     db.nodes().parallelStream().forEach(Node::kill);
     String stopped = Instant.now().toString();
     for (Node node : db.nodes()) {
@@ -64,15 +87,6 @@ final class BackupFaults {
               "--old-cluster-stopped")
           .requireSuccess();
       node.assumeFsynced();
-    }
-  }
-
-  /** The old directories are about to be removed. */
-  private static Path copyOf(Path file, Path copy) {
-    try {
-      return file.equals(copy) ? file : Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

@@ -22,7 +22,7 @@ final class CorruptionFaults {
   private static final Duration GOES_ON = Duration.ofSeconds(2);
 
   /** One in this many failed starts is resolved by having the node rejoin. */
-  private static final int REJOINED_OF = 4;
+  static final int REJOINED_OF = 4;
 
   private CorruptionFaults() {}
 
@@ -95,8 +95,7 @@ final class CorruptionFaults {
     void to(RandomAccessFile file, long at) throws IOException;
   }
 
-  private static void flipBit(RandomAccessFile file, long at, SplittableRandom random)
-      throws IOException {
+  static void flipBit(RandomAccessFile file, long at, SplittableRandom random) throws IOException {
     file.seek(at);
     int was = file.read();
     file.seek(at);
@@ -129,7 +128,7 @@ final class CorruptionFaults {
     }
   }
 
-  private static void write(Path file, byte[] bytes) {
+  static void write(Path file, byte[] bytes) {
     try {
       Files.write(file, bytes);
     } catch (IOException e) {
@@ -137,7 +136,7 @@ final class CorruptionFaults {
     }
   }
 
-  private static Injection missed(Node victim) {
+  static Injection missed(Node victim) {
     return Injection.of(victim, Duration.ZERO, Injection::nothing)
         .withDetail(Injection.STRUCK, false);
   }

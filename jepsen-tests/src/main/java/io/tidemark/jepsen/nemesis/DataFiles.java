@@ -3,14 +3,17 @@ package io.tidemark.jepsen.nemesis;
 import io.tidemark.jepsen.db.Node;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The types of file in a node's data directory. */
 enum DataFiles {
@@ -19,7 +22,10 @@ enum DataFiles {
   CONFIGURATION("raft/[^/]+/current/raft-meta.conf"),
   SNAPSHOT("replica/snapshots/snapshot[^/]*"),
   IDENTITY("identity"),
-  STORE("replica/live/.*data\\.mdb");
+  STORE("replica/live/.*data\\.mdb"),
+  LIVE_SST("replica/live/.*\\.sst"),
+  /** The files of all checkpoints, including partial downloads. */
+  CHECKPOINT("replica/checkpoints/.*");
 
   private static final Pattern LOG_START = Pattern.compile("log_(?:inprogress_)?(\\d+)");
   private static final Pattern SNAPSHOT_INDEX = Pattern.compile("snapshot\\.\\d+_(\\d+)");
@@ -32,19 +38,31 @@ enum DataFiles {
 
   /** The files of this type that a node has. */
   List<Path> of(Node node) {
-    try (Stream<Path> all = Files.walk(node.dataDir())) {
-      return all.filter(Files::isRegularFile)
-          .filter(f -> path.matcher(node.dataDir().relativize(f).toString()).matches())
-          .sorted()
-          .toList();
-    } catch (UncheckedIOException e) {
-      if (e.getCause() instanceof NoSuchFileException) {
-        return List.of(); // Removed by the node at this moment.
-      }
-      throw e;
+    List<Path> found = new ArrayList<>();
+    try {
+      Files.walkFileTree(
+          node.dataDir(),
+          new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+              if (path.matcher(node.dataDir().relativize(file).toString()).matches()) {
+                found.add(file);
+              }
+              return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+              if (e instanceof NoSuchFileException) {
+                return FileVisitResult.CONTINUE; // A running node deletes files all the time.
+              }
+              throw e;
+            }
+          });
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+    return found.stream().sorted().toList();
   }
 
   /** Snapshots, the oldest first. */

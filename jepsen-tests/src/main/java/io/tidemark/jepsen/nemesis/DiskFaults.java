@@ -1,6 +1,5 @@
 package io.tidemark.jepsen.nemesis;
 
-import io.tidemark.jepsen.client.CallResult;
 import io.tidemark.jepsen.db.Db;
 import io.tidemark.jepsen.db.Node;
 import io.tidemark.jepsen.nemesis.Fault.Damage;
@@ -121,20 +120,9 @@ final class DiskFaults {
               throw new IllegalStateException(node + " lost its disk and issues");
             }
           }
-          BackupFaults.restoreFrom(db, lastOf(left));
+          BackupFaults.restoreFromDisk(db, left);
         },
         Damage.WITHOUT_CURE,
         Map.of());
-  }
-
-  /** Returns the last state on the remaining disk. Its node needs no quorum to write it. */
-  private static Path lastOf(Node left) {
-    CallResult taken =
-        left.client().post("/v1/cluster/members/%s/snapshot".formatted(left.name()), "");
-    List<Path> snapshots = DataFiles.snapshots(left);
-    if (snapshots.isEmpty()) {
-      throw new IllegalStateException("%s has no snapshot: %s".formatted(left, taken));
-    }
-    return snapshots.getLast();
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,14 +30,26 @@ public record Fault(String name, Need need, Injector injector) {
     DISKS,
     /** No concurrent membership changes, because a node may have to rejoin. */
     REJOIN,
+    /**
+     * As {@link #REJOIN}, and nodes that soon notice damage to their history: they cache none of
+     * it, and scrub it right after a start.
+     */
+    UNCACHED_HISTORY,
     /** A node that is not in the cluster. */
     SPARE,
     /** A record of what the nodes have fsynced. */
     POWER,
     /** Five nodes that form the cluster. */
     FIVE,
+    /** A workload that tolerates a restore which loses no acknowledged change. */
+    RESTORE,
     /** A workload that tolerates namespace rules being rolled back to a backup. */
-    REWIND
+    REWIND;
+
+    /** Returns whether the cluster is restored, which skips values and revokes all keys. */
+    public boolean restores() {
+      return this == RESTORE || this == REWIND;
+    }
   }
 
   /** Injects a fault. All randomness derives from the run's seed. */
@@ -100,8 +113,14 @@ public record Fault(String name, Need need, Injector injector) {
    * @param type the file type, for the corruption counts; null if it is not counted
    * @param cure repairs the files if the node refuses to start; null if the node must rejoin
    *     instead
+   * @param latent whether the node still has damage that doesn't prevent a start, but that it must
+   *     find and halt for
    */
-  public record Damage(@Nullable String type, @Nullable Runnable cure) {
+  public record Damage(@Nullable String type, @Nullable Runnable cure, BooleanSupplier latent) {
+
+    Damage(@Nullable String type, @Nullable Runnable cure) {
+      this(type, cure, () -> false);
+    }
 
     static final Damage WITHOUT_CURE = new Damage(null, null);
   }

@@ -14,7 +14,9 @@ public final class Faults {
               RelayFaults.all(),
               DiskFaults.all(),
               CorruptionFaults.all(),
+              HistoryFaults.all(),
               SnapshotFaults.all(),
+              MigrationFaults.all(),
               MembershipFaults.all(),
               BackupFaults.all())
           .flatMap(List::stream)

@@ -147,7 +147,7 @@ public final class Nemesis {
     }
     if (injection.damage() != null) {
       for (Node node : injection.affected()) {
-        Db.await(Db.PATIENCE, () -> !node.isAlive() || node.isReady() || isWaiting(node));
+        awaitOutcome(node, injection.damage());
         if (!node.isReady()) {
           noticed = true;
           noteExit(fault, node, true, injectedNanos);
@@ -157,6 +157,19 @@ public final class Nemesis {
       noteHit(injection, injection.damage(), noticed);
     }
     return started;
+  }
+
+  /** Waits until a damaged node has exited, is stuck, or is ready and rid of the damage. */
+  private static void awaitOutcome(Node node, Fault.Damage damage) {
+    Db.await(
+        Db.PATIENCE,
+        () ->
+            !node.isAlive()
+                || isWaiting(node)
+                || (!damage.latent().getAsBoolean() && node.isReady()));
+    if (damage.latent().getAsBoolean() && node.isReady()) {
+      throw new IllegalStateException(node + " keeps serving with a damaged file");
+    }
   }
 
   private static boolean isDamaged(Fault.Injection injection, Node node) {

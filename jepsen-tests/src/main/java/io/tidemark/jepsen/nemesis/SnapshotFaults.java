@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Faults in which nodes fall behind a compacted log, or die while writing or installing a snapshot.
@@ -38,11 +40,20 @@ final class SnapshotFaults {
         new Fault(
             "kill-snapshot-install",
             Need.NOTHING,
-            (db, random) -> install(db, random, "incoming", "")),
+            (db, random) -> install(db, random, "incoming", "", Node::kill)),
         new Fault(
             "kill-install-rename",
             Need.NOTHING,
-            (db, random) -> install(db, random, "", "snapshots")));
+            (db, random) -> install(db, random, "", "snapshots", Node::kill)),
+        new Fault(
+            "power-cut-install",
+            Need.POWER,
+            (db, random) ->
+                install(db, random, "", "snapshots", SnapshotFaults::cutPowerWhenReady)),
+        new Fault("kill-checkpoint", Need.NOTHING, (db, random) -> take(db, random, "checkpoints")),
+        new Fault("kill-transfer", Need.NOTHING, (db, random) -> transfer(db, random, false)),
+        new Fault(
+            "kill-transfer-leader", Need.NOTHING, (db, random) -> transfer(db, random, true)));
   }
 
   /**
@@ -88,21 +99,22 @@ final class SnapshotFaults {
     Node victim = Victims.any(db.nodes(), random);
     long after = random.nextLong(MICROS_AFTER_MAX);
     try (WatchService watch = victim.dataDir().getFileSystem().newWatchService()) {
-      replica(victim).resolve(directory).register(watch, StandardWatchEventKinds.ENTRY_CREATE);
+      created(victim, directory).register(watch, StandardWatchEventKinds.ENTRY_CREATE);
       Thread.ofVirtual()
           .start(
               () ->
                   victim
                       .client()
                       .post("/v1/cluster/members/%s/snapshot".formatted(victim.name()), ""));
-      return killed(victim, sawAny(watch, ""), after);
+      return killed(victim, sawAny(watch, ""), after, Node::kill);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   /** Kills a node that is receiving a snapshot when a file appears in the target directory. */
-  private static Injection install(Db db, SplittableRandom random, String directory, String name) {
+  private static Injection install(
+      Db db, SplittableRandom random, String directory, String name, Consumer<Node> kill) {
     Node victim = Victims.follower(db, random);
     long after = random.nextLong(MICROS_AFTER_MAX);
     boolean behind = fallBehind(db, victim);
@@ -115,10 +127,49 @@ final class SnapshotFaults {
         Db.await(UNTIL_SEEN, () -> isAnother(watched, before));
       }
       watched.register(watch, StandardWatchEventKinds.ENTRY_CREATE);
-      return killed(victim, behind && sawAny(watch, name), after);
+      return killed(victim, behind && sawAny(watch, name), after, kill);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Cuts the power once the node relies on what it received, which must be durable by then. */
+  private static void cutPowerWhenReady(Node node) {
+    Db.await(UNTIL_SEEN, node::isReady);
+    node.cutPower();
+  }
+
+  /** Kills the receiver or the sender when the first file of a checkpoint arrives. */
+  private static Injection transfer(Db db, SplittableRandom random, boolean sender) {
+    Node receiver = Victims.follower(db, random);
+    long after = random.nextLong(MICROS_AFTER_MAX);
+    Path checkpoints = created(receiver, "checkpoints");
+    boolean behind = fallBehind(db, receiver);
+    Node victim = sender ? Victims.leader(db, random) : receiver;
+    try (WatchService watch = receiver.dataDir().getFileSystem().newWatchService()) {
+      checkpoints.register(watch, StandardWatchEventKinds.ENTRY_CREATE);
+      db.start(receiver);
+      // The manifest comes first.
+      boolean seen = behind && sawAny(watch, file -> file.contains(".sst"));
+      Injection killed = killed(victim, seen, after, Node::kill);
+      // Without the leader, the remaining node has no quorum until the receiver has caught up.
+      return sender
+          ? Injection.of(db.nodes(), Duration.ZERO, Injection::nothing)
+              .withDetail(Injection.STRUCK, seen)
+          : killed;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns one of the replica's directories, which its first snapshot may have to create. */
+  private static Path created(Node node, String directory) {
+    Path path = replica(node).resolve(directory);
+    if (!Files.exists(path)) {
+      node.client().post("/v1/cluster/members/%s/snapshot".formatted(node.name()), "");
+      Db.await(UNTIL_SEEN, () -> Files.exists(path));
+    }
+    return path;
   }
 
   /** Compares creation times, because inode numbers are reused immediately. */
@@ -134,14 +185,19 @@ final class SnapshotFaults {
     return node.dataDir().resolve("replica");
   }
 
-  private static Injection killed(Node victim, boolean seen, long afterMicros) {
+  private static Injection killed(
+      Node victim, boolean seen, long afterMicros, Consumer<Node> kill) {
     LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(afterMicros));
-    victim.kill();
+    kill.accept(victim);
     return Injection.of(victim, Duration.ZERO, Injection::nothing)
         .withDetail(Injection.STRUCK, seen);
   }
 
-  private static boolean sawAny(WatchService watch, String name) {
+  private static boolean sawAny(WatchService watch, String prefix) {
+    return sawAny(watch, file -> file.startsWith(prefix));
+  }
+
+  private static boolean sawAny(WatchService watch, Predicate<String> name) {
     long deadline = System.nanoTime() + UNTIL_SEEN.toNanos();
     try {
       while (System.nanoTime() < deadline) {
@@ -150,7 +206,7 @@ final class SnapshotFaults {
           return false;
         }
         for (WatchEvent<?> event : key.pollEvents()) {
-          if (String.valueOf(event.context()).startsWith(name)) {
+          if (name.test(String.valueOf(event.context()))) {
             return true;
           }
         }

@@ -55,7 +55,17 @@ public final class FormationsCommand implements Callable<Integer> {
     Path directory = store.newRun("formations");
     DbPlan plan =
         new DbPlan(
-            distribution.directory(), NODES, 0, List.of(), false, false, false, 0, false, null);
+            distribution.directory(),
+            NODES,
+            0,
+            List.of(),
+            false,
+            false,
+            false,
+            0,
+            false,
+            false,
+            null);
     int failed = 0;
     long slowestMillis = 0;
     try (Db db = Db.setUp(plan, directory)) {

@@ -160,6 +160,18 @@ record ReleaseRun(
                 "kill-snapshot-rename",
                 "kill-snapshot-install",
                 "kill-install-rename")),
+        usual(
+                "checkpoints",
+                20,
+                List.of(
+                    "kill-checkpoint",
+                    "kill-transfer",
+                    "kill-transfer-leader",
+                    "power-cut-install",
+                    "kill-migration"))
+            .of("documents", NODES),
+        history(),
+        usual("survivor", 3, List.of("restore-survivor")).of("documents", NODES),
         mix(),
         mix().withoutTls());
   }
@@ -229,6 +241,16 @@ record ReleaseRun(
             "forward-to-self",
             "forward-to-other-cluster");
     return usual("misrouted", 2 * faults.size(), faults).of(Workloads.ALL, 5);
+  }
+
+  private static ReleaseRun history() {
+    List<String> faults = new ArrayList<>();
+    for (String change : List.of("flip", "truncate", "delete")) {
+      for (String file : List.of("sst", "live-sst", "manifest", "rocksdb-manifest")) {
+        faults.add(change + "-" + file);
+      }
+    }
+    return usual("history", 4 * faults.size(), faults).of("documents", NODES);
   }
 
   private static ReleaseRun corruption() {

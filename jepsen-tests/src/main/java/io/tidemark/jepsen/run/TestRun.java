@@ -127,7 +127,8 @@ public final class TestRun {
       require(db.awaitAllReady(Db.PATIENCE), "the cluster did not come up");
       put(db, new Workload.Rule(Node.PROBE, "{\"kind\":\"sequence\",\"mode\":\"monotonic\"}"));
       workload.namespaces().forEach(rule -> put(db, rule));
-      if (workload.keepsKeys() && !plan.needs(Fault.Need.REWIND)) {
+      if (workload.keepsKeys()
+          && plan.faults().stream().noneMatch(fault -> fault.need().restores())) {
         db.enforceAccess();
       }
       require(db.awaitAllServing(Db.PATIENCE), "the cluster does not serve");
@@ -178,6 +179,7 @@ public final class TestRun {
         plan.needs(Fault.Need.CLOCKS),
         plan.needs(Fault.Need.DISKS) ? DISK_MEBIBYTES : 0,
         plan.needs(Fault.Need.POWER),
+        plan.needs(Fault.Need.UNCACHED_HISTORY),
         plan.mutant());
   }
 

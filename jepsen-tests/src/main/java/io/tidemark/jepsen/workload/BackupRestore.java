@@ -9,7 +9,6 @@ import io.tidemark.jepsen.db.Node;
 import io.tidemark.jepsen.db.OperatorCommand;
 import io.tidemark.jepsen.db.StateFile;
 import io.tidemark.jepsen.history.Operation;
-import io.tidemark.jepsen.nemesis.Fault;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tla2sany.parser.Operator;
 
 /**
  * Clients use sequences while an operator repeatedly saves a backup and restores it for each node.
@@ -54,11 +54,6 @@ final class BackupRestore implements Workload {
   public void step(Session session) {
     Rule rule = NAMESPACES.get(session.random().nextInt(NAMESPACES.size()));
     Calls.generate(session, rule.name(), session.random().nextInt(1, COUNT_MAX + 1));
-  }
-
-  @Override
-  public boolean supports(Fault.Need need) {
-    return need != Fault.Need.REWIND;
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.tidemark.jepsen.checker.Checker;
 import io.tidemark.jepsen.checker.OneNumber;
 import io.tidemark.jepsen.client.CallResult;
 import io.tidemark.jepsen.client.NodeClient;
+import io.tidemark.jepsen.nemesis.Fault;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
@@ -28,15 +29,40 @@ final class Documents implements Workload {
   /** The number of recent documents whose requests are repeated. */
   private static final int RECENT = 40;
 
+  /** How often a repeated request is for a document of any age, which may be on disk only. */
+  private static final int OLD_EVERY = 4;
+
   /** How often a step simulates a stalled worker. */
   private static final int STALLED_EVERY = 20;
 
   private final StalledWorkers stalled = new StalledWorkers(LINE);
+  private final boolean refsOnly;
   private int documents;
+
+  private Documents(boolean refsOnly) {
+    this.refsOnly = refsOnly;
+  }
+
+  static Documents ofAllKinds() {
+    return new Documents(false);
+  }
+
+  /**
+   * Uses only refs. No rule cross-checks their rows, so a node that has lost one can't notice it
+   * and halt before a client sees the result.
+   */
+  static Documents ofRefs() {
+    return new Documents(true);
+  }
 
   @Override
   public String name() {
-    return "documents";
+    return refsOnly ? "refs" : "documents";
+  }
+
+  @Override
+  public boolean supports(Fault.Need need) {
+    return need != Fault.Need.REWIND;
   }
 
   @Override
@@ -50,14 +76,14 @@ final class Documents implements Workload {
       Calls.generateFormat(session, "uuid7", 1); // Shows whether the cluster responds at all.
       return;
     }
-    if (session.random().nextInt(STALLED_EVERY) == 0) {
+    if (!refsOnly && session.random().nextInt(STALLED_EVERY) == 0) {
       stalled.step(session);
       return;
     }
     int document = document(session.random());
     // Derive everything from the document's number, so that repeated requests are identical.
     int count = 1 + document / 4 % COUNT_MAX;
-    switch (document % 4) {
+    switch (refsOnly ? 1 : document % 4) {
       case 0 ->
           sendRequest(
               session,
@@ -78,7 +104,11 @@ final class Documents implements Workload {
   }
 
   private synchronized int document(SplittableRandom random) {
-    return random.nextInt(3) == 0 ? ++documents : Math.max(1, documents - random.nextInt(RECENT));
+    if (documents == 0 || random.nextInt(3) == 0) {
+      return ++documents;
+    }
+    int among = random.nextInt(OLD_EVERY) == 0 ? documents : Math.min(documents, RECENT);
+    return documents - random.nextInt(among);
   }
 
   private static String generate(int count, @Nullable String ref) {

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tla2sany.parser.Operator;
 
 /**
  * A node is repeatedly added and removed, while clients of the other nodes request monotonic values
@@ -27,7 +28,13 @@ final class Membership implements Workload {
 
   /** Needs of faults that change the membership themselves or conflict with the extra node. */
   private static final Set<Fault.Need> UNSUPPORTED =
-      Set.of(Fault.Need.REJOIN, Fault.Need.SPARE, Fault.Need.REWIND, Fault.Need.DISKS);
+      Set.of(
+          Fault.Need.REJOIN,
+          Fault.Need.UNCACHED_HISTORY,
+          Fault.Need.SPARE,
+          Fault.Need.RESTORE,
+          Fault.Need.REWIND,
+          Fault.Need.DISKS);
 
   /** Status 202 would mean that the change is still in progress. */
   private static final int DONE = 200;

@@ -23,7 +23,7 @@ public interface Workload {
 
   /** Returns whether the workload and its checkers support faults with this need. */
   default boolean supports(Fault.Need need) {
-    return need != Fault.Need.REWIND;
+    return !need.restores();
   }
 
   /**

@@ -20,19 +20,19 @@ public final class Workloads {
           Namespaces::new,
           Ranges::new,
           Keys::new,
-          Documents::new,
+          Documents::ofAllKinds,
           Leases::new);
 
-  /** Workloads with an operator, which need the cluster to themselves. */
-  private static final List<Supplier<Workload>> OPERATED =
-      List.of(Membership::new, BackupRestore::new, Orders::new);
+  /** Workloads that repeat part of another, or whose operator needs the cluster to itself. */
+  private static final List<Supplier<Workload>> SEPARATE =
+      List.of(Documents::ofRefs, Membership::new, BackupRestore::new, Orders::new);
 
   private Workloads() {}
 
   public static List<String> names() {
     List<String> names =
         new ArrayList<>(
-            Stream.concat(SINGLE.stream(), OPERATED.stream()).map(w -> w.get().name()).toList());
+            Stream.concat(SINGLE.stream(), SEPARATE.stream()).map(w -> w.get().name()).toList());
     names.add(ALL);
     return names;
   }
@@ -46,7 +46,7 @@ public final class Workloads {
     if (name.equals(ALL)) {
       return new Mixed(SINGLE.stream().map(Supplier::get).toList());
     }
-    return Stream.concat(SINGLE.stream(), OPERATED.stream())
+    return Stream.concat(SINGLE.stream(), SEPARATE.stream())
         .map(Supplier::get)
         .filter(workload -> workload.name().equals(name))
         .findAny()

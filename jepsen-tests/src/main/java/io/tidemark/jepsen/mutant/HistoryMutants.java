@@ -1,0 +1,67 @@
+package io.tidemark.jepsen.mutant;
+
+import io.tidemark.jepsen.mutant.Mutant.Edit;
+import java.util.List;
+
+/**
+ * Broken builds that lose or misplace history. Each also lacks the checks that would halt the node,
+ * so that clients see the effect.
+ */
+final class HistoryMutants {
+  private static final String STORE = "statemachine/src/main/java/io/tidemark/store/";
+  private static final String SNAPSHOT = "statemachine/src/main/java/io/tidemark/snapshot/";
+
+  private HistoryMutants() {}
+
+  static List<Mutant> all() {
+    return List.of(
+        new Mutant(
+            "checkpoint-later-than-the-rows",
+            "refs",
+            List.of("kill-all", "kill-all"),
+            "one-number",
+            false,
+            List.of(
+                new Edit(
+                    STORE + "History.java",
+                    "overlay.add(generation, changes);",
+                    "overlay.add(generation, changes); database.write(changes, totals);"),
+                // The race is otherwise too short to be hit at this request rate.
+                new Edit(
+                    STORE + "HybridStore.java",
+                    "rocks.checkpoint(target);",
+                    "java.util.concurrent.locks.LockSupport.parkNanos(300_000_000);"
+                        + " rocks.checkpoint(target);"),
+                new Edit(
+                    SNAPSHOT + "SnapshotFile.java",
+                    "if (checkpointIndex != index) {",
+                    "if (false) {"))),
+        new Mutant(
+            "failed-read-taken-for-absent",
+            "refs",
+            List.of("flip-live-sst"),
+            "one-number",
+            false,
+            List.of(
+                new Edit(
+                    STORE + "RocksDatabase.java",
+                    "return db.get(readOptions, key);",
+                    "try { return db.get(readOptions, key); } catch (RocksDBException e) { if"
+                        + " (isCorruption(e)) return null; throw e; }"),
+                new Edit(
+                    STORE + "RocksDatabase.java",
+                    "iterator.status();",
+                    "if (false) iterator.status();"))),
+        new Mutant(
+            "restore-ignores-the-checkpoint",
+            "refs",
+            List.of("restore-survivor"),
+            "one-number",
+            false,
+            List.of(
+                new Edit(
+                    SNAPSHOT + "SnapshotInput.java",
+                    "historyCount += history.read(section, rows);",
+                    ""))));
+  }
+}
