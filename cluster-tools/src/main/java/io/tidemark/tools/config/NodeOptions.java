@@ -89,6 +89,14 @@ public final class NodeOptions {
   private @Nullable String move;
 
   @Option(
+      names = "--upgrade",
+      paramLabel = "automatic|manual",
+      description =
+          "With 'manual', an upgrade can be rolled back until you run 'tidemark upgrade finish'"
+              + " (default: automatic).")
+  private @Nullable String upgrade;
+
+  @Option(
       names = "--cors-origins",
       paramLabel = "ORIGIN,...",
       description =
@@ -201,6 +209,7 @@ public final class NodeOptions {
     put(flags, "root_key_file", rootKeyFile);
     put(flags, "skip_entry", skipEntry);
     put(flags, "move", move);
+    put(flags, "upgrade", upgrade);
     put(flags, "outbound_ca_file", outboundCaFile);
     put(flags, "cors_origins", corsOrigins);
     put(flags, "tls.certificate", tlsCertificate);

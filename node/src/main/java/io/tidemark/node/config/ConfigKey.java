@@ -38,6 +38,7 @@ record ConfigKey(String path) {
   static final ConfigKey BACKUP_ENCRYPT_TO = new ConfigKey(BACKUP + ".encrypt_to");
   static final ConfigKey ROOT_KEY_FILE = new ConfigKey("root_key_file");
   static final ConfigKey OUTBOUND_CA_FILE = new ConfigKey("outbound_ca_file");
+  static final ConfigKey UPGRADE = new ConfigKey("upgrade");
   static final ConfigKey MOVE = new ConfigKey("move");
   static final ConfigKey SKIP_ENTRY = new ConfigKey("skip_entry");
 
@@ -79,6 +80,7 @@ record ConfigKey(String path) {
                 ROOT_KEY_FILE,
                 SKIP_ENTRY,
                 MOVE,
+                UPGRADE,
                 CORS_ORIGINS,
                 TLS_CERTIFICATE,
                 TLS_KEY,

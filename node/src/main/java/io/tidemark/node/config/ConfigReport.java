@@ -67,6 +67,9 @@ public record ConfigReport(List<EffectiveSetting> settings, LoadedConfig loaded)
           .map(position -> "%d:%d".formatted(position.term(), position.index()))
           .orElse("");
     }
+    if (key.equals(ConfigKey.UPGRADE)) {
+      return config.upgrade().toString();
+    }
     if (key.equals(ConfigKey.MOVE)) {
       return config.move().toString();
     }

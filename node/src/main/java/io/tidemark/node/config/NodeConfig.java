@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param corsOrigins the origins that may call this node from a browser; {@code *} for all
  * @param skipEntry a log entry to skip because it fails on every member
  * @param move whether addresses in {@code peers} are meant to differ from the recorded ones
+ * @param upgrade whether this node holds the feature level until an operator finishes an upgrade
  * @param rootKeyFile the file with a new cluster's root key; null for no authentication. Read only
  *     when a cluster is formed
  * @param redis the listen address for the Redis protocol; null to disable it
@@ -49,6 +50,7 @@ public record NodeConfig(
     SortedSet<String> corsOrigins,
     Optional<LogPosition> skipEntry,
     Move move,
+    UpgradeMode upgrade,
     @Nullable Path rootKeyFile,
     @Nullable HostPort redis,
     @Nullable Path outboundCaFile) {
@@ -93,6 +95,7 @@ public record NodeConfig(
         new TreeSet<>(),
         Optional.empty(),
         Move.NONE,
+        UpgradeMode.AUTOMATIC,
         null,
         null,
         null);
@@ -123,6 +126,7 @@ public record NodeConfig(
         corsOrigins,
         skipEntry,
         move,
+        upgrade,
         rootKeyFile,
         redis,
         outboundCaFile);
@@ -144,6 +148,7 @@ public record NodeConfig(
         corsOrigins,
         Optional.of(position),
         move,
+        upgrade,
         rootKeyFile,
         redis,
         outboundCaFile);
@@ -165,6 +170,7 @@ public record NodeConfig(
         corsOrigins,
         skipEntry,
         allowed,
+        upgrade,
         rootKeyFile,
         redis,
         outboundCaFile);
@@ -186,6 +192,7 @@ public record NodeConfig(
         corsOrigins,
         skipEntry,
         move,
+        upgrade,
         file,
         redis,
         outboundCaFile);

@@ -64,6 +64,10 @@ final class NodeConfigCheck {
         settings.containsKey(ConfigKey.MOVE.path())
             ? parsed(ConfigKey.MOVE, Move::parse, "--move node")
             : Move.NONE;
+    UpgradeMode upgrade =
+        settings.containsKey(ConfigKey.UPGRADE.path())
+            ? parsed(ConfigKey.UPGRADE, UpgradeMode::parse, "--upgrade manual")
+            : UpgradeMode.AUTOMATIC;
     Path rootKeyFile =
         settings.containsKey(ConfigKey.ROOT_KEY_FILE.path())
             ? parsed(ConfigKey.ROOT_KEY_FILE, NodeConfigCheck::path, "--root-key-file root.key")
@@ -103,6 +107,7 @@ final class NodeConfigCheck {
         && raft != null
         && limits != null
         && move != null
+        && upgrade != null
         && corsOrigins != null) {
       return new LoadedConfig.Valid(
           new NodeConfig(
@@ -119,6 +124,7 @@ final class NodeConfigCheck {
               corsOrigins,
               Optional.ofNullable(skipEntry),
               move,
+              upgrade,
               rootKeyFile,
               redis,
               outboundCaFile),

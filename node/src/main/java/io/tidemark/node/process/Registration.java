@@ -26,8 +26,18 @@ public final class Registration {
   private final ScheduledExecutorService scheduler;
   private final String processNonce;
   private final ClusterSecret offer;
+  private final LevelAnnouncement announcement;
   private final CompletableFuture<IncarnationNumber> registered = new CompletableFuture<>();
   private volatile String trouble = "not registered yet";
+
+  /** Creates a registration that announces the latest feature level, without starting it. */
+  public Registration(
+      Proposer proposer,
+      ScheduledExecutorService scheduler,
+      String processNonce,
+      ClusterSecret offer) {
+    this(proposer, scheduler, processNonce, offer, LevelAnnouncement.LATEST);
+  }
 
   /**
    * Creates a registration without starting it.
@@ -39,11 +49,13 @@ public final class Registration {
       Proposer proposer,
       ScheduledExecutorService scheduler,
       String processNonce,
-      ClusterSecret offer) {
+      ClusterSecret offer,
+      LevelAnnouncement announcement) {
     this.proposer = proposer;
     this.scheduler = scheduler;
     this.processNonce = processNonce;
     this.offer = offer;
+    this.announcement = announcement;
   }
 
   /** Starts registering. The future completes on one of the log's threads. */
@@ -59,9 +71,21 @@ public final class Registration {
 
   private void attempt() {
     var _ =
+        announcement
+            .level()
+            .thenAccept(level -> level.ifPresentOrElse(this::propose, this::awaitLevel));
+  }
+
+  private void awaitLevel() {
+    trouble = "registration is pending: no majority has confirmed the cluster's feature level";
+    var _ = scheduler.schedule(this::attempt, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void propose(int level) {
+    var _ =
         proposer
             .propose(
-                new IncarnationCommand.RegisterIncarnation(processNonce, offer),
+                new IncarnationCommand.RegisterIncarnation(processNonce, offer, level),
                 RequestContext.ofNode())
             .thenAccept(this::conclude);
   }

@@ -37,6 +37,7 @@ final class ConfigurationDocumentTest {
           entry(ConfigKey.ROOT_KEY_FILE, "none: access is open"),
           entry(ConfigKey.SKIP_ENTRY, "none"),
           entry(ConfigKey.MOVE, "`none`"),
+          entry(ConfigKey.UPGRADE, "`automatic`"),
           entry(ConfigKey.CORS_ORIGINS, "none"),
           entry(ConfigKey.TLS_CERTIFICATE, "none: clear text"),
           entry(ConfigKey.OUTBOUND_CA_FILE, "none"),
