@@ -11,6 +11,12 @@ import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.api.Page;
+import io.tidemark.http.api.cluster.Health;
+import io.tidemark.http.api.cluster.Snapshot;
+import io.tidemark.http.api.cluster.Transfer;
+import io.tidemark.http.api.id.Document;
+import io.tidemark.http.api.namespace.Preview;
 import io.tidemark.http.edge.FakeAdmission;
 import io.tidemark.node.access.guard.GuardedCompensations;
 import io.tidemark.node.access.guard.GuardedTransactions;
@@ -43,7 +49,7 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.snapshot.SnapshotSummary;
+import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -111,6 +117,9 @@ final class FakeNode
 
   /** Whether the IDs of a request are consecutive values. */
   volatile boolean runs;
+
+  /** Whether backups fail halfway. */
+  volatile boolean backupsFail;
 
   volatile Health health = UP;
   volatile @Nullable Overview overview;
@@ -349,11 +358,7 @@ final class FakeNode
     beforeCopy.run();
     Problem denial = denial(context);
     return denial == null
-        ? Result.of(
-            new Backup(
-                new SnapshotSummary(
-                    "4d0c1f5e", 1, new LogPosition(7, 9), 3, COPY_BYTES, "checksum"),
-                copy()))
+        ? Result.of(new Backup("4d0c1f5e", 9, COPY_BYTES, copy()))
         : Result.failure(denial);
   }
 
@@ -364,7 +369,10 @@ final class FakeNode
       private long left = COPY_BYTES;
 
       @Override
-      public int read() {
+      public int read() throws IOException {
+        if (backupsFail && left < COPY_BYTES / 2) {
+          throw new IOException("the backup was aborted");
+        }
         return left-- > 0 ? 0 : -1;
       }
 

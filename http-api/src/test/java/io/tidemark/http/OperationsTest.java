@@ -164,6 +164,23 @@ final class OperationsTest {
   }
 
   @Test
+  void aSnapshotThatFailsHalfwayEndsTheConnection() throws Exception {
+    server.node.backupsFail = true;
+    try (Socket socket = new Socket("127.0.0.1", server.server.port())) {
+      socket.setSoTimeout((int) PATIENCE.toMillis());
+      socket
+          .getOutputStream()
+          .write(
+              "GET /v1/cluster/snapshot HTTP/1.1\r\nHost: localhost\r\n\r\n"
+                  .getBytes(StandardCharsets.US_ASCII));
+      long received = socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+      assertTrue(received > 0 && received < FakeNode.COPY_BYTES, received + " bytes");
+    } finally {
+      server.node.backupsFail = false;
+    }
+  }
+
+  @Test
   void aFailedSnapshotReturnsAProblem() throws Exception {
     server.node.problem = Problem.unavailable(Problem.Code.BACKUP_FAILED, "No space left");
     assertProblem(server.get("/v1/cluster/snapshot"), 503, "backup_failed");

@@ -159,6 +159,7 @@ public final class Node implements NodeServices {
             started.peers(),
             started.roster(),
             started::read,
+            started::openBackup,
             applied,
             registry,
             faults,

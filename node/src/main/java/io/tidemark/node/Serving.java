@@ -17,6 +17,7 @@ import io.tidemark.node.access.guard.GuardedCompensations;
 import io.tidemark.node.access.guard.GuardedIssuing;
 import io.tidemark.node.access.guard.GuardedTransactions;
 import io.tidemark.node.backup.BackupService;
+import io.tidemark.node.backup.BackupSource;
 import io.tidemark.node.backup.ScheduledBackup;
 import io.tidemark.node.compensation.CompensationComponents;
 import io.tidemark.node.config.NodeConfig;
@@ -98,7 +99,7 @@ public final class Serving implements DrainService.Work {
 
   private static final long CATCH_UP_RETRY_MILLIS = 50;
 
-  /** The directory in which backups are staged before they are sent. */
+  /** The directory for the temporary files of backups. */
   private static final String BACKUP_WORK = "backup";
 
   private final SequencePrinting printing;
@@ -135,6 +136,7 @@ public final class Serving implements DrainService.Work {
       Peers peers,
       MembershipChanger roster,
       StateReader state,
+      BackupSource backupSource,
       AppliedWatch applied,
       MeterRegistry registry,
       FaultHandler faults,
@@ -187,6 +189,7 @@ public final class Serving implements DrainService.Work {
     BackupService backups =
         new BackupService(
             state,
+            backupSource,
             quorumRead,
             leaderTracker,
             config.dataDir().resolve(BACKUP_WORK),

@@ -13,6 +13,7 @@ import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.RaftFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;
+import io.tidemark.snapshot.LogicalBackup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -115,6 +116,15 @@ public final class ReplicaStateMachine extends BaseStateMachine {
    */
   public CompletableFuture<LogPosition> takeSnapshotNow() {
     return replica.takeSnapshotNow();
+  }
+
+  /**
+   * Opens a backup of everything applied so far. Blocks while a snapshot is taken.
+   *
+   * @param work an existing directory for temporary files
+   */
+  public LogicalBackup openBackup(Path work) throws IOException {
+    return PinnedBackup.open(replica, work, faults);
   }
 
   /** Returns the position of the newest durable snapshot, or {@link LogPosition#NOTHING}. */

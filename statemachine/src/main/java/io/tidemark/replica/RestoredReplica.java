@@ -8,10 +8,13 @@ import io.tidemark.replica.disk.DurabilityMarkerFile;
 import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.replica.disk.SnapshotStorage;
+import io.tidemark.snapshot.Progress;
+import io.tidemark.snapshot.SnapshotExport;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.snapshot.SnapshotSummary;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -45,17 +48,20 @@ public final class RestoredReplica {
     Files.createDirectories(home.snapshots());
     Files.createDirectories(home.live());
     Path file = home.snapshots().resolve(SnapshotStorage.nameOf(Restoration.BEGIN));
-    SnapshotSummary state;
+    Progress progress = backup.progress();
     try (Store store = stores.openEmpty(home.live())) {
-      if (!SnapshotFile.load(backup, store).checksum().equals(checksum)) {
+      if (!SnapshotFile.load(backup.workingIn(home.live()), store).checksum().equals(checksum)) {
         throw new IOException("%s was changed while it was restored".formatted(backup.file()));
       }
+      progress.begin("raising the sequences", Progress.UNKNOWN);
       store.writeOnly(restoration::applyTo);
+      progress.begin("writing the snapshot", Progress.UNKNOWN);
       SnapshotWriter.write(store, file, new CheckpointStorage(home.checkpoints()));
-      state = store.read(SnapshotFile::summarize);
     }
+    // Reading the files back verifies that the node can start from them.
+    SnapshotSource written = SnapshotSource.of(file).workingIn(home.live()).reportingTo(progress);
+    SnapshotSummary state = SnapshotExport.of(written).writeTo(OutputStream.nullOutputStream());
     DurableFiles.deleteTree(home.live());
-    SnapshotFile.verify(file);
     DurabilityMarkerFile.open(home.durabilityMarker())
         .begin(DurabilityMarker.empty(restoration.clusterId()).withSnapshot(Restoration.BEGIN));
     DurableFiles.fsyncDirectory(home.root());

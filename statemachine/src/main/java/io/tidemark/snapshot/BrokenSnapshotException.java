@@ -14,15 +14,22 @@ public final class BrokenSnapshotException extends RuntimeException {
       "put an intact copy in its place, or wipe this node's data directory and add it as a new"
           + " member; never start without it";
 
+  private static final String CHECKPOINT_REMEDY =
+      "all snapshots of this node may share the file, so remove the node from the cluster and let"
+          + " it rejoin with an empty data directory";
+
+  private final String file;
   private final String found;
 
   private BrokenSnapshotException(Path file, String found, String remedy, Throwable cause) {
     super(message(file, found, remedy), cause);
+    this.file = file.toString();
     this.found = found;
   }
 
   private BrokenSnapshotException(Path file, String found, String remedy) {
     super(message(file, found, remedy));
+    this.file = file.toString();
     this.found = found;
   }
 
@@ -46,11 +53,18 @@ public final class BrokenSnapshotException extends RuntimeException {
 
   /** Creates the exception for an invalid file of a snapshot's checkpoint. */
   static BrokenSnapshotException inCheckpoint(Path file, String found) {
+    return new BrokenSnapshotException(file, found, CHECKPOINT_REMEDY);
+  }
+
+  /** Returns the same problem of a checkpoint's file as one of the snapshot that needs it. */
+  BrokenSnapshotException asProblemOf(Path snapshot) {
+    return withDamagedCheckpoint(snapshot, file + " " + found, this);
+  }
+
+  static BrokenSnapshotException withDamagedCheckpoint(
+      Path snapshot, String damage, Throwable cause) {
     return new BrokenSnapshotException(
-        file,
-        found,
-        "all snapshots of this node may share the file, so remove the node from the cluster and let"
-            + " it rejoin with an empty data directory");
+        snapshot, "has a damaged checkpoint: " + damage, CHECKPOINT_REMEDY, cause);
   }
 
   static BrokenSnapshotException ofLaterVersion(Path file, String found) {

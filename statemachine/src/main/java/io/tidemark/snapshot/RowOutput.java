@@ -1,5 +1,6 @@
 package io.tidemark.snapshot;
 
+import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.encoding.RecordEncoding;
 import io.tidemark.encoding.Schema;
@@ -12,6 +13,9 @@ import java.io.UncheckedIOException;
  * key, the length of the record (4 bytes), and the record; numbers are big-endian.
  */
 final class RowOutput {
+
+  /** The size of a row's tag and lengths. */
+  static final int FRAME_BYTES = Byte.BYTES + Short.BYTES + Integer.BYTES;
 
   private final DataOutputStream out;
   private final Schema schema;
@@ -28,16 +32,20 @@ final class RowOutput {
       for (Section<?, ?> section : Section.of(schema)) {
         section.forEach(view, (key, record) -> writeRow(section.tag(), key, record));
       }
-      long tableRows = rows;
-      byte[] cluster = RecordEncoding.encode(view.cluster());
-      writeRow(Schema.CLUSTER_TAG, RecordEncoding.clusterKey(), cluster);
-      return tableRows;
+      return finish(view.cluster());
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
   }
 
-  private void writeRow(int tag, byte[] key, byte[] record) {
+  /** Writes the cluster record. Returns the number of rows before it. */
+  long finish(ClusterRecord cluster) {
+    long tableRows = rows;
+    writeRow(Schema.CLUSTER_TAG, RecordEncoding.clusterKey(), RecordEncoding.encode(cluster));
+    return tableRows;
+  }
+
+  void writeRow(int tag, byte[] key, byte[] record) {
     try {
       out.writeByte(tag);
       out.writeShort(key.length);

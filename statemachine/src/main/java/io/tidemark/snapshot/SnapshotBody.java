@@ -20,10 +20,12 @@ final class SnapshotBody extends InputStream {
   private final long sizeBytes;
   private final InputStream in;
   private final MessageDigest digest = Sha256.begin();
+  private final Progress progress;
   private long leftBytes;
 
   SnapshotBody(SnapshotSource source) throws IOException {
     this.file = source.file();
+    this.progress = source.progress();
     this.sizeBytes = source.sizeBytes();
     this.leftBytes = sizeBytes - Sha256.BYTES;
     if (leftBytes <= 0) {
@@ -55,6 +57,7 @@ final class SnapshotBody extends InputStream {
     }
     digest.update(buffer, offset, read);
     leftBytes -= read;
+    progress.advance(read);
     return read;
   }
 

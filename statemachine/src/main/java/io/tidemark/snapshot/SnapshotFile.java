@@ -57,15 +57,26 @@ public final class SnapshotFile {
 
   private static SnapshotSummary write(
       View view, @Nullable String manifest, Path file, Sealing sealing, Schema schema) {
+    return writeDurably(out -> SnapshotOutput.write(view, manifest, out, schema), file, sealing);
+  }
+
+  /** Writes a backup like {@link #write(View, Path, Sealing)}. */
+  public static SnapshotSummary write(LogicalBackup backup, Path file, Sealing sealing) {
+    return writeDurably(backup::writeTo, file, sealing);
+  }
+
+  private static SnapshotSummary writeDurably(
+      SnapshotOutput.Content content, Path file, Sealing sealing) {
     Path absolute = file.toAbsolutePath();
     Path temporary = absolute.resolveSibling(absolute.getFileName() + ".tmp");
     try {
-      SnapshotSummary summary = SnapshotOutput.write(view, manifest, temporary, sealing, schema);
+      SnapshotSummary summary = SnapshotOutput.write(content, temporary, sealing);
       Files.move(temporary, absolute, StandardCopyOption.ATOMIC_MOVE);
       syncDirectoryOf(absolute);
       return summary;
     } catch (IOException e) {
-      throw new UncheckedIOException("snapshot %s can't be written".formatted(absolute), e);
+      throw new UncheckedIOException(
+          "snapshot %s can't be written: %s".formatted(absolute, e.getMessage()), e);
     }
   }
 
@@ -197,7 +208,8 @@ public final class SnapshotFile {
     } catch (NoSuchFileException e) {
       throw BrokenSnapshotException.of(file, "is missing", e);
     } catch (IOException e) {
-      throw new UncheckedIOException("snapshot %s can't be read".formatted(file), e);
+      throw new UncheckedIOException(
+          "snapshot %s can't be read: %s".formatted(file, e.getMessage()), e);
     }
   }
 

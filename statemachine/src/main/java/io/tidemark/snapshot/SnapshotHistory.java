@@ -1,6 +1,7 @@
 package io.tidemark.snapshot;
 
 import io.tidemark.core.state.TableId;
+import io.tidemark.encoding.Schema;
 import io.tidemark.store.CheckpointReader;
 import io.tidemark.store.HistoryTotals;
 import io.tidemark.store.StoreFailedException;
@@ -13,14 +14,30 @@ import java.util.stream.Stream;
 /** The history of a snapshot, read from the checkpoint that the snapshot names. Not thread-safe. */
 final class SnapshotHistory implements AutoCloseable {
 
-  private final Path snapshot;
+  private final SnapshotSource source;
+  private final Path checkpoints;
+  private final Manifest manifest;
   private final Path work;
   private final CheckpointReader reader;
 
-  private SnapshotHistory(Path snapshot, Path work, CheckpointReader reader) {
-    this.snapshot = snapshot;
+  private SnapshotHistory(SnapshotSource source, Path checkpoints, Manifest manifest, Path work)
+      throws IOException {
+    this.source = source;
+    this.checkpoints = checkpoints;
+    this.manifest = manifest;
     this.work = work;
-    this.reader = reader;
+    Path links = Files.createDirectory(work.resolve("links"));
+    for (Manifest.Entry file : manifest.files()) {
+      Files.createSymbolicLink(links.resolve(file.name()), checkpoints.resolve(file.storedName()));
+    }
+    try {
+      this.reader = CheckpointReader.open(links);
+    } catch (StoreFailedException e) {
+      if (e.isCorruptHistory()) {
+        throw corrupt(e);
+      }
+      throw new IOException(e.getMessage(), e);
+    }
   }
 
   /**
@@ -33,35 +50,38 @@ final class SnapshotHistory implements AutoCloseable {
       throws IOException {
     Path snapshot = source.file();
     Path checkpoints = find(snapshot, manifestId);
-    Path work = Files.createTempDirectory(source.workDirectory(), "tidemark-checkpoint");
+    Manifest manifest;
+    try {
+      manifest = Manifest.read(checkpoints, manifestId);
+      manifest.requireFiles(checkpoints);
+    } catch (BrokenSnapshotException e) {
+      throw e.asProblemOf(snapshot);
+    }
+    Path work = createWorkDirectory(source.workDirectory());
     boolean opened = false;
     try {
-      Path links = Files.createDirectory(work.resolve("links"));
-      Manifest manifest = Manifest.read(checkpoints, manifestId);
-      manifest.requireFiles(checkpoints);
-      for (Manifest.Entry file : manifest.files()) {
-        Files.createSymbolicLink(
-            links.resolve(file.name()), checkpoints.resolve(file.storedName()));
-      }
-      CheckpointReader reader = CheckpointReader.open(links);
-      if (reader.totals().index() != index) {
-        reader.close();
+      SnapshotHistory history = new SnapshotHistory(source, checkpoints, manifest, work);
+      long found = history.totals().index();
+      if (found != index) {
+        history.reader.close();
         throw BrokenSnapshotException.of(
-            snapshot,
-            "is at log index %d, but its checkpoint at %d"
-                .formatted(index, reader.totals().index()));
+            snapshot, "is at log index %d, but its checkpoint at %d".formatted(index, found));
       }
       opened = true;
-      return new SnapshotHistory(snapshot, work, reader);
-    } catch (BrokenSnapshotException e) {
-      throw BrokenSnapshotException.of(
-          snapshot, "has a checkpoint with a file that " + e.found(), e);
-    } catch (StoreFailedException e) {
-      throw unreadable(snapshot, e);
+      return history;
     } finally {
       if (!opened) {
         delete(work);
       }
+    }
+  }
+
+  private static Path createWorkDirectory(Path parent) throws IOException {
+    try {
+      return Files.createTempDirectory(parent, "tidemark-checkpoint");
+    } catch (IOException e) {
+      throw new IOException(
+          "reading its checkpoint needs the writable directory %s: %s".formatted(parent, e), e);
     }
   }
 
@@ -70,7 +90,8 @@ final class SnapshotHistory implements AutoCloseable {
     Path beside = snapshot.toAbsolutePath().resolveSibling(Manifest.DIRECTORY);
     Path inDataDirectory =
         snapshot.toAbsolutePath().resolveSibling("..").resolve(Manifest.DIRECTORY);
-    return Stream.of(beside, inDataDirectory)
+    // The normalized path also works while an installation has moved the snapshot's directory.
+    return Stream.of(beside, inDataDirectory.normalize(), inDataDirectory)
         .filter(checkpoints -> Files.exists(checkpoints.resolve(Manifest.storedName(manifestId))))
         .findFirst()
         .orElseThrow(
@@ -86,20 +107,46 @@ final class SnapshotHistory implements AutoCloseable {
     return reader.totals();
   }
 
+  /** Returns the size that the history's rows have in a logical snapshot. */
+  long sizeBytes(Schema schema) {
+    return schema.tables().stream()
+        .map(table -> totals().of(table.id()))
+        .mapToLong(table -> table.rows() * RowOutput.FRAME_BYTES + table.bytes())
+        .sum();
+  }
+
   /** Passes on the history rows of a table, and returns their number. */
-  long read(Section<?, ?> section, SnapshotInput.Rows rows) {
+  long read(Section<?, ?> section, SnapshotInput.Rows rows) throws IOException {
     TableId<?, ?> table = section.encoding().id();
+    Progress progress = source.progress();
     try {
-      reader.forEach(table, (key, record) -> rows.add(section, key, record));
+      reader.forEach(
+          table,
+          (key, record) -> {
+            rows.add(section, key, record);
+            progress.advance((long) RowOutput.FRAME_BYTES + key.length + record.length);
+          });
     } catch (StoreFailedException e) {
-      throw e.isCorruptHistory() ? unreadable(snapshot, e) : e;
+      if (e.isCorruptHistory()) {
+        throw corrupt(e);
+      }
+      throw new IOException(e.getMessage(), e);
     }
     return totals().of(table).rows();
   }
 
-  private static BrokenSnapshotException unreadable(Path snapshot, StoreFailedException e) {
-    return BrokenSnapshotException.of(
-        snapshot, "has a checkpoint that can't be read: " + e.getMessage(), e);
+  /** Names the stored file, because RocksDB only knows the temporary link to it. */
+  private BrokenSnapshotException corrupt(StoreFailedException e) {
+    Throwable cause = e.getCause();
+    String detail =
+        cause == null ? "its rows don't match their totals" : String.valueOf(cause.getMessage());
+    String damage =
+        manifest.files().stream()
+            .filter(file -> file.isTable() && detail.contains("/" + file.name()))
+            .findFirst()
+            .map(file -> checkpoints.resolve(file.storedName()) + " is corrupt")
+            .orElse(detail);
+    return BrokenSnapshotException.withDamagedCheckpoint(source.file(), damage, e);
   }
 
   @Override

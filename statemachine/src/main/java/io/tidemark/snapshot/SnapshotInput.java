@@ -26,6 +26,11 @@ final class SnapshotInput {
   interface Rows {
 
     void add(Section<?, ?> section, byte[] key, byte[] record);
+
+    /** Returns the name of the step in {@link Progress}. */
+    default String step() {
+      return "checking the rows";
+    }
   }
 
   /** Whether to read the checkpoint of a snapshot that has one. */
@@ -51,10 +56,18 @@ final class SnapshotInput {
   /** Throws unless the file is a snapshot, of any version, with a valid checksum. */
   static void requireIntact(SnapshotSource source) throws IOException {
     try (SnapshotBody body = new SnapshotBody(source)) {
+      source.progress().begin("verifying the checksum", body.sizeBytes());
       if (!SnapshotHeader.skipMagic(body)) {
         throw broken(source.file(), "is not a Tidemark snapshot: its header is missing");
       }
       body.requireChecksum();
+    }
+  }
+
+  /** Reads the header of a file that has passed {@link #requireIntact}. */
+  static SnapshotHeader header(SnapshotSource source) throws IOException {
+    try (SnapshotBody body = new SnapshotBody(source)) {
+      return new SnapshotInput(source.file(), body, (_, _, _) -> {}, Schema.CURRENT).readHeader();
     }
   }
 
@@ -67,10 +80,12 @@ final class SnapshotInput {
       SnapshotHeader header = input.readHeader();
       String manifest = header.manifest();
       if (manifest == null || extent == Extent.FILE_ONLY) {
+        source.progress().begin(rows.step(), body.sizeBytes());
         return input.read(header, null);
       }
       try (SnapshotHistory history =
           SnapshotHistory.open(source, manifest, header.applied().index())) {
+        source.progress().begin(rows.step(), body.sizeBytes() + history.sizeBytes(schema));
         return input.read(header, history);
       }
     } catch (EOFException e) {

@@ -48,6 +48,11 @@ final class SnapshotLoad implements SnapshotInput.Rows, AutoCloseable {
   }
 
   @Override
+  public String step() {
+    return "loading the rows";
+  }
+
+  @Override
   public void add(Section<?, ?> section, byte[] key, byte[] record) {
     batch.add(section.put(key, record));
     batchBytes += key.length + record.length;

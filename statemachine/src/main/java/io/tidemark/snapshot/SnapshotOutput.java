@@ -24,14 +24,24 @@ final class SnapshotOutput {
 
   private SnapshotOutput() {}
 
+  /** Writes a whole snapshot to a stream, and leaves it open. */
+  @FunctionalInterface
+  interface Content {
+    SnapshotSummary writeTo(OutputStream out) throws IOException;
+  }
+
+  /** Writes all rows and the cluster record, and returns the number of table rows. */
+  @FunctionalInterface
+  interface Rows {
+    long writeTo(RowOutput out) throws IOException;
+  }
+
   /** Writes and syncs the file, not its directory. */
-  static SnapshotSummary write(
-      View view, @Nullable String manifest, Path file, Sealing sealing, Schema schema)
-      throws IOException {
+  static SnapshotSummary write(Content content, Path file, Sealing sealing) throws IOException {
     try (FileOutputStream raw = new FileOutputStream(PrivateFiles.recreate(file).toFile())) {
       SnapshotSummary plain;
       try (OutputStream sealed = sealing.over(file, new Unclosed(raw))) {
-        plain = write(view, manifest, sealed, schema);
+        plain = content.writeTo(sealed);
       }
       raw.getFD().sync();
       return new SnapshotSummary(
@@ -47,14 +57,19 @@ final class SnapshotOutput {
   /** Writes the bytes to a stream, and leaves it open. */
   static SnapshotSummary write(
       View view, @Nullable String manifest, OutputStream target, Schema schema) throws IOException {
-    SnapshotHeader header = SnapshotHeader.of(view.cluster(), manifest);
+    return write(
+        SnapshotHeader.of(view.cluster(), manifest), out -> out.write(view), target, schema);
+  }
+
+  static SnapshotSummary write(
+      SnapshotHeader header, Rows content, OutputStream target, Schema schema) throws IOException {
     MessageDigest digest = Sha256.begin();
     Unclosed counted = new Unclosed(target);
     DataOutputStream out =
         new DataOutputStream(
             new BufferedOutputStream(new DigestOutputStream(counted, digest), BUFFER_BYTES));
     header.write(out);
-    long rows = new RowOutput(out, schema).write(view);
+    long rows = content.writeTo(new RowOutput(out, schema));
     out.writeByte(Section.END_TAG);
     out.writeLong(rows);
     out.flush();

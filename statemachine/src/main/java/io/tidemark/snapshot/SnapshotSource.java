@@ -26,6 +26,21 @@ public interface SnapshotSource {
     return Path.of(System.getProperty("java.io.tmpdir"));
   }
 
+  /** Returns the receiver of the progress of reading. */
+  default Progress progress() {
+    return Progress.NONE;
+  }
+
+  /** Returns the same source with another {@link #workDirectory}. */
+  default SnapshotSource workingIn(Path directory) {
+    return new ConfiguredSource(this, directory, progress());
+  }
+
+  /** Returns the same source with another {@link #progress}. */
+  default SnapshotSource reportingTo(Progress progress) {
+    return new ConfiguredSource(this, workDirectory(), progress);
+  }
+
   /** Returns a source for an unencrypted file. */
   static SnapshotSource of(Path file) {
     return new SnapshotSource() {

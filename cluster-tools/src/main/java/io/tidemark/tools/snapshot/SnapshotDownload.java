@@ -1,6 +1,7 @@
 package io.tidemark.tools.snapshot;
 
 import io.tidemark.files.PrivateFiles;
+import io.tidemark.snapshot.Progress;
 import io.tidemark.snapshot.encrypted.BackupKey;
 import io.tidemark.snapshot.encrypted.EncryptingOutput;
 import io.tidemark.tools.client.ApiClient;
@@ -8,6 +9,7 @@ import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.Endpoint;
 import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.client.Failure;
+import java.io.EOFException;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +24,6 @@ import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,16 +34,16 @@ final class SnapshotDownload {
   private static final int CONNECT_MILLIS_MAX = 2_000;
 
   /**
-   * The read timeout. It is long because the node copies its state before sending the first byte.
+   * How long the node may send nothing; the whole download has no limit. It is long because the
+   * node takes a snapshot before it sends the first byte.
    */
   private static final int SILENCE_MILLIS_MAX = 120_000;
 
   private static final int BUFFER_BYTES = 1 << 16;
-  private static final long PROGRESS_BYTES = 1 << 20;
   private static final int PROBLEM_BYTES_MAX = 1 << 20;
 
   private final List<Endpoint> endpoints;
-  private final LongConsumer progress;
+  private final Progress progress;
   private final @Nullable BackupKey key;
 
   /** The result of a download. */
@@ -55,10 +56,9 @@ final class SnapshotDownload {
 
   /**
    * @param endpoints in the order in which they are tried
-   * @param progress periodically receives the number of bytes downloaded
    * @param key encrypts the backup before it reaches the disk; null for no encryption
    */
-  SnapshotDownload(List<Endpoint> endpoints, LongConsumer progress, @Nullable BackupKey key) {
+  SnapshotDownload(List<Endpoint> endpoints, Progress progress, @Nullable BackupKey key) {
     this.endpoints = List.copyOf(endpoints);
     this.progress = progress;
     this.key = key;
@@ -68,6 +68,7 @@ final class SnapshotDownload {
     List<String> reasons = new ArrayList<>();
     Failure refused = null;
     for (Endpoint endpoint : endpoints) {
+      progress.begin("waiting for %s to take a snapshot".formatted(endpoint), Progress.UNKNOWN);
       HttpURLConnection connection = endpoint.open("/v1/cluster/snapshot");
       connection.setConnectTimeout(CONNECT_MILLIS_MAX);
       connection.setReadTimeout(SILENCE_MILLIS_MAX);
@@ -121,7 +122,7 @@ final class SnapshotDownload {
     try {
       try (InputStream in = connection.getInputStream();
           OutputStream out = output(temporary)) {
-        copy(in, out);
+        copy(in, out, connection.getContentLengthLong());
       }
       whole = true;
       return new Result.Saved(temporary);
@@ -143,17 +144,17 @@ final class SnapshotDownload {
     return key == null ? out : new EncryptingOutput(file, out, key, new SecureRandom());
   }
 
-  private void copy(InputStream in, OutputStream out) throws IOException {
+  private void copy(InputStream in, OutputStream out, long sizeBytes) throws IOException {
+    progress.begin("downloading", sizeBytes);
     byte[] buffer = new byte[BUFFER_BYTES];
     long bytes = 0;
-    long reported = 0;
     for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
       out.write(buffer, 0, read);
       bytes += read;
-      if (bytes - reported >= PROGRESS_BYTES) {
-        reported = bytes;
-        progress.accept(bytes);
-      }
+      progress.advance(read);
+    }
+    if (bytes < sizeBytes) {
+      throw new EOFException("only %d of %d bytes arrived".formatted(bytes, sizeBytes));
     }
   }
 

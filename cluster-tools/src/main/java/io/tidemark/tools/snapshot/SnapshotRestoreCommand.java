@@ -10,6 +10,7 @@ import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.restore.RestorePlan;
 import io.tidemark.node.restore.RestoredDirectory;
 import io.tidemark.snapshot.BrokenSnapshotException;
+import io.tidemark.snapshot.ProgressReporter;
 import io.tidemark.snapshot.SnapshotContent;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.SnapshotSource;
@@ -171,7 +172,10 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
   private int restore(NodeConfig config, long restoredMillis) {
     try {
       SnapshotSource source = decryption.of(file);
-      SnapshotContent backup = SnapshotFile.inspect(source);
+      SnapshotContent backup;
+      try (ProgressReporter progress = ProgressLines.start(spec)) {
+        backup = SnapshotFile.inspect(source.reportingTo(progress));
+      }
       KeyText newRootKey = newRootKey(backup);
       RootKey root =
           newRootKey == null ? givenRootKey() : new RootKey(newRootKey.id(), newRootKey.hash());
@@ -181,8 +185,12 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
       if (refusal != null) {
         return fail(ExitCode.USAGE, refusal);
       }
-      SnapshotSummary state =
-          RestoredDirectory.write(source, plan, config.dataDir(), config.name());
+      SnapshotSummary state;
+      try (ProgressReporter progress = ProgressLines.start(spec)) {
+        state =
+            RestoredDirectory.write(
+                source.reportingTo(progress), plan, config.dataDir(), config.name());
+      }
       RestoreText text = new RestoreText(decryption.named(file), config, plan, state, newRootKey);
       CommandOutput.print(spec, output == ClientOptions.Output.JSON ? text.json() : text.table());
       return ExitCode.OK.code();

@@ -1,6 +1,8 @@
 package io.tidemark.tools.snapshot;
 
 import io.tidemark.snapshot.BrokenSnapshotException;
+import io.tidemark.snapshot.Progress;
+import io.tidemark.snapshot.ProgressReporter;
 import io.tidemark.snapshot.SnapshotContent;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.SnapshotSource;
@@ -10,7 +12,6 @@ import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
-import java.io.Console;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,7 +19,6 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,8 +69,11 @@ final class SnapshotSaveCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       return fail(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
-    SnapshotDownload download = new SnapshotDownload(client.endpoints(), progress(), key);
-    return switch (download.to(file)) {
+    SnapshotDownload.Result downloaded;
+    try (ProgressReporter progress = ProgressLines.start(spec)) {
+      downloaded = new SnapshotDownload(client.endpoints(), progress, key).to(file);
+    }
+    return switch (downloaded) {
       case SnapshotDownload.Result.Saved(Path temporary) ->
           finish(
               temporary,
@@ -81,8 +84,9 @@ final class SnapshotSaveCommand implements Callable<Integer> {
 
   private int finish(Path temporary, SnapshotSource source) throws IOException {
     SnapshotContent content;
-    try {
-      content = SnapshotFile.inspect(source);
+    try (ProgressReporter progress = ProgressLines.start(spec)) {
+      content = SnapshotFile.inspect(source.reportingTo(progress));
+      progress.begin("syncing the file", Progress.UNKNOWN);
       SnapshotDownload.publish(temporary, file);
     } catch (BrokenSnapshotException e) {
       return fail(ExitCode.FAILED, "what the node sent " + e.found());
@@ -106,19 +110,6 @@ final class SnapshotSaveCommand implements Callable<Integer> {
                       content.summary().applied().index());
         });
     return ExitCode.OK.code();
-  }
-
-  /** Returns a callback that updates a progress line if there is a terminal. */
-  @SuppressWarnings("SystemConsoleNull") // JDK 25 returns null when there is no terminal.
-  private LongConsumer progress() {
-    @Nullable Console console = System.console();
-    if (console == null || !console.isTerminal()) {
-      return bytes -> {};
-    }
-    return bytes -> {
-      spec.commandLine().getErr().print("\r%d MiB ".formatted(bytes >> 20));
-      spec.commandLine().getErr().flush();
-    };
   }
 
   private int fail(ExitCode code, String line) {

@@ -1,6 +1,8 @@
 package io.tidemark.tools.snapshot;
 
 import io.tidemark.snapshot.BrokenSnapshotException;
+import io.tidemark.snapshot.ProgressReporter;
+import io.tidemark.snapshot.SnapshotContent;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
@@ -39,14 +41,19 @@ final class SnapshotStatusCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try {
-      SnapshotText text =
-          new SnapshotText(file, SnapshotFile.inspect(decryption.of(file)), InstantSource.system());
+      SnapshotText text = new SnapshotText(file, inspect(), InstantSource.system());
       CommandOutput.print(spec, output == ClientOptions.Output.JSON ? text.json() : text.table());
       return ExitCode.OK.code();
     } catch (BrokenSnapshotException e) {
       return fail("%s %s".formatted(file, e.found()));
     } catch (UncheckedIOException | IllegalArgumentException e) {
       return fail(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private SnapshotContent inspect() {
+    try (ProgressReporter progress = ProgressLines.start(spec)) {
+      return SnapshotFile.inspect(decryption.of(file).reportingTo(progress));
     }
   }
 

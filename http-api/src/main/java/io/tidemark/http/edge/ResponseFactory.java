@@ -8,11 +8,14 @@ import io.micronaut.http.MediaType;
 import io.micronaut.http.MutableHttpResponse;
 import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.micronaut.http.server.types.files.StreamedFile;
+import io.netty.channel.Channel;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.problem.ProblemType;
 import jakarta.inject.Singleton;
+import java.io.FilterInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -58,23 +61,38 @@ public final class ResponseFactory {
   /**
    * Returns a response that streams a file.
    *
-   * @param content closed once it is sent or the client disconnects
+   * @param content closed once it is sent or the client disconnects. If reading it fails, the
+   *     connection is closed
    */
   public MutableHttpResponse<StreamedFile> file(
       Exchange exchange, String name, long sizeBytes, InputStream content) {
+    InputStream body = content;
     if (exchange.request() instanceof NettyHttpRequest<?> request) {
+      Channel channel = request.getChannelHandlerContext().channel();
+      body = closingOnFailure(content, channel);
       // Micronaut closes the stream after sending it, but leaks it if the client disconnects first.
-      request
-          .getChannelHandlerContext()
-          .channel()
-          .closeFuture()
-          .addListener(closed -> content.close());
+      channel.closeFuture().addListener(closed -> content.close());
     }
     StreamedFile file =
-        new StreamedFile(content, MediaType.APPLICATION_OCTET_STREAM_TYPE, 0, sizeBytes);
+        new StreamedFile(body, MediaType.APPLICATION_OCTET_STREAM_TYPE, 0, sizeBytes);
     MutableHttpResponse<StreamedFile> response = HttpResponse.ok(file.attach(name));
     addCommonHeaders(exchange, response);
     return response;
+  }
+
+  /** Micronaut would leave the connection open, and the client waiting for the rest. */
+  private static InputStream closingOnFailure(InputStream content, Channel channel) {
+    return new FilterInputStream(content) {
+      @Override
+      public int read(byte[] buffer, int offset, int length) throws IOException {
+        try {
+          return in.read(buffer, offset, length);
+        } catch (IOException e) {
+          var _ = channel.close();
+          throw e;
+        }
+      }
+    };
   }
 
   /** Returns an error response. */

@@ -34,7 +34,9 @@ import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.tls.PeerTransport;
 import io.tidemark.replica.ReplicaStateMachine;
 import io.tidemark.replica.disk.SkippedEntries;
+import io.tidemark.snapshot.LogicalBackup;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -290,6 +292,11 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   /** Returns the position of the newest durable snapshot, or {@link LogPosition#NOTHING}. */
   public LogPosition latestSnapshot() {
     return stateMachine.latestSnapshot();
+  }
+
+  /** See {@link ReplicaStateMachine#openBackup}. */
+  public LogicalBackup openBackup(Path work) throws IOException {
+    return stateMachine.openBackup(work);
   }
 
   /** Returns the interface for requests to other members. */

@@ -2,28 +2,29 @@ package io.tidemark.node.service;
 
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.snapshot.SnapshotSummary;
 import java.io.InputStream;
 
 /** Creates backups of the whole replicated state. */
 public interface Backups {
 
   /**
-   * Creates a backup that contains everything acknowledged before the call. Blocks while the state
-   * is copied, so call it from a virtual thread.
+   * Creates a backup that contains everything acknowledged before the call. Blocks while a snapshot
+   * is taken, so call it from a virtual thread.
    */
   Result<Backup> backup(RequestContext context);
 
   /**
-   * A finished backup, in the snapshot file format.
+   * A backup in the logical snapshot format, which is produced while it is read.
    *
-   * @param content the whole file. Closing the stream frees its disk space, and is idempotent
+   * @param index the last log index that it includes
+   * @param content the whole file. Reading fails if the backup is aborted. Closing the stream
+   *     releases the snapshot, does not block, and is idempotent
    */
-  record Backup(SnapshotSummary summary, InputStream content) {
+  record Backup(String clusterId, long index, long sizeBytes, InputStream content) {
 
     /** Returns a file name made of the cluster id and the log index. */
     public String name() {
-      return "tidemark-%s-%d.snapshot".formatted(summary.clusterId(), summary.applied().index());
+      return "tidemark-%s-%d.snapshot".formatted(clusterId, index);
     }
   }
 }

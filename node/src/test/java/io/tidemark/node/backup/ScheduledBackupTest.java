@@ -15,7 +15,9 @@ import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.schedule.TestingScheduler;
 import io.tidemark.snapshot.BrokenSnapshotException;
+import io.tidemark.snapshot.SnapshotExport;
 import io.tidemark.snapshot.SnapshotFile;
+import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.snapshot.encrypted.BackupKey;
 import io.tidemark.snapshot.encrypted.EncryptedBackup;
 import java.io.IOException;
@@ -61,6 +63,11 @@ final class ScheduledBackupTest {
         new BackupSchedule(backups, 60_000, 2, encryptTo),
         new BackupService(
             state,
+            work -> {
+              Path snapshot = work.resolve("snapshot");
+              state.read(view -> SnapshotFile.write(view, snapshot));
+              return SnapshotExport.of(SnapshotSource.of(snapshot));
+            },
             new QuorumRead(node.log, node.sight),
             node.sight,
             directory.resolve("work"),

@@ -56,7 +56,7 @@ final class SnapshotResource {
   HttpResponse<?> downloadSnapshot(Exchange exchange) throws ApiErrorException {
     responses.negotiate(exchange, List.of(MediaType.APPLICATION_OCTET_STREAM));
     Backup backup = valueOrThrow(services.open().backups().backup(exchange.context()));
-    return responses.file(exchange, backup.name(), backup.summary().sizeBytes(), backup.content());
+    return responses.file(exchange, backup.name(), backup.sizeBytes(), backup.content());
   }
 
   /** Make a member take a local snapshot. */

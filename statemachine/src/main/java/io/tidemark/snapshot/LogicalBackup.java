@@ -1,0 +1,27 @@
+package io.tidemark.snapshot;
+
+import io.tidemark.core.value.LogPosition;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+
+/** The state at one log position, ready to be written as a logical snapshot. Not thread-safe. */
+public interface LogicalBackup extends Closeable {
+
+  String clusterId();
+
+  /** Returns the last log position that the backup includes. */
+  LogPosition applied();
+
+  /** Returns exactly how many bytes {@link #writeTo} writes. */
+  long sizeBytes();
+
+  /**
+   * Writes the bytes that {@link SnapshotFile#write} produces for this state, with bounded memory,
+   * and leaves the stream open. The final checksum is only written after every row was verified, so
+   * the output of a failed call is never a valid backup.
+   *
+   * @throws BrokenSnapshotException if the stored state is corrupt
+   */
+  SnapshotSummary writeTo(OutputStream out) throws IOException;
+}

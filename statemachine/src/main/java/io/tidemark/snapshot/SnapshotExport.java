@@ -1,0 +1,79 @@
+package io.tidemark.snapshot;
+
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.Sha256;
+import io.tidemark.encoding.Schema;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+
+/** Converts a snapshot of either format, with its checkpoint, to a logical one. */
+public final class SnapshotExport implements LogicalBackup {
+
+  private final SnapshotSource source;
+  private final SnapshotHeader header;
+  private final long sizeBytes;
+
+  private SnapshotExport(SnapshotSource source, SnapshotHeader header, long sizeBytes) {
+    this.source = source;
+    this.header = header;
+    this.sizeBytes = sizeBytes;
+  }
+
+  /**
+   * Verifies the snapshot file and opens its checkpoint, without reading the history's rows. The
+   * caller keeps the files unchanged until the export is written.
+   *
+   * @throws BrokenSnapshotException if the snapshot is invalid
+   */
+  public static SnapshotExport of(SnapshotSource source) throws IOException {
+    SnapshotInput.requireIntact(source);
+    SnapshotHeader header = SnapshotInput.header(source);
+    String manifest = header.manifest();
+    if (manifest == null) {
+      return new SnapshotExport(source, header, source.sizeBytes());
+    }
+    try (SnapshotHistory history =
+        SnapshotHistory.open(source, manifest, header.applied().index())) {
+      // The logical header lacks the manifest's id.
+      return new SnapshotExport(
+          source, header, source.sizeBytes() - Sha256.BYTES + history.sizeBytes(Schema.CURRENT));
+    }
+  }
+
+  @Override
+  public String clusterId() {
+    return header.clusterId();
+  }
+
+  @Override
+  public LogPosition applied() {
+    return header.applied();
+  }
+
+  @Override
+  public long sizeBytes() {
+    return sizeBytes;
+  }
+
+  @Override
+  public SnapshotSummary writeTo(OutputStream out) throws IOException {
+    SnapshotHeader logical = new SnapshotHeader(clusterId(), header.epoch(), applied(), null);
+    return SnapshotOutput.write(logical, this::copyRows, out, Schema.CURRENT);
+  }
+
+  private long copyRows(RowOutput out) throws IOException {
+    SnapshotInput.Rows copy = (section, key, record) -> out.writeRow(section.tag(), key, record);
+    try {
+      return out.finish(
+          SnapshotInput.read(source, SnapshotInput.Extent.WITH_HISTORY, copy, Schema.CURRENT)
+              .cluster());
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  /** Does nothing: files are only open during a call. */
+  @Override
+  public void close() {}
+}
