@@ -1,5 +1,6 @@
 package io.tidemark.tools.cluster;
 
+import picocli.CommandLine.ParseResult;
 import io.tidemark.http.api.ProblemDetails;
 import io.tidemark.http.api.cluster.AddRequest;
 import io.tidemark.http.api.cluster.Cluster;
@@ -22,6 +23,8 @@ import picocli.CommandLine.Model.CommandSpec;
 /**
  * The steps of a membership change. Each step is an idempotent request that is retried until it
  * completes, is rejected, or the wait expires. The reason for waiting goes to standard error.
+ *
+ * <p>Unless {@code --wait} was given, the wait starts again whenever the leader reports that the change is in progress, because catching up can take hours. The leader aborts a change that has stalled, and from then on the wait runs out.
  */
 final class MemberSteps {
 
@@ -32,7 +35,9 @@ final class MemberSteps {
   private final CommandSpec spec;
   private final ClientOptions client;
   private final LongSupplier nanos;
-  private final long deadlineNanos;
+  private final long waitNanos;
+  private long deadlineNanos;
+  private boolean extensible;
   private String waitingFor = "";
 
   /** The result of a step. */
@@ -53,7 +58,10 @@ final class MemberSteps {
     this.spec = spec;
     this.client = client;
     this.nanos = nanos;
-    this.deadlineNanos = nanos.getAsLong() + wait.toNanos();
+    this.waitNanos = wait.toNanos();
+    this.deadlineNanos = nanos.getAsLong() + waitNanos;
+    ParseResult arguments = spec.commandLine().getParseResult();
+    this.extensible = arguments == null || !arguments.hasMatchedOption("--wait");
   }
 
   /** Fetches the current members. On failure, prints the reason and returns null. */
@@ -125,6 +133,7 @@ final class MemberSteps {
   }
 
   private Ended send(ApiCall call) {
+    boolean begun = false;
     while (true) {
       ApiResult result = client.call(call);
       if (!(result instanceof ApiResult.Response response)) {
@@ -138,9 +147,16 @@ final class MemberSteps {
                 .orElse(0L));
       }
       Optional<ProblemDetails> problem = response.tryAs(ProblemDetails.class);
+      boolean notReady = problem.map(ProblemDetails::code).orElse("").equals(NOT_READY);
+      if (response.status() == 202 && extensible) {
+        begun = true;
+        deadlineNanos = nanos.getAsLong() + waitNanos;
+      } else if (begun && notReady) {
+        extensible = false;
+      }
       boolean retry =
           response.status() == 202
-              || problem.map(ProblemDetails::code).orElse("").equals(NOT_READY)
+              || notReady
               || (response.status() == 503
                   && problem.filter(ProblemDetails::retryable).isPresent());
       if (!retry || !waited(problem.map(ProblemDetails::detail).orElse("still in progress"))) {

@@ -1,0 +1,52 @@
+package io.tidemark.tools.cluster;
+
+import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.ExitCode;
+import io.tidemark.tools.FakeNode;
+import java.util.function.LongSupplier;
+import java.io.PrintWriter;
+import org.junit.jupiter.api.Test;
+import java.util.concurrent.TimeUnit;
+import java.io.Writer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** How long a membership change is awaited. Each request takes 11 minutes on the test's clock. */
+final class MemberStepsTest {
+
+  @Command
+  static final class Options {
+    @Mixin ClientOptions client = new ClientOptions();
+    @Mixin MemberOptions member = new MemberOptions();
+  }
+
+  @Test
+  void theDefaultWaitLastsWhileTheChangeIsInProgress() {
+    try (FakeNode node = FakeNode.answering(200, "{}").first(202, "{}")) {
+      assertInstanceOf(MemberSteps.Ended.Done.class, add(node, "--endpoints", node.url()));
+    }
+  }
+
+  @Test
+  void anExplicitWaitIsALimit() {
+    try (FakeNode node = FakeNode.answering(200, "{}").first(202, "{}")) {
+      assertEquals(
+          new MemberSteps.Ended.Failed(ExitCode.OUTCOME_UNKNOWN.code()),
+          add(node, "--endpoints", node.url(), "--wait", "10m"));
+    }
+  }
+
+  private static MemberSteps.Ended add(FakeNode node, String... arguments) {
+    Options options = new Options();
+    CommandLine line = new CommandLine(options).setErr(new PrintWriter(Writer.nullWriter()));
+    line.parseArgs(arguments);
+    LongSupplier nanos = () -> TimeUnit.MINUTES.toNanos(11L * node.calls().size());
+    return new MemberSteps(line.getCommandSpec(), options.client, options.member.duration(), nanos)
+        .add("n4", "h4:7400", false, 7);
+  }
+}
