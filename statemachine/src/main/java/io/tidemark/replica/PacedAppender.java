@@ -1,22 +1,35 @@
 package io.tidemark.replica;
 
+import io.tidemark.core.value.NodeName;
+import io.tidemark.replica.transfer.FollowerCatchUp;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.AwaitForSignal;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Ratis' thread that sends entries to one follower, changed only in how it waits between messages.
- * What it sends and how it handles responses are unchanged.
+ * Ratis' thread that sends entries to one follower, changed in how it waits between messages and in
+ * when it sends a snapshot. How it handles responses is unchanged.
  *
  * <ol>
  *   <li>It only wakes up when there is something to send. Ratis wakes it up to five times per
  *       entry.
  *   <li>No signal is lost. Ratis loses one that arrives just before the thread waits.
  *   <li>It follows the {@link SendingPace}.
+ *   <li>While the follower downloads a checkpoint, it sends only heartbeats; see {@link
+ *       FollowerCatchUp}.
  * </ol>
  */
 final class PacedAppender extends GrpcLogAppender {
@@ -40,8 +53,85 @@ final class PacedAppender extends GrpcLogAppender {
         }
       };
 
+  private final FollowerCatchUp catchUp;
+
+  /** Whether the follower needs a snapshot that can't be sent yet. */
+  private volatile boolean waiting;
+
+  /** Whether this appender has fallen silent, so that Ratis aborts a join that has stalled. */
+  private volatile boolean abandoned;
+
   PacedAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
     super(server, leader, follower);
+    this.catchUp =
+        new FollowerCatchUp(
+            ((ReplicaStateMachine) server.getStateMachine()).checkpointSender(),
+            new NodeName(follower.getId().toString()),
+            follower.getPeer().getAddress(),
+            Thread::startVirtualThread);
+  }
+
+  @Override
+  public void run() throws IOException {
+    try (catchUp) {
+      super.run();
+    }
+  }
+
+  /** Releases at once, because the next leader may replace this member's snapshots. */
+  @Override
+  public CompletableFuture<LifeCycle.State> stopAsync() {
+    catchUp.close();
+    return super.stopAsync();
+  }
+
+  @Override
+  public @Nullable SnapshotInfo shouldInstallSnapshot() {
+    SnapshotInfo newest = super.shouldInstallSnapshot();
+    if (newest == null) {
+      waiting = false;
+      catchUp.replicating(getFollower().getMatchIndex());
+      return null;
+    }
+    abandoned = abandoned || (catchUp.hasStalled() && isJoining());
+    boolean responsive =
+        getFollower().getLastRpcResponseTime().elapsedTimeMs() < RaftSettings.REQUEST_MILLIS;
+    SnapshotInfo snapshot = abandoned ? null : catchUp.snapshotToSend(newest, responsive);
+    waiting = snapshot == null;
+    return snapshot;
+  }
+
+  private boolean isJoining() {
+    return getServer()
+            .getRaftConf()
+            .getPeer(getFollowerId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
+        == null;
+  }
+
+  /** Ratis only knows the position of the newest snapshot, but an older one may have been sent. */
+  @Override
+  public @Nullable TermIndex getPrevious(long nextIndex) {
+    TermIndex previous = super.getPrevious(nextIndex);
+    return previous == null ? catchUp.snapshotAt(nextIndex - 1) : previous;
+  }
+
+  @Override
+  public boolean shouldSendAppendEntries() {
+    return waiting ? getHeartbeatWaitTimeMs() <= 0 : super.shouldSendAppendEntries();
+  }
+
+  @Override
+  public long getHeartbeatWaitTimeMs() {
+    return abandoned ? RaftSettings.REQUEST_MILLIS : super.getHeartbeatWaitTimeMs();
+  }
+
+  @Override
+  public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+      throws RaftLogIOException {
+    if (!waiting) {
+      return super.newAppendEntriesRequest(callId, heartbeat);
+    }
+    return getHeartbeatWaitTimeMs() <= 0 ? super.newAppendEntriesRequest(callId, true) : null;
   }
 
   @Override

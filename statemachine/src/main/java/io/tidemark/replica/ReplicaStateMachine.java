@@ -13,6 +13,8 @@ import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.RaftFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;
+import io.tidemark.replica.transfer.CheckpointReceiver;
+import io.tidemark.replica.transfer.CheckpointSender;
 import io.tidemark.snapshot.LogicalBackup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -130,6 +132,16 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   /** Returns the position of the newest durable snapshot, or {@link LogPosition#NOTHING}. */
   public LogPosition latestSnapshot() {
     return replica.snapshots().position();
+  }
+
+  /** Returns the side of checkpoint transfers that this member uses as leader. */
+  public CheckpointSender checkpointSender() {
+    return replica.sender();
+  }
+
+  /** Returns the side of checkpoint transfers that this member uses as follower. */
+  public CheckpointReceiver checkpointReceiver() {
+    return replica.receiver();
   }
 
   /** Announces a deliberate shutdown, so that closing the server is not treated as a fault. */

@@ -1,6 +1,5 @@
 package io.tidemark.tools.cluster;
 
-import picocli.CommandLine.ParseResult;
 import io.tidemark.http.api.ProblemDetails;
 import io.tidemark.http.api.cluster.AddRequest;
 import io.tidemark.http.api.cluster.Cluster;
@@ -19,12 +18,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
 
 /**
  * The steps of a membership change. Each step is an idempotent request that is retried until it
  * completes, is rejected, or the wait expires. The reason for waiting goes to standard error.
  *
- * <p>Unless {@code --wait} was given, the wait starts again whenever the leader reports that the change is in progress, because catching up can take hours. The leader aborts a change that has stalled, and from then on the wait runs out.
+ * <p>Unless {@code --wait} was given, the wait starts again whenever the leader reports that the
+ * change is in progress, because catching up can take hours. The leader aborts a change that has
+ * stalled, and from then on the wait runs out.
  */
 final class MemberSteps {
 

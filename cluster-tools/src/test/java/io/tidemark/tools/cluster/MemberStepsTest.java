@@ -1,17 +1,16 @@
 package io.tidemark.tools.cluster;
 
-import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.client.ExitCode;
-import io.tidemark.tools.FakeNode;
-import java.util.function.LongSupplier;
-import java.io.PrintWriter;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
-import java.io.Writer;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.tidemark.tools.FakeNode;
+import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.ExitCode;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

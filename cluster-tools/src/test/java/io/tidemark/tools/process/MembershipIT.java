@@ -84,6 +84,14 @@ final class MembershipIT {
     begin();
     RealNode lost = cluster.others(cluster.awaitLeader()).getFirst();
     List<RealNode> others = cluster.others(lost);
+    cluster.put("invoices", "{\"kind\":\"sequence\",\"mode\":\"gapless\"}");
+    String order = "{\"namespace\":\"invoices\",\"ref\":\"order-1\"}";
+    Answer document = lost.generate(order);
+    assertTrue(document.ok(), document::toString);
+    for (RealNode node : others) {
+      String path = "/v1/cluster/members/%s/snapshot".formatted(node.name());
+      assertTrue(node.call("POST", path, Map.of(), "").ok());
+    }
     try (Load load = Load.paced()) {
       others.forEach(node -> ask(load, node));
       load.start();
@@ -100,6 +108,8 @@ final class MembershipIT {
       lost.awaitReady(RealCluster.PATIENCE);
       assertEquals(List.of("n1", "n2", "n3"), voters(lost));
       assertTrue(lost.generate(IdKind.SEQUENCE.one()).ok());
+      assertTrue(lost.logText().contains("the checkpoint is complete"), lost::logText);
+      assertEquals(document.json().required("id"), lost.generate(order).json().required("id"));
       load.stop();
       assertEquals(List.of(), load.violations());
       others.forEach(node -> assertEquals(List.of(), load.of(node).failures()));

@@ -46,9 +46,6 @@ final class MemberChanges implements MembershipChanger {
   /** The timeout for confirming leadership, and for transferring it. */
   private static final long STEP_MILLIS_MAX = 2_000;
 
-  /** A generous upper bound, because a new node may take long to catch up. */
-  private static final long CHANGE_MILLIS_MAX = TimeUnit.MINUTES.toMillis(30);
-
   private static final long DISMISS_MILLIS_MAX = 1_000;
 
   private final Division division;
@@ -243,6 +240,10 @@ final class MemberChanges implements MembershipChanger {
                 .formatted(change.node(), response.leader()));
   }
 
+  /**
+   * Has no timeout of its own, because a new node may take hours to catch up. Raft ends the change
+   * if the node is silent or stalls, or if this node loses its leadership.
+   */
   private Result set(MemberChange change, ChangePlan.Change planned) {
     ChangePlan.Joining newcomer = planned.joins();
     staged = newcomer == null ? null : new Staged(change, newcomer);
@@ -253,10 +254,6 @@ final class MemberChanges implements MembershipChanger {
               .setConfiguration(planned)
               .thenApply(this::toResult)
               .exceptionally(thrown -> refused(thrown))
-              .completeOnTimeout(
-                  Result.notDone(Verdict.UNKNOWN, "it took too long"),
-                  CHANGE_MILLIS_MAX,
-                  TimeUnit.MILLISECONDS)
               .join();
     } finally {
       staged = null;
@@ -302,7 +299,7 @@ final class MemberChanges implements MembershipChanger {
       case ReconfigurationTimeoutException e ->
           Result.notDone(
               Verdict.NOT_YET,
-              "the new node made no progress for %d s; see its log"
+              "the new node was silent for %d s, or its download made no progress; see its log"
                   .formatted(RaftServers.STAGING_MILLIS_MAX / 1000));
       case SetConfigurationException e ->
           Result.notDone(

@@ -10,10 +10,12 @@ import io.tidemark.node.exchange.Dismiss;
 import io.tidemark.node.exchange.Drain;
 import io.tidemark.node.exchange.HandOver;
 import io.tidemark.node.exchange.Inquiry;
+import io.tidemark.node.exchange.OfferCheckpoint;
 import io.tidemark.node.exchange.PeerExchange;
 import io.tidemark.node.exchange.Pending;
 import io.tidemark.node.exchange.Probe;
 import io.tidemark.node.exchange.Propose;
+import io.tidemark.node.exchange.ReadCheckpoint;
 import io.tidemark.node.exchange.ReadIndex;
 import io.tidemark.node.exchange.TakeSnapshot;
 import io.tidemark.node.identity.DataDirectory;
@@ -53,7 +55,8 @@ final class MemberExchange implements PeerExchange {
       Leadership leadership,
       MemberChanges changes,
       MembershipWatch membership,
-      OnDemandSnapshots snapshot) {}
+      OnDemandSnapshots snapshot,
+      CheckpointExchange checkpoints) {}
 
   /**
    * @param directory must have an identity
@@ -230,6 +233,30 @@ final class MemberExchange implements PeerExchange {
     return now == null || !request.clusterId().equals(identity().clusterId())
         ? CompletableFuture.completedFuture(Pending.Response.NONE)
         : now.changes().pending(request.timeoutMillis()).thenApply(Pending.Response::of);
+  }
+
+  @Override
+  public CompletableFuture<OfferCheckpoint.Response> offerCheckpoint(
+      OfferCheckpoint.Request request) {
+    Running now = running;
+    return now == null || !request.clusterId().equals(identity().clusterId())
+        ? noTransfer(request.clusterId())
+        : now.checkpoints().handle(request);
+  }
+
+  @Override
+  public CompletableFuture<ReadCheckpoint.Response> readCheckpoint(ReadCheckpoint.Request request) {
+    Running now = running;
+    return now == null || !request.clusterId().equals(identity().clusterId())
+        ? noTransfer(request.clusterId())
+        : now.checkpoints().handle(request);
+  }
+
+  private <T> CompletableFuture<T> noTransfer(String clusterId) {
+    return CompletableFuture.failedFuture(
+        new IllegalStateException(
+            "node %s of cluster %s can't transfer a checkpoint of cluster %s now"
+                .formatted(identity().node(), identity().clusterId(), clusterId)));
   }
 
   private Identity identity() {

@@ -74,6 +74,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   private final RaftServer server;
   private final ReplicaStateMachine stateMachine;
   private final ExchangeClient client;
+  private final CheckpointExchange checkpoints;
   private final Division division;
   private final PendingSubmissions pending;
   private final LogRoute route;
@@ -165,6 +166,13 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
                     client,
                     SkipAgreement.report(SkippedEntries.open(setup.directory().replica()), null)
                         .agreed())));
+    this.checkpoints =
+        new CheckpointExchange(
+            division,
+            stateMachine,
+            setup.addresses(),
+            new ExchangeClient(setup.transport(), setup.peerIdentity()));
+    stateMachine.checkpointSender().connect(checkpoints);
     exchange.open(
         new MemberExchange.Running(
             division,
@@ -175,7 +183,8 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
             changes,
             membership,
             new OnDemandSnapshots(
-                new ReplicaSnapshotSource(stateMachine, files), setup.ports().nanoTicker())));
+                new ReplicaSnapshotSource(stateMachine, files), setup.ports().nanoTicker()),
+            checkpoints));
     this.transport = setup.transport();
     this.peerIdentity = setup.peerIdentity();
     this.certificate =
@@ -373,6 +382,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     stateMachine.expectClose();
     timer.shutdownNow();
     client.close();
+    checkpoints.close();
     RaftResponderCheck.unregister(peerIdentity);
     Thread closing =
         Thread.ofPlatform().daemon().name("tidemark-raft-close").start(this::closeRaft);

@@ -1,41 +1,40 @@
 package io.tidemark.replica.transfer;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.function.BooleanSupplier;
-import org.awaitility.core.ConditionFactory;
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.tidemark.replica.disk.DurableFiles;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import io.tidemark.core.value.LogPosition;
-import io.tidemark.snapshot.Manifest;
-import io.tidemark.store.MemoryStore;
-import io.tidemark.core.value.NodeName;
-import java.util.Objects;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.util.Random;
-import io.tidemark.replica.disk.ReplicaDirectory;
-import io.tidemark.core.ReplicatedState;
-import io.tidemark.snapshot.SnapshotFile;
-import org.apache.ratis.statemachine.SnapshotInfo;
-import io.tidemark.replica.disk.SnapshotStorage;
-import java.nio.file.StandardOpenOption;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.io.UncheckedIOException;
-
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.replica.disk.DurableFiles;
+import io.tidemark.replica.disk.ReplicaDirectory;
+import io.tidemark.replica.disk.SnapshotStorage;
+import io.tidemark.snapshot.Manifest;
+import io.tidemark.snapshot.SnapshotFile;
+import io.tidemark.store.MemoryStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A leader's and a follower's side of a transfer, with real files but without Raft. */
@@ -65,7 +64,8 @@ class CheckpointTransferTest implements TransferEvents {
     leader = storage("leader");
     manifest = takeSnapshot(10, 1, 2);
     sender = new CheckpointSender(leader, (detail, _) -> halts.add(detail), this, nanos::get);
-    sender.connect((_, _, manifestId, _) -> progress = receiver.offer(LEADER, manifestId, this::read));
+    sender.connect(
+        (_, _, manifestId, _) -> progress = receiver.offer(LEADER, manifestId, this::read));
     catchUp = new FollowerCatchUp(sender, FOLLOWER, "n2:1", Runnable::run);
     startFollower();
   }
@@ -97,7 +97,8 @@ class CheckpointTransferTest implements TransferEvents {
     linkBreaksAfter = Long.MAX_VALUE;
 
     assertEquals(20, transfer().getIndex());
-    assertEquals(3 * TABLE_BYTES + first.text().length() + manifest.text().length(), received.get());
+    assertEquals(
+        3 * TABLE_BYTES + first.text().length() + manifest.text().length(), received.get());
     assertFalse(Files.exists(table(follower, first)));
   }
 
@@ -121,7 +122,8 @@ class CheckpointTransferTest implements TransferEvents {
   void aLeaderHaltsOnItsOwnDamage(String damage) throws IOException {
     Path file =
         switch (damage) {
-          case "manifest" -> leader.checkpoints().directory().resolve(Manifest.storedName(manifest.id()));
+          case "manifest" ->
+              leader.checkpoints().directory().resolve(Manifest.storedName(manifest.id()));
           case "snapshot", "header" -> leader.latestFile();
           default -> table(leader, manifest);
         };
@@ -169,7 +171,7 @@ class CheckpointTransferTest implements TransferEvents {
   void theSnapshotAndItsLogAreRetainedUntilTheFollowerHasCaughtUp() throws IOException {
     interruptWithinTheSecondTable();
     for (int i = 2; i <= 5; i++) {
-      takeSnapshot(10 * i, 10 + i);
+      takeSnapshot(10L * i, 10 + i);
     }
     assertEquals(9, sender.purgeLimit(50));
     linkBreaksAfter = Long.MAX_VALUE;
@@ -272,7 +274,10 @@ class CheckpointTransferTest implements TransferEvents {
   }
 
   private static ConditionFactory waiting() {
-    return await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(20)).pollInSameThread();
+    return await()
+        .atMost(Duration.ofSeconds(60))
+        .pollInterval(Duration.ofMillis(20))
+        .pollInSameThread();
   }
 
   private SnapshotInfo heartbeat() {
