@@ -57,7 +57,6 @@ final class RocksOptions {
             .setPinTopLevelIndexAndFilter(true)
             .setPinL0FilterAndIndexBlocksInCache(true);
     return withMemtableChecksums()
-        .setParanoidFileChecks(true)
         .setTableFormatConfig(files)
         .setCompressionType(CompressionType.LZ4_COMPRESSION)
         .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION)
