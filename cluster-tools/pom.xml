@@ -146,9 +146,10 @@
           <execution>
             <!--
               RocksDB's jar holds 15 native libraries. The distribution gets its classes, and the
-              libraries of the platforms that LMDB supports too; build/own-runtime keeps only one.
+              unpacked libraries of both stores for Linux and macOS on x86-64 and arm64.
+              build/own-runtime keeps those of one platform.
             -->
-            <id>rocksdb</id>
+            <id>native-libraries</id>
             <phase>package</phase>
             <goals>
               <goal>run</goal>
@@ -167,6 +168,10 @@
                   <patternset includes="*-linux64*.so,*-linux-aarch64*.so,*-osx-*.jnilib"/>
                   <!-- The names that RocksDB.loadLibrary(List) looks for. -->
                   <globmapper from="librocksdbjni-*" to="librocksdbjnijni-*"/>
+                </unzip>
+                <unzip src="${org.lmdbjava:native:jar}" dest="${home}/native">
+                  <patternset includes="**/*.so"/>
+                  <globmapper from="org/lmdbjava/native/*" to="liblmdb-*"/>
                 </unzip>
               </target>
             </configuration>

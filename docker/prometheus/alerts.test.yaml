@@ -376,6 +376,17 @@ tests:
         eval_time: 61m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkDrainedLong", alertstate="firing", job="tidemark", node="n2", severity="warning"}', value: 1}]
 
+  - name: a member whose history differs
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x40'}
+      - {series: 'tidemark_history_mismatches{job="tidemark", node="n1"}', values: '0x8 1x32'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 2m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 3m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkHistoryMismatch", alertstate="firing", job="tidemark", node="n1", severity="critical"}', value: 1}]
+
   - name: a compensation that has failed too often
     interval: 15s
     input_series:

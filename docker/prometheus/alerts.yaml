@@ -149,6 +149,13 @@ groups:
           summary: "the state has {{ $value | humanizePercentage }} of its rows; from 80 % on new rows are refused"
           action: "Stop creating namespaces; deleting them frees no rows. See docs/operations/storage.md, When the state is full."
 
+      - alert: TidemarkHistoryMismatch
+        expr: tidemark_history_mismatches{job="tidemark"} > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "the history of {{ $labels.node }} differs from that of {{ $value }} other members"
+          action: "tidemark check quorum names them; see docs/operations/monitoring.md, Comparing replicas."
+
       - alert: TidemarkCompensationDead
         expr: max(tidemark_compensations_dead{job="tidemark"}) > 0
         for: 1m

@@ -12,6 +12,7 @@ import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.RunningServer.Reply;
+import io.tidemark.node.peer.HistoryReport;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.PendingMember;
 import io.tidemark.node.peer.TlsState;
@@ -195,7 +196,8 @@ final class ObservationTest {
                     "",
                     1_700_000_000_005L,
                     new Vitals(true, 300, 1_000, 16, 4_096)
-                        .withTls(new TlsState("prefer", 1_700_000_000_000L))),
+                        .withTls(new TlsState("prefer", 1_700_000_000_000L))
+                        .withHistory(new HistoryReport(List.of(), List.of("n3")))),
                 new MemberStatus(
                     new NodeName("n3"),
                     MemberStatus.Role.LISTENER,
@@ -233,13 +235,14 @@ final class ObservationTest {
            "draining":true,"trouble":null,"clock":"2023-11-14T22:13:20.005Z",
            "clock_offset_millis":0,"disk_usable_bytes":300,"disk_total_bytes":1000,
            "map_used_bytes":16,"map_bytes":4096,"peer_tls":"prefer",
-           "peer_certificate_ends":"2023-11-14T22:13:20Z","incarnation":12},
+           "peer_certificate_ends":"2023-11-14T22:13:20Z","incarnation":12,"history_differs_from":["n3"]},
           {"name":"n3","role":"listener","state":"down","raft_address":"127.0.0.1:7402",
            "http_address":null,"raft_role":null,"leader":null,"term":null,"commit_index":null,
            "applied_index":null,"lag":null,"version":null,"ready":false,
            "draining":false,"trouble":"no answer","clock":null,
            "clock_offset_millis":null,"disk_usable_bytes":null,"disk_total_bytes":null,
-           "map_used_bytes":null,"map_bytes":null,"peer_tls":null,"peer_certificate_ends":null,"incarnation":null}],
+           "map_used_bytes":null,"map_bytes":null,"peer_tls":null,"peer_certificate_ends":null,
+           "history_differs_from":null,"incarnation":null}],
          "pending":{"name":"n4","role":"voter","raft_address":"127.0.0.1:7403","in_place_of":"n3",
           "lag":1234}}
         """,

@@ -13,6 +13,7 @@ import io.tidemark.node.member.MemberPorts;
 import io.tidemark.node.member.MemberStart;
 import io.tidemark.node.member.RaftMember;
 import io.tidemark.node.member.start.SelfReport;
+import io.tidemark.node.meter.HistoryMeters;
 import io.tidemark.node.meter.RaftEventMeters;
 import io.tidemark.node.meter.RaftMeters;
 import io.tidemark.node.meter.VitalsMeters;
@@ -24,6 +25,8 @@ import io.tidemark.node.process.Build;
 import io.tidemark.node.process.ClockWatch;
 import io.tidemark.node.process.DiskSpace;
 import io.tidemark.node.process.ElapsedTime;
+import io.tidemark.node.process.HistoryComparison;
+import io.tidemark.node.process.HistorySampler;
 import io.tidemark.node.process.LiveStores;
 import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.service.Admission;
@@ -86,6 +89,8 @@ public final class Node implements NodeServices {
   private final LongSupplier nanos;
   private final AppliedWatch applied = new AppliedWatch();
   private final LiveStores stores = new LiveStores(STORE_BYTES_MAX);
+  private final HistorySampler sampler = new HistorySampler(applied, stores::historyTotals);
+  private final HistoryComparison history;
   private final ScheduledExecutorService scheduler;
   private final ScheduledExecutorService drainThread;
   private volatile String progress = "starting";
@@ -123,6 +128,7 @@ public final class Node implements NodeServices {
     this.faults = faults;
     this.wall = wall;
     this.nanos = nanos;
+    this.history = new HistoryComparison(config.name(), sampler::samples, faults);
     this.scheduler =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("tidemark-node").factory());
@@ -142,13 +148,14 @@ public final class Node implements NodeServices {
         new MemberPorts(
             stores,
             faults,
-            applied,
+            sampler,
             new RaftEventMeters(registry),
             new Report(),
             new LocalDrainControl(),
             nanos,
             new SecureRandom());
     VitalsMeters.register(registry, ports.self()::vitals);
+    HistoryMeters.register(registry, stores, history);
     RaftMember started = new MemberStart(config, ports, this::waiting).run();
     member = started;
     progress = "registering";
@@ -175,7 +182,11 @@ public final class Node implements NodeServices {
     DrainService service = new DrainService(config, begun, started, started.peers(), drainThread);
     service.start();
     drainService = service;
-    Recurring.run(drainThread, "compare the clock", CLOCK_MILLIS, watch::poll);
+    Recurring.run(
+        drainThread,
+        "compare the clock and the history",
+        CLOCK_MILLIS,
+        () -> history.compare(watch.poll()));
     Recurring.run(
         drainThread,
         "check disk usage",
@@ -341,11 +352,12 @@ public final class Node implements NodeServices {
     public Vitals vitals() {
       DiskSpace known = disk;
       return new Vitals(
-          isDraining(),
-          known.diskUsableBytes(),
-          known.diskTotalBytes(),
-          known.mapUsedBytes(),
-          known.mapBytes());
+              isDraining(),
+              known.diskUsableBytes(),
+              known.diskTotalBytes(),
+              known.mapUsedBytes(),
+              known.mapBytes())
+          .withHistory(history.report());
     }
   }
 

@@ -44,11 +44,6 @@ public final class LmdbStore implements Store {
    */
   private static final long ROW_BYTES_MAX = 20 << 10;
 
-  /** The system property that names a native library to use instead of the bundled one. */
-  private static final String NATIVE_LIBRARY = "lmdbjava.native.lib";
-
-  private static final String UNPACKED_INTO = "lmdbjava.extract.dir";
-
   private static final String[] FILES = {"data.mdb", "lock.mdb"};
 
   private final Path directory;
@@ -95,7 +90,7 @@ public final class LmdbStore implements Store {
               .formatted(directory, e),
           e);
     }
-    unpackInto(directory);
+    LmdbLibrary.locate(directory);
     try {
       Env<ByteBuffer> env =
           Env.create()
@@ -117,18 +112,8 @@ public final class LmdbStore implements Store {
     } catch (ExceptionInInitializerError e) {
       throw new StoreFailedException(
           "LMDB's native library can't be loaded: %s; it is unpacked into %s unless %s names it"
-              .formatted(e.getCause(), directory, NATIVE_LIBRARY),
+              .formatted(e.getCause(), directory, LmdbLibrary.PROPERTY),
           e);
-    }
-  }
-
-  /**
-   * Makes lmdbjava unpack its native library into the store's directory, where it is deleted with
-   * the store. By default every killed process would leave a copy in the temporary directory.
-   */
-  private static void unpackInto(Path directory) {
-    if (System.getProperty(NATIVE_LIBRARY) == null && System.getProperty(UNPACKED_INTO) == null) {
-      System.setProperty(UNPACKED_INTO, directory.toAbsolutePath().toString());
     }
   }
 

@@ -24,8 +24,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "quorum",
     description = {
-      "Commit a no-op entry and check which voters respond. Critical if no majority"
-          + " commits it; a warning if a voter doesn't respond.",
+      "Commit a no-op entry and check which voters respond. Critical if no majority commits it, or"
+          + " if the members' histories differ; a warning if a voter doesn't respond.",
       "The thresholds apply to the commit latency."
     },
     exitCodeOnInvalidInput = Finding.Level.UNKNOWN_CODE,
@@ -89,16 +89,34 @@ final class CheckQuorumCommand implements Callable<Integer> {
         new Measure(
             "commit", response.as(CommittedEntry.class).millis().doubleValue(), "ms", thresholds);
     List<String> warnings =
-        new PeerTlsOverview(reading.cluster()).expiringCertificates(Instant.now());
+        new ArrayList<>(new PeerTlsOverview(reading.cluster()).expiringCertificates(Instant.now()));
+    List<String> mismatches = historyMismatches(reading);
+    warnings.addAll(mismatches);
     boolean healthy = silent.isEmpty() && warnings.isEmpty();
     return new Finding(
         CHECK,
-        thresholds.of(millis.value()).or(healthy ? Level.OK : Level.WARNING),
+        thresholds
+            .of(millis.value())
+            .or(healthy ? Level.OK : Level.WARNING)
+            .or(mismatches.isEmpty() ? Level.OK : Level.CRITICAL),
         "committed in %s ms; %s%s"
             .formatted(
                 Tenths.plain(millis.value()),
                 responding,
                 warnings.isEmpty() ? "" : "; " + String.join("; ", warnings)),
         List.of(millis));
+  }
+
+  private static List<String> historyMismatches(ClusterReading reading) {
+    List<String> mismatches = new ArrayList<>();
+    for (Member member : reading.cluster().members()) {
+      List<String> others = member.historyDiffersFrom();
+      if (others != null && !others.isEmpty()) {
+        mismatches.add(
+            "the history of %s differs from that of %s"
+                .formatted(member.name(), String.join(", ", others)));
+      }
+    }
+    return mismatches;
   }
 }

@@ -137,6 +137,18 @@ final class CheckCommandsTest {
   }
 
   @Test
+  void historiesThatDifferAreCritical() {
+    String committed = "{\"term\":1,\"index\":5,\"leader\":\"n1\",\"millis\":2}";
+    String differing = cluster("\"state\":\"up\",\"history_differs_from\":[\"n1\"]");
+    try (FakeNode node = FakeNode.answering(200, committed).first(differing)) {
+      CommandRun finished = run(node.url(), "quorum");
+      assertEquals(2, finished.exit());
+      assertTrue(
+          finished.out().contains("the history of n2 differs from that of n1"), finished.out());
+    }
+  }
+
+  @Test
   void aQuorumThatDoesNotCommitIsCritical() {
     try (FakeNode node = FakeNode.answering(503, NO_QUORUM).first(200, up(0, 0, 900))) {
       CommandRun finished = run(node.url(), "quorum");

@@ -10,8 +10,16 @@ public final class Inquiry {
 
   /**
    * @param clusterId the sender's cluster
+   * @param history whether the vitals should include the history report, which is too large for the
+   *     requests that confirm reads
    */
-  public record Request(String clusterId) {}
+  public record Request(String clusterId, boolean history) {
+
+    /** Creates a request without the history report. */
+    public Request(String clusterId) {
+      this(clusterId, false);
+    }
+  }
 
   /**
    * @param clusterId the responder's cluster; null while it has none

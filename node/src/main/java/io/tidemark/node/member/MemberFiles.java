@@ -1,5 +1,8 @@
 package io.tidemark.node.member;
 
+import io.tidemark.snapshot.BrokenSnapshotException;
+import io.tidemark.snapshot.Manifest;
+import io.tidemark.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,9 +38,20 @@ public final class MemberFiles {
         .sum();
   }
 
-  /** Returns the size of the newest snapshot, or 0 if there is none. */
+  /** Returns the size of the newest snapshot with its checkpoint, or 0 if there is none. */
   public long snapshotBytes() {
-    return newestSnapshot().map(MemberFiles::sizeOf).orElse(0L);
+    return newestSnapshot().map(file -> sizeOf(file) + checkpointBytes(file)).orElse(0L);
+  }
+
+  private long checkpointBytes(Path snapshot) {
+    try {
+      Optional<String> id = SnapshotFile.claimedManifest(snapshot);
+      return id.isEmpty()
+          ? 0
+          : Manifest.read(snapshots.resolveSibling(Manifest.DIRECTORY), id.get()).sizeBytes();
+    } catch (IOException | BrokenSnapshotException | IllegalArgumentException e) {
+      return 0;
+    }
   }
 
   /** Returns the Unix time of the newest snapshot, or the member's start time if there is none. */

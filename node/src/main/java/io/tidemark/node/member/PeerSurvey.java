@@ -78,7 +78,7 @@ final class PeerSurvey implements Peers {
               MemberStatus.Role role =
                   voters.containsKey(name) ? MemberStatus.Role.VOTER : MemberStatus.Role.LISTENER;
               statuses.add(
-                  inquire(name, address, timeoutMillis)
+                  inquire(name, address, true, timeoutMillis)
                       .thenApply(this::requireSameCluster)
                       .thenApply(
                           response ->
@@ -195,7 +195,8 @@ final class PeerSurvey implements Peers {
               if (!name.equals(division.self())) {
                 inquiries.put(
                     name,
-                    inquire(name, address, timeoutMillis).thenApply(this::requireSameCluster));
+                    inquire(name, address, false, timeoutMillis)
+                        .thenApply(this::requireSameCluster));
               }
             });
     return inquiries;
@@ -215,8 +216,8 @@ final class PeerSurvey implements Peers {
   }
 
   private CompletableFuture<Inquiry.Response> inquire(
-      NodeName name, HostPort address, long timeoutMillis) {
-    Inquiry.Request request = new Inquiry.Request(division.clusterId());
+      NodeName name, HostPort address, boolean history, long timeoutMillis) {
+    Inquiry.Request request = new Inquiry.Request(division.clusterId(), history);
     return name.equals(division.self())
         ? local.status(request)
         : client.call(name, address, PeerRpc.STATUS, request, timeoutMillis);

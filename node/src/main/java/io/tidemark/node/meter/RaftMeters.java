@@ -71,7 +71,7 @@ public final class RaftMeters {
         .description("Last log index in the newest snapshot; -1 without one")
         .register(registry);
     Gauge.builder("tidemark.snapshot.size.bytes", member, m -> m.files().snapshotBytes())
-        .description("Size of the newest snapshot; 0 without one")
+        .description("Size of the newest snapshot with its checkpoint; 0 without one")
         .register(registry);
     Gauge.builder(
             "tidemark.snapshot.age.seconds",

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param mapUsedBytes how much of the live store's map is in use; negative if unknown
  * @param mapBytes the maximum size of the live store; 0 if unknown
  * @param tls its peer TLS state; null if unknown
+ * @param history its totals of the history; null if unknown
  */
 public record Vitals(
     boolean draining,
@@ -19,20 +20,28 @@ public record Vitals(
     long diskTotalBytes,
     long mapUsedBytes,
     long mapBytes,
-    @Nullable TlsState tls) {
+    @Nullable TlsState tls,
+    @Nullable HistoryReport history) {
 
-  /** Creates vitals without a peer TLS state. */
+  /** Creates vitals without a peer TLS state and a history report. */
   public Vitals(
       boolean draining,
       long diskUsableBytes,
       long diskTotalBytes,
       long mapUsedBytes,
       long mapBytes) {
-    this(draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, null);
+    this(draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, null, null);
   }
 
   /** Returns a copy with the given peer TLS state. */
   public Vitals withTls(TlsState state) {
-    return new Vitals(draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, state);
+    return new Vitals(
+        draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, state, history);
+  }
+
+  /** Returns a copy with the given history report. */
+  public Vitals withHistory(@Nullable HistoryReport report) {
+    return new Vitals(
+        draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, tls, report);
   }
 }

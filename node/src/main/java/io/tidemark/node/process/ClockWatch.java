@@ -46,8 +46,12 @@ public final class ClockWatch {
     this.nanos = nanos;
   }
 
-  /** Requests all members' clocks. Blocks until they respond or time out. */
-  public void poll() {
+  /**
+   * Requests all members' clocks. Blocks until they respond or time out.
+   *
+   * @return the members' statuses, for other periodic checks
+   */
+  public List<MemberStatus> poll() {
     List<MemberStatus> members = peers.statuses(STATUS_MILLIS_MAX).join();
     Optional<MemberStatus> own =
         members.stream().filter(member -> member.name().equals(self)).findFirst();
@@ -68,6 +72,7 @@ public final class ClockWatch {
           now,
           Instant.ofEpochMilli(here - now.millis()));
     }
+    return members;
   }
 
   /**

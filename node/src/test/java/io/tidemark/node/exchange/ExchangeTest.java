@@ -9,6 +9,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.exchange.Probe.ObservedProgress;
 import io.tidemark.node.peer.DrainControl;
+import io.tidemark.node.peer.HistoryReport;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.PendingMember;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -168,7 +170,14 @@ class ExchangeTest {
         .get(DEADLINE_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private static final Vitals VITALS = new Vitals(true, 1, 2, 3, 4);
+  private static final Vitals VITALS =
+      new Vitals(true, 1, 2, 3, 4)
+          .withHistory(
+              new HistoryReport(
+                  List.of(
+                      new HistoryReport.Sample(
+                          16, Map.of("refs", new HistoryReport.Totals(2, -3)))),
+                  List.of("n2")));
 
   private static final Optional<PendingMember> PENDING =
       Optional.of(

@@ -4,11 +4,13 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.ApiNames;
+import io.tidemark.node.peer.HistoryReport;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.TlsState;
 import io.tidemark.node.peer.Vitals;
 import io.tidemark.node.service.ClusterObservation.Overview;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param mapBytes capacity of its live store
  * @param peerTls its TLS mode for traffic between nodes
  * @param peerCertificateEnds when its peer certificate expires
+ * @param historyDiffersFrom the members whose history differs from its own at the same log index
  */
 public record Member(
     String name,
@@ -65,7 +68,8 @@ public record Member(
     @Nullable Long mapUsedBytes,
     @Nullable Long mapBytes,
     @Nullable String peerTls,
-    @Nullable Instant peerCertificateEnds) {
+    @Nullable Instant peerCertificateEnds,
+    @Nullable List<String> historyDiffersFrom) {
 
   private static final Vitals NO_VITALS = new Vitals(false, 0, 0, -1, 0);
 
@@ -79,6 +83,7 @@ public record Member(
     boolean diskKnown = vitals.diskTotalBytes() > 0;
     boolean mapKnown = vitals.mapBytes() > 0;
     TlsState tls = vitals.tls();
+    HistoryReport history = vitals.history();
     return new Member(
         member.name().value(),
         ApiNames.of(member.role()),
@@ -103,6 +108,7 @@ public record Member(
         mapKnown ? Unknowns.number(vitals.mapUsedBytes()) : null,
         mapKnown ? vitals.mapBytes() : null,
         tls == null ? null : tls.mode(),
-        tls == null ? null : Unknowns.time(tls.certificateEndMillis()));
+        tls == null ? null : Unknowns.time(tls.certificateEndMillis()),
+        history == null ? null : history.differsFrom());
   }
 }

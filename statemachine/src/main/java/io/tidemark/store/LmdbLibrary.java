@@ -1,0 +1,43 @@
+package io.tidemark.store;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.rocksdb.util.Environment;
+
+/** Tells lmdbjava where its native library is, unless the user has done that. */
+final class LmdbLibrary {
+
+  /** The system property that names a native library to use instead of the bundled one. */
+  static final String PROPERTY = "lmdbjava.native.lib";
+
+  private static final String UNPACK_PROPERTY = "lmdbjava.extract.dir";
+
+  private LmdbLibrary() {}
+
+  /**
+   * Selects the distribution's unpacked library, so that the data directory may be mounted noexec.
+   *
+   * @param directory where to unpack it if there is no distribution; it is deleted with the store.
+   *     By default every killed process would leave a copy in the temporary directory
+   */
+  static void locate(Path directory) {
+    if (System.getProperty(PROPERTY) != null || System.getProperty(UNPACK_PROPERTY) != null) {
+      return;
+    }
+    String home = System.getProperty("tidemark.home");
+    Path unpacked = home == null ? null : Path.of(home, "native", fileName());
+    if (unpacked != null && Files.isRegularFile(unpacked)) {
+      System.setProperty(PROPERTY, unpacked.toAbsolutePath().toString());
+    } else {
+      System.setProperty(UNPACK_PROPERTY, directory.toAbsolutePath().toString());
+    }
+  }
+
+  private static String fileName() {
+    String machine = System.getProperty("os.arch").replace("amd64", "x86_64");
+    if (Environment.isMac()) {
+      return "liblmdb-" + machine + "-macos-none.so";
+    }
+    return "liblmdb-" + machine + (Environment.isMuslLibc() ? "-linux-musl.so" : "-linux-gnu.so");
+  }
+}
