@@ -10,11 +10,12 @@ fact() { # group, case, figure, value
 }
 
 # A panel for each figure of a group whose cases are numbers.
-plot_growth() { # group
-  awk -F '\t' -v group="$1" '$1 == group' "$facts" >"$work/growth"
+plot_growth() { # group, pattern of the figures, label of the cases
+  awk -F '\t' -v group="$1" -v figures="${2:-.}" '$1 == group && $2 > 0 && $3 ~ figures' "$facts" >"$work/growth"
+  [ "$(cut -f 2 "$work/growth" | sort -u | wc -l)" -ge 2 ] || return 0
   local names
   names=$(cut -f 3 "$work/growth" | awk '!seen[$0]++ { printf "\"%s\" ", $0 }')
-  gnuplot -e "data='$work/growth'; figures='$names'; group='$1'; output='$out/$1.svg'" "$here/growth.gnuplot"
+  gnuplot -e "data='$work/growth'; figures='$names'; group='${3:-$1}'; output='$out/$1.svg'" "$here/growth.gnuplot"
 }
 
 resident_mib() { # server
@@ -90,11 +91,17 @@ put_namespaces() { # from, to
   wait
 }
 
-snapshot_kib() { # node: of its newest snapshot, which is taken now
+snapshot_kib() { # node: of its newest snapshot, which is taken now, and of that snapshot's checkpoint
   "$root/tidemark" snapshot take --endpoints "http://$(http_of "$1")" >>"$work/snapshot.log" 2>&1 ||
     die "no snapshot: $(tail -n 3 "$work/snapshot.log")"
-  find "$work/n$1/replica/snapshots" -name 'snapshot.*_*' ! -name '*.md5' -printf '%T@ %s\n' |
-    sort -n | awk 'END { printf "%d\n", $2 / 1024 }'
+  local file manifest
+  file=$(newest "$work/n$1/replica/snapshots" 'snapshot.*[0-9]_*[0-9]')
+  manifest=$(newest "$work/n$1/replica/checkpoints" '*.manifest')
+  awk -v bytes="$(wc -c <"$file")" '{ bytes += $2 } END { printf "%d\n", bytes / 1024 }' "$manifest"
+}
+
+newest() { # directory, pattern
+  find "$1" -name "$2" ! -name '*.md5' -printf '%T@ %p\n' | sort -n | tail -n 1 | cut -d ' ' -f 2-
 }
 
 await_ready() { # node; polls often, because the wait is measured

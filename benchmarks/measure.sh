@@ -32,11 +32,12 @@ sample() { # group, contestant, servers (comma list), IDs per response, command.
   tail -n 1 "$samples" | awk -F'\t' '{ printf "  %-46s %12.0f/s  p50 %7.2f ms  p99 %7.2f ms  errors %d  cpu %.1f us\n", $2, $3, $4 / 1000, $5 / 1000, $6, $7 }' >&2
 }
 
+# Also prints the slowest request's microseconds. wrk leaves a request out of its latencies after the timeout.
 http() { # connections, url, depth, body, accept
   local count=$1 url=$2 threads=2
   shift 2
   [ $((count % 2)) = 0 ] || threads=1 # wrk drops the connections that it can't share evenly.
-  wrk -t$threads -c"$count" -d"${seconds}s" --latency -s "$here/wrk/post.lua" "$url" -- "$@" |
+  wrk -t$threads -c"$count" -d"${seconds}s" --timeout 1m --latency -s "$here/wrk/post.lua" "$url" -- "$@" |
     sed -n 's/^RESULT //p'
 }
 
@@ -53,12 +54,13 @@ redis_benchmark() { # connections, port, depth, requests
     tr -d '"' | awk -F, 'END { printf "%.1f %d %d 0\n", $2, $5 * 1000, $7 * 1000 }'
 }
 
-pgbench_of() { # connections
+pgbench_of() { # connections, script
   local bin
   bin=$(postgres_bin)
-  "$bin/pgbench" -h 127.0.0.1 -p $((port + 40)) -U postgres -n -M prepared -f "$work/nextval.sql" \
-    -c "$1" -j $(($1 < 2 ? 1 : 2)) -T "$seconds" postgres 2>&1 |
-    sed -n 's/^tps = \([0-9.]*\).*/\1 0 0 0/p' # This tool reports no percentiles.
+  "$bin/pgbench" -h 127.0.0.1 -p $((port + 40)) -U postgres -n -M prepared -f "$2" \
+    -c "$1" -j $(($1 < 2 ? 1 : 2)) -T "$seconds" postgres >"$work/pgbench.log" 2>&1 ||
+    die "pgbench failed: $(tail -n 5 "$work/pgbench.log")"
+  sed -n 's/^tps = \([0-9.]*\).*/\1 0 0 0/p' "$work/pgbench.log" # This tool reports no percentiles.
 }
 
 in_rounds() { # a function that measures each contestant once

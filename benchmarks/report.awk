@@ -31,7 +31,48 @@ function ratio(a, b, column,   i, list, line, n) {
   return n ? (n % 2 ? line[(n + 1) / 2] : (line[n / 2] + line[n / 2 + 1]) / 2) : 0
 }
 function compare(what, a, b, column, aim) {
-  if (count[a] && count[b]) printf "| %s | %.2f | %s |\n", what, ratio(a, b, column), aim >ratios
+  if (!count[a] || !count[b]) return
+  if (!compared++) print "\n## Ratios\n\nThe median over the rounds of the ratio in one round.\n\n| of | ratio | aim |\n| --- | ---: | --- |" >ratios
+  printf "| %s | %.2f | %s |\n", what, ratio(a, b, column), aim >ratios
+}
+# A row of the aims for a long history. It is left out if the value was not measured.
+function aim(what, value, format, bound, limit,   met) {
+  if (value == "") return
+  if (!aims++) print "\n## Aims for a long history\n\n| of | measured | aim | |\n| --- | ---: | --- | --- |" >md
+  met = bound == "at least" ? value + 0 >= limit : bound == "under" ? value + 0 < limit : value + 0 <= limit
+  printf "| %s | " format " | %s %s | %s |\n", what, value, bound, limit, met ? "met" : "MISSED" >md
+}
+function quotient(a, b) { return a == "" || b + 0 == 0 ? "" : a / b }
+function history_aims(   at, figure, three, kind, callers, least, i, j, ours, theirs) {
+  at = " at " largest " documents"
+  for (i = 1; i <= 2; i++) {
+    kind = i == 1 ? "median" : "slowest"
+    figure = "kill to serving, " kind ", ms"
+    aim("kill to serving" at " to an empty node's, " kind, quotient(fact["large", largest, figure], fact["large", 0, figure]), "%.2f", "at most", 2)
+  }
+  three = "crash" SUBSEP "three nodes"
+  aim("seconds until three killed nodes serve, after " fact[three, "seconds of load"] " s of refs", quotient(fact[three, "kill until all serve, ms"], 1000), "%.1f", "at most", 15)
+  if (smallest != largest) aim("new refs a second" at " to those at " smallest, quotient(fact["large", largest, "new refs a second"], fact["large", smallest, "new refs a second"]), "%.2f", "at least", 0.7)
+  aim("bytes of disk per document" at, fact["large", largest, "disk per document after compaction, bytes"], "%d", "at most", 200)
+  aim("peak resident MiB" at, fact["large", largest, "peak resident memory, MiB"], "%d", "under", 1024)
+  aim("slowest request in ms" at ", during " fact["large", largest, "snapshots meanwhile"] " snapshots", fact["large", largest, "slowest request, ms"], "%d", "at most", 250)
+  aim("slowest request in ms on three nodes", fact[three, "slowest request, ms"], "%d", "at most", 250)
+  aim("failed requests" at, fact["large", largest, "failed requests"], "%d", "at most", 0)
+  aim("failed requests on three nodes", fact[three, "failed requests"], "%d", "at most", 0)
+  # A kill that came after the transfer interrupted nothing.
+  if (fact["join", joined, "snapshots installed before the kill"] == 0)
+    aim("KiB that an interrupted join at " joined " documents resumed with, of " fact["join", joined, "received before the kill, KiB"] " received", fact["join", joined, "of that, not received again, KiB"], "%d", "at least", 1)
+  else aim("transfers that the kill interrupted; use a larger --join", 0, "%d", "at least", 1)
+  aim("failed requests during that join", fact["join", joined, "failed requests"], "%d", "at most", 0)
+  split("64 8 1", callers, " ")
+  split("10 2 0.5", least, " ")
+  for (i = 1; i <= 2; i++)
+    for (j = 1; j <= 3; j++) {
+      kind = (i == 1 ? "by ref, " : "reserve and commit, ") callers[j] " callers"
+      ours = "gapless\tTidemark " kind
+      theirs = "gapless\tPostgreSQL " kind
+      if (count[ours] && count[theirs]) aim("gapless numbers to PostgreSQL's, " kind, ratio(ours, theirs, 3), "%.2f", "at least", least[j] + 0)
+    }
 }
 # The value for the contestant being printed; empty if unknown.
 function shown(column, unit, name,   m) {
@@ -40,7 +81,7 @@ function shown(column, unit, name,   m) {
 }
 function durability(name) {
   if (name ~ /(full|empty) node$/) return "fsync of one process"
-  if (name ~ /^etcd/) return "fsync of a majority of 3"
+  if (name ~ /^etcd|callers$/) return "fsync of a majority of 3"
   if (name ~ /monotonic|with a key|transactions/) return "fsync of a majority of 3"
   if (name ~ /appendfsync/) return "fsync of one process"
   if (name ~ /^PostgreSQL/) return "fsync of one process, once in 32 values"
@@ -67,6 +108,7 @@ END {
     comma = ","
   }
   printf ".\n" >md
+  if (failed) printf "\n**These groups failed, so their results are incomplete: %s.**\n", failed >md
   printf "},\"results\":[\n" >json
   for (i = 1; i <= contestants; i++) {
     split(order[i], key, "\t")
@@ -99,13 +141,20 @@ END {
     printf "| %s | %s | %s |\n", part[2], part[3], part[4] >md
     printf "%s{\"group\":\"%s\",\"case\":\"%s\",\"figure\":\"%s\",\"value\":%s}", comma, part[1], part[2], part[3], part[4] >json
     comma = ",\n"
+    fact[part[1], part[2], part[3]] = part[4]
+    if (part[1] == "join") joined = part[2]
+    if (part[1] == "large") { # Its sizes ascend, and it has a plot of its own.
+      if (smallest + 0 == 0) smallest = part[2]
+      largest = part[2] + 0 ? part[2] : ""
+      continue
+    }
     name = part[1] ", " part[3]
     gsub("/", " per ", name)
     printf "\"%s\"\t%s\n", part[2], part[4] > (out "/" name ".dat")
   }
   print "\n]}" >json
+  history_aims()
 
-  print "\n## Ratios\n\nThe median over the rounds of the ratio in one round.\n\n| of | ratio | aim |\n| --- | ---: | --- |" >md
   compare("uuid7 to bare Netty, single", "hot\tTidemark uuid7", "hot\tbare Netty", 3, "0.9 or more")
   compare("their p99", "hot\tTidemark uuid7", "hot\tbare Netty", 5, "1.5 or less")
   compare("uuid7 to bare Netty, pipelined by 16", "hot\tTidemark uuid7, pipelined by 16", "hot\tbare Netty, pipelined by 16", 3, "0.8 or more")
@@ -120,7 +169,6 @@ END {
   compare("monotonic to etcd, 256 connections", "durable\tTidemark monotonic, 256 connections", "durable\tetcd put, 256 connections", 3, (long_warm ? 4 : 3.5) " or more")
   compare("their p50 at one connection", "durable\tTidemark monotonic, 1 connections", "durable\tetcd put, 1 connections", 4, (long_warm ? 1.35 : 1.5) " or less")
   compare("requests with keys to monotonic, 64 connections", "durable\tTidemark with a key for each request, 64 connections", "durable\tTidemark monotonic, 64 connections", 3, "0.8 or more")
-  compare("transactions to monotonic, 64 connections", "durable\tTidemark transactions, reserved and committed, 64 connections", "durable\tTidemark monotonic, 64 connections", 3, "0.45 or more")
   compare("requests with keys, a full node to an empty one", "remembered\twith a key for each request, full node", "remembered\twith a key for each request, empty node", 3, "about 1")
   compare("transactions, a full node to an empty one", "remembered\ttransactions, full node", "remembered\ttransactions, empty node", 3, "about 1")
   compare("monotonic in the first 15 seconds to the version before, 9 callers", "cold\tmonotonic for 15 s, 9 callers", "cold\tmonotonic for 15 s, 9 callers, before", 3, "")

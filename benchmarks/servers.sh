@@ -85,18 +85,21 @@ start_etcd() { # three members; `etcd` is the leader's write address
 
 field() { printf '%s\n' "$2" | sed -n "s/.*\"$1\":\"\{0,1\}\([0-9.]*\).*/\1/p"; }
 
+as_postgres=() # what runs a program as PostgreSQL's user
+
+sql() { "$(postgres_bin)/psql" -qAtX -v ON_ERROR_STOP=1 -h 127.0.0.1 -p $((port + 40)) -U postgres "$@"; }
+
 start_postgres() {
-  local bin as=() directory=$work/postgres
+  local bin directory=$work/postgres
   bin=$(postgres_bin)
+  rm -rf "$directory"
   mkdir "$directory"
   if [ "$(id -u)" = 0 ]; then # It refuses to run as root.
     chown postgres "$directory"
     chmod 711 "$work"
-    as=(setpriv --reuid=postgres --regid=postgres --clear-groups)
+    as_postgres=(setpriv --reuid=postgres --regid=postgres --clear-groups)
   fi
-  "${as[@]}" "$bin/initdb" -D "$directory/data" -A trust -U postgres >"$work/initdb.log" 2>&1 || die "initdb failed: $(tail -n 5 "$work/initdb.log")"
-  start postgres "${as[@]}" "$bin/postgres" -D "$directory/data" -h 127.0.0.1 -p $((port + 40)) -k "$directory"
+  "${as_postgres[@]}" "$bin/initdb" -D "$directory/data" -A trust -U postgres >"$work/initdb.log" 2>&1 || die "initdb failed: $(tail -n 5 "$work/initdb.log")"
+  start postgres "${as_postgres[@]}" "$bin/postgres" -D "$directory/data" -h 127.0.0.1 -p $((port + 40)) -k "$directory"
   await postgres "$bin/pg_isready" -h 127.0.0.1 -p $((port + 40))
-  "$bin/psql" -q -h 127.0.0.1 -p $((port + 40)) -U postgres -c 'create sequence numbers'
-  printf "select nextval('numbers');\n" >"$work/nextval.sql"
 }

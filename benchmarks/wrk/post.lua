@@ -1,5 +1,6 @@
 -- POST with the body and the Accept header given after "--", pipelined to the given depth.
--- Arguments: depth, body, accept, and one of DIFFERING, or "transactions" to open some and commit them.
+-- Arguments: depth, body, accept, and one of DIFFERING, "refs" to add a new ref to each body, or
+-- "transactions" to open transactions and commit them.
 
 -- The header that is unique to each request.
 local DIFFERING = { varied = "X-Request-Id", keyed = "Idempotency-Key", decoded = "X-Order" }
@@ -9,10 +10,22 @@ local depth
 local head, tail -- The request text before and after the unique part.
 local made = 0
 
--- After this many further requests, a request's response has arrived, whichever connection carried it.
-local LAG = 512
 local threads = 0
 local transactions
+local opened = {} -- Transactions that wait for their commit.
+local refs
+
+local function random_uuid()
+  local r = math.random
+  return string.format("%08x-%04x-%04x-%04x-%04x%08x",
+    r(0, 0x7fffffff), r(0, 0xffff), r(0, 0xffff), r(0, 0xffff), r(0, 0xffff), r(0, 0x7fffffff))
+end
+
+local function note_opened(status, headers, body)
+  if status == 201 then
+    opened[#opened + 1] = body:match('"id":"([^"]*)"')
+  end
+end
 
 function setup(thread)
   threads = threads + 1
@@ -29,6 +42,12 @@ function init(arguments)
   end
   if arguments[4] == "transactions" then
     transactions = run
+    response = note_opened -- If this is defined, wrk parses every response.
+  elseif arguments[4] == "refs" then
+    refs = true
+    math.randomseed(os.time() * 100 + number)
+    wrk.body = wrk.body:gsub("}$", ',"ref":"' .. string.rep("@", #random_uuid()) .. '"}')
+    head, tail = wrk.format():match("^([^@]*)@+(.*)$")
   elseif DIFFERING[arguments[4]] then
     wrk.headers[DIFFERING[arguments[4]]] = run .. "@"
     head, tail = wrk.format():match("^(.*)@(.*)$")
@@ -41,12 +60,16 @@ function request()
   if requests then
     return requests
   end
+  if refs then
+    return head .. random_uuid() .. tail
+  end
   if transactions then
-    made = made + 1
-    if made % 2 == 1 or made <= LAG then
-      return wrk.format("PUT", "/v1/transactions/" .. transactions .. made)
+    local id = table.remove(opened)
+    if id then
+      return wrk.format("POST", "/v1/transactions/" .. id .. "/commit", nil, "")
     end
-    return wrk.format("POST", "/v1/transactions/" .. transactions .. made - LAG + 1 .. "/commit", nil, "")
+    made = made + 1
+    return wrk.format("PUT", "/v1/transactions/" .. transactions .. made)
   end
   local row = {}
   for i = 1, depth do
@@ -59,9 +82,10 @@ end
 function done(summary, latency, requests)
   local errors = summary.errors
   io.write(string.format(
-    "RESULT %.1f %d %d %d\n",
+    "RESULT %.1f %d %d %d %d\n",
     summary.requests * 1e6 / summary.duration,
     latency:percentile(50),
     latency:percentile(99),
-    errors.connect + errors.read + errors.write + errors.status + errors.timeout))
+    errors.connect + errors.read + errors.write + errors.status + errors.timeout,
+    latency.max))
 end
