@@ -23,6 +23,7 @@ import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.lease.LeaseOutcome;
+import io.tidemark.core.limit.LimitOutcome;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineOutcome;
@@ -30,6 +31,7 @@ import io.tidemark.core.line.ReservedKey;
 import io.tidemark.core.line.ReservedRecord;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionOutcome;
@@ -84,6 +86,14 @@ final class CommandEvents {
       case TransactionOutcome.TransactionStored o when !o.replayed() ->
           transaction(transition, actor, o);
       case CompensationOutcome o -> compensation(transition, actor, envelope.command(), o);
+      case LimitOutcome.LimitsSet(HistoryLimits limits) -> {
+        EventText facts =
+            new EventText()
+                .put("documents", limits.documents())
+                .put("transactions", limits.transactions())
+                .put("idempotency_records", limits.idempotencyRecords());
+        add(transition, actor, "limits.changed", transition.cluster().clusterId(), facts);
+      }
       case LeaseOutcome.Leased o when !o.renewed() ->
           lease(transition, actor, "lease.acquired", envelope.command(), o.lease().token());
       case LeaseOutcome.Released o

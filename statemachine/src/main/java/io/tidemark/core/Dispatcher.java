@@ -23,6 +23,8 @@ import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.incarnation.IncarnationRules;
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.lease.LeaseRules;
+import io.tidemark.core.limit.LimitCommand;
+import io.tidemark.core.limit.LimitRules;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineRules;
 import io.tidemark.core.line.RangeHistory;
@@ -30,6 +32,7 @@ import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.tenant.TenantRules;
+import io.tidemark.core.transaction.CompensationSweep;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionCompensations;
 import io.tidemark.core.transaction.TransactionEnds;
@@ -75,6 +78,7 @@ final class Dispatcher {
       case LeaseCommand c -> LeaseRules.decide(transition, envelope, c);
       case EventCommand c -> EventRules.decide(transition, envelope, c);
       case CompensationCommand c -> compensation(transition, envelope, c);
+      case LimitCommand.SetLimits c -> LimitRules.set(transition, c);
       default ->
           throw new BrokenInvariantException(
               "no rule decides " + envelope.command().getClass().getName());
@@ -95,6 +99,7 @@ final class Dispatcher {
   /** Removes expired state on each clock report, so that an idle cluster is cleaned up too. */
   private static Outcome cleanUp(Transition transition) {
     TransactionEnds.expireOverdue(transition, TransactionEnds.COUNT_BY_CLOCK_MAX);
+    CompensationSweep.run(transition, TransactionEnds.COUNT_BY_CLOCK_MAX);
     CommandEvents.endMinutes(transition, CommandEvents.MINUTES_BY_CLOCK_MAX);
     EventChain.trim(transition, EventChain.DELETED_BY_CLOCK_MAX);
     transition.idempotencyRecords().scheduleExpiry(IdempotencyRules.DELETED_BY_CLOCK_MIN);

@@ -7,6 +7,7 @@ import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.lease.LeaseCommand;
+import io.tidemark.core.limit.LimitCommand;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.transaction.TransactionCommand;
@@ -90,6 +91,7 @@ final class CommandEncoding {
       case IdempotentCommand c -> IdempotencyEncoding.writeCommand(out, c);
       case TransactionCommand c -> TransactionEncoding.writeCommand(out, c);
       case LeaseCommand c -> LeaseEncoding.writeCommand(out, c);
+      case LimitCommand.SetLimits c -> LimitEncoding.writeCommand(out, c);
       case EventCommand c -> EventEncoding.writeCommand(out, c);
       case CompensationCommand c -> CompensationEncoding.writeCommand(out, c);
       case Command.Unrecognized c ->
@@ -157,6 +159,7 @@ final class CommandEncoding {
           case "tx_reserve", "tx_commit", "tx_void", "tx_cancel" ->
               TransactionEncoding.readCommand(type, in);
           case "lease", "lease_release", "pool_claim" -> LeaseEncoding.readCommand(type, in);
+          case "limits_set" -> LimitEncoding.readCommand(in);
           case "tell_backup", "tell_refusals", "erase_person" ->
               EventEncoding.readCommand(type, in);
           case "saga_register",

@@ -11,6 +11,7 @@ import io.tidemark.core.compensation.CompensationTurn;
 import io.tidemark.core.compensation.DestinationRecord;
 import io.tidemark.core.compensation.WebhookSecret;
 import io.tidemark.core.state.OneRow;
+import io.tidemark.core.transaction.CompensationSweep;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
@@ -55,6 +56,26 @@ final class CompensationEncoding {
           TableEncoding::readNameKey,
           CompensationEncoding::writeDestination,
           CompensationEncoding::readDestination);
+
+  static final TableEncoding<OneRow, CompensationKey> SWEEP =
+      new TableEncoding<>(
+          CompensationSweep.CURSOR,
+          (out, key) -> out.cluster(),
+          IdempotencyEncoding::readOneRow,
+          (out, next) ->
+              out.array(4)
+                  .number(VERSION)
+                  .text(next.tenant().value())
+                  .text(next.saga())
+                  .number(next.step())
+                  .end(),
+          in -> {
+            in.open().version(VERSION);
+            CompensationKey next =
+                new CompensationKey(new TenantId(in.text()), in.text(), in.smallNumber());
+            in.close();
+            return next;
+          });
 
   private CompensationEncoding() {}
 

@@ -123,7 +123,7 @@ final class IdempotencyEncoding {
     return new TableEncoding<>(id, keyWriting, keyReading, CborWriter::number, CborReader::number);
   }
 
-  private static OneRow readOneRow(KeyReader in) {
+  static OneRow readOneRow(KeyReader in) {
     in.cluster();
     return OneRow.KEY;
   }

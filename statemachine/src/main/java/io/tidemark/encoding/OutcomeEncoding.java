@@ -7,6 +7,7 @@ import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.event.EventOutcome;
 import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.lease.LeaseOutcome;
+import io.tidemark.core.limit.LimitOutcome;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.transaction.TransactionOutcome;
@@ -54,6 +55,7 @@ final class OutcomeEncoding {
       case AccessOutcome o -> AccessEncoding.writeOutcome(out, o);
       case IdempotentOutcome o -> IdempotencyEncoding.writeOutcome(out, o);
       case TransactionOutcome o -> TransactionEncoding.writeOutcome(out, o);
+      case LimitOutcome.LimitsSet o -> LimitEncoding.writeOutcome(out, o);
       case LeaseOutcome o -> LeaseEncoding.writeOutcome(out, o);
       case CompensationOutcome o -> CompensationEncoding.writeOutcome(out, o);
       case Outcome.Rejected o ->
@@ -101,6 +103,7 @@ final class OutcomeEncoding {
               new Outcome.Rejected(
                   EnumEncoding.REASON.read(in), in.text(), in.list(ValueEncoding::readFault));
           case "answered", "ids_kept", "ref_bound" -> IdempotencyEncoding.readOutcome(type, in);
+          case "limits_set" -> LimitEncoding.readOutcome(in);
           case "tx_stands" -> TransactionEncoding.readOutcome(type, in);
           case "leased", "lease_released", "pool_claimed" -> LeaseEncoding.readOutcome(type, in);
           case "saga_stands", "destination_put", "destination_deleted" ->

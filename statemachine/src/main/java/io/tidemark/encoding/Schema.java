@@ -48,7 +48,9 @@ public final class Schema {
               CompensationEncoding.COMPENSATIONS,
               CompensationEncoding.TURNS,
               CompensationEncoding.DEAD,
-              CompensationEncoding.DESTINATIONS));
+              CompensationEncoding.DESTINATIONS,
+              LimitEncoding.LIMITS,
+              CompensationEncoding.SWEEP));
 
   private static final int ABSENT = -1;
 

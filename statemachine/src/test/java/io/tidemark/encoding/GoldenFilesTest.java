@@ -111,6 +111,7 @@ final class GoldenFilesTest {
     LeaseSamples.commands().forEach(command -> commands.add(command.getClass()));
     EventSamples.commands().forEach(command -> commands.add(command.getClass()));
     CompensationSamples.commands().forEach(command -> commands.add(command.getClass()));
+    commands.add(LimitSamples.COMMAND.getClass());
     commands.add(Command.Unrecognized.class);
     assertEquals(Subtypes.recordsOf(Command.class), commands);
     assertEquals(
@@ -122,7 +123,7 @@ final class GoldenFilesTest {
                 TransactionSamples.outcomes(),
                 LeaseSamples.outcomes(),
                 CompensationSamples.outcomes(),
-                List.of(new EventOutcome.Recorded()))
+                List.of(new EventOutcome.Recorded(), LimitSamples.OUTCOME))
             .flatMap(List::stream)
             .map(Object::getClass)
             .collect(Collectors.toSet()));
@@ -241,6 +242,7 @@ final class GoldenFilesTest {
     addAccess(goldens);
     addTransactions(goldens);
     addLeases(goldens);
+    addLimits(goldens);
     addEvents(goldens);
     addCompensations(goldens);
     goldens.add(
@@ -425,6 +427,13 @@ final class GoldenFilesTest {
     addRow(goldens, EventEncoding.HEAD, OneRow.KEY, EventSamples.HEAD);
     addRow(goldens, EventEncoding.RESERVED, EventSamples.RESERVED_KEY, EventSamples.RESERVED);
     addRow(goldens, EventEncoding.PERSONS, EventSamples.PERSON_NAME, EventSamples.PERSON);
+  }
+
+  private static void addLimits(List<Golden<?>> goldens) throws IOException {
+    goldens.add(entry("entry-limits", 6, LimitSamples.COMMAND));
+    goldens.add(replies("reply-limits", List.of(LimitSamples.OUTCOME)));
+    addRow(goldens, LimitEncoding.LIMITS, OneRow.KEY, LimitSamples.LIMITS);
+    addRow(goldens, CompensationEncoding.SWEEP, OneRow.KEY, LimitSamples.SWEEP_CURSOR);
   }
 
   private static void addLeases(List<Golden<?>> goldens) throws IOException {

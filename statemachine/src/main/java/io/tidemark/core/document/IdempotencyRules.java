@@ -14,6 +14,7 @@ import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.state.EntryIdempotencyRecords;
+import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.IdempotencyRecord;
 import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.Transition;
@@ -102,13 +103,14 @@ public final class IdempotencyRules {
     if (left <= 0) {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED,
-          "the cluster has reached its limit of idempotency records; they expire after a day");
+          "the cluster has reached its limit of idempotency records; they expire after a day, and "
+              + HistoryLimits.advice(view));
     }
     if (own >= left && TenantRecord.areSeveral(view)) {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED,
-          "tenant %s has used its share of idempotency records; they expire after a day"
-              .formatted(tenant));
+          "tenant %s has used its share of idempotency records; they expire after a day, and %s"
+              .formatted(tenant, HistoryLimits.advice(view)));
     }
     return null;
   }
@@ -171,7 +173,9 @@ public final class IdempotencyRules {
     }
     if (transition.view().table(RefRecord.TABLE).rows() >= transition.limits().documents()) {
       return Rejected.of(
-          RejectionReason.LIMIT_REACHED, "the cluster has reached its limit of documents");
+          RejectionReason.LIMIT_REACHED,
+          "the cluster has reached its limit of documents; "
+              + HistoryLimits.advice(transition.view()));
     }
     Outcome outcome = LineRules.reserveForOne(transition, envelope, reservation);
     if (!(outcome instanceof LineOutcome.RangeReserved reserved)) {

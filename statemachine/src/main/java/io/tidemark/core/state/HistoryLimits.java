@@ -1,6 +1,7 @@
 package io.tidemark.core.state;
 
 import io.tidemark.core.value.FeatureLevel;
+import java.util.Objects;
 
 /**
  * The limits of the tables that grow with the number of requests. A request that would exceed one
@@ -11,6 +12,13 @@ import io.tidemark.core.value.FeatureLevel;
  * @param idempotencyRecords how many results of requests with an idempotency key can be stored
  */
 public record HistoryLimits(long documents, long transactions, long idempotencyRecords) {
+
+  /** Where the limits are stored once they have been changed. */
+  public static final TableId<OneRow, HistoryLimits> TABLE =
+      new TableId<>("limits", 44, FeatureLevel.REGISTRY, 1);
+
+  /** The highest value of a limit. */
+  public static final long MAX = 1_000_000_000_000L;
 
   /** The fixed limits below {@link FeatureLevel#REGISTRY}: 80 % of {@link TableId#rowsMax}. */
   public static final HistoryLimits FIXED = new HistoryLimits(16_000_000, 8_000_000, 12_000_000);
@@ -29,6 +37,15 @@ public record HistoryLimits(long documents, long transactions, long idempotencyR
   }
 
   static HistoryLimits of(View view, int featureLevel) {
-    return featureLevel < FeatureLevel.REGISTRY ? FIXED : DEFAULT;
+    return featureLevel < FeatureLevel.REGISTRY
+        ? FIXED
+        : Objects.requireNonNullElse(view.table(TABLE).get(OneRow.KEY), DEFAULT);
+  }
+
+  /** Tells a rejected caller how a limit can be raised. */
+  public static String advice(View view) {
+    return view.cluster().featureLevel() < FeatureLevel.REGISTRY
+        ? "the limit rises once the upgrade of all members is finished"
+        : "an operator can raise the limit with PATCH /v1/cluster/limits";
   }
 }

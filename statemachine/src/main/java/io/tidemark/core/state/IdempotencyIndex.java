@@ -50,6 +50,12 @@ public final class IdempotencyIndex {
     return new TableId<>(name, tag, 1, 1);
   }
 
+  /** Returns whether a request has a record that has not expired. */
+  public static boolean isLive(View view, IdempotencyRecordKey key) {
+    Long end = view.table(REQUESTS).get(key);
+    return end != null && end > AgeRecord.servedMillis(view);
+  }
+
   /** Returns the latest record of a request, or null. */
   public @Nullable IdempotencyRecord get(IdempotencyRecordKey key) {
     Long end = requests.get(key);

@@ -45,6 +45,7 @@ public final class TransactionCompensations {
     int step = before.indexOf(command.call()) + 1;
     boolean replayed = step > 0;
     if (!replayed) {
+      CompensationSweep.run(transition, CompensationSweep.SAGAS_MAX);
       Rejected refusal =
           CompensationRules.refusal(
               transition, key.tenant(), List.of(command.call()), before.size());

@@ -13,6 +13,7 @@ import io.tidemark.core.line.LineRules;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.namespace.PromisedRecord;
+import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.transaction.TransactionCommand.Place;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
@@ -150,18 +151,23 @@ public final class TransactionRules {
           RejectionReason.BAD_COMMAND, "a field of the transaction is out of bounds");
     }
     TransactionEnds.expireOverdue(transition, TransactionEnds.COUNT_MAX);
+    if (!command.compensations().isEmpty()) {
+      CompensationSweep.run(transition, CompensationSweep.SAGAS_MAX);
+    }
     if (TransactionLimits.isFull(transition)) {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED,
           "the cluster has reached its limit of transactions; voided ones may be deleted after a"
-              + " day, committed ones after a week");
+              + " day, committed ones after a week; "
+              + HistoryLimits.advice(transition.view()));
     }
     return TransactionLimits.hasTooManyGaps(transition)
             && command.wanted().stream().anyMatch(Wanted::early)
         ? Rejected.of(
             RejectionReason.LIMIT_REACHED,
             "the cluster has reached its limit of gap records; take the numbers with the commit,"
-                + " which leaves none")
+                + " which leaves none; it follows the limit of transactions, and "
+                + HistoryLimits.advice(transition.view()))
         : CompensationRules.refusal(transition, key.tenant(), command.compensations(), 0);
   }
 
