@@ -1,5 +1,9 @@
 package io.tidemark.replica;
 
+import java.time.Duration;
+import io.tidemark.snapshot.ProgressReporter;
+import io.tidemark.snapshot.SnapshotSource;
+
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Reply;
@@ -61,6 +65,8 @@ import org.slf4j.LoggerFactory;
 final class Replica {
 
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
+
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
   private final ReplicaDirectory directory;
   private final FaultLatch faults;
@@ -424,7 +430,11 @@ final class Replica {
     }
     Optional<String> manifestId = SnapshotFile.claimedManifest(snapshot);
     if (manifestId.isEmpty()) {
-      live.replace(store -> schedule.found(SnapshotFile.load(snapshot, store)));
+      try (ProgressReporter progress =
+          ProgressReporter.start(PROGRESS_INTERVAL, line -> LOG.info("{}: {}", snapshot.getFileName(), line))) {
+        SnapshotSource source = SnapshotSource.of(snapshot).reportingTo(progress);
+        live.replace(store -> schedule.found(SnapshotFile.load(source, store)));
+      }
     } else {
       if (!Files.exists(directory.checkpoints().resolve(Manifest.storedName(manifestId.get())))) {
         SnapshotFile.verify(snapshot); // The damage may be in the snapshot's header instead.

@@ -8,7 +8,6 @@ import io.tidemark.store.HybridStore;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UTFDataFormatException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -87,15 +86,6 @@ public final class SnapshotFile {
    */
   public static SnapshotSummary writeWithCheckpoint(View view, Manifest manifest, Path file) {
     return write(view, manifest.id(), file, Sealing.NONE, Schema.CURRENT);
-  }
-
-  /** Returns the summary that a logical snapshot of the view would have. */
-  public static SnapshotSummary summarize(View view) {
-    try {
-      return SnapshotOutput.write(view, null, OutputStream.nullOutputStream(), Schema.CURRENT);
-    } catch (IOException e) {
-      throw new UncheckedIOException("writing to nowhere failed", e);
-    }
   }
 
   /**

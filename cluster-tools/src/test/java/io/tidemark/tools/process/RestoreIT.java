@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -76,6 +77,8 @@ final class RestoreIT {
   private static final String ORDER = "/v1/transactions/order-8812";
 
   private static int runs;
+  private static String lastIndex = "";
+  private static String numberOfInvoice = "";
 
   @BeforeAll
   static void start() {
@@ -178,6 +181,8 @@ final class RestoreIT {
     Answer opened =
         OLD.node(0).put(ORDER, "{\"reserve\":[{\"namespace\":\"monotonic\"}],\"ttl\":\"1d\"}");
     assertEquals(201, opened.status(), opened::toString);
+    OLD.put("invoices", "{\"kind\":\"sequence\",\"mode\":\"gapless\"}");
+    numberOfInvoice = invoice(OLD, "before-the-backup");
     String endpoint = "http://127.0.0.1:" + OLD.node(1).httpPort();
     Run saved = snapshot("save", BACKUP.toString(), "--endpoints", endpoint, "-o", "json");
     assertEquals(0, saved.exitCode(), saved::output);
@@ -217,7 +222,46 @@ final class RestoreIT {
     issueOfTime(OLD, IDS);
     issueSnowflakes(OLD, IDS);
     numberOfOrder = commitOrder(OLD, "{}").json().path("reserved").toString();
+    Answer taken =
+        OLD.node(0)
+            .call(
+                "POST",
+                "/v1/cluster/members/%s/snapshot".formatted(OLD.node(0).name()),
+                Map.of(),
+                "");
+    assertTrue(taken.ok(), taken::toString);
+    lastIndex = taken.json().findValue("index").asText();
     OLD.killAll();
+  }
+
+  private static String invoice(RealCluster cluster, String ref) {
+    Answer issued =
+        cluster.node(0).generate("{\"namespace\":\"invoices\",\"ref\":\"%s\"}".formatted(ref));
+    assertTrue(issued.ok(), issued::toString);
+    return issued.json().findValue("id").asText();
+  }
+
+  @Test
+  @Order(4)
+  void aSurvivingSnapshotIsRestoredOnlyWithItsCheckpoint() throws IOException {
+    Path survivor;
+    try (Stream<Path> files = Files.list(OLD.node(0).dataDir().resolve("replica/snapshots"))) {
+      survivor =
+          files.filter(file -> file.toString().endsWith("_" + lastIndex)).findAny().orElseThrow();
+    }
+    Path target = OLD.directory().resolve("recovered");
+    List<String> arguments = restoring(survivor, NEW.node(0));
+    arguments.set(arguments.indexOf("--data-dir") + 1, target.toString());
+
+    arguments.set(1, Files.copy(survivor, BACKUP.resolveSibling("alone")).toString());
+    Run refused = snapshot(arguments.toArray(new String[0]));
+    assertEquals(1, refused.exitCode(), refused::output);
+    assertTrue(refused.output().contains("is incomplete without its checkpoint"), refused::output);
+    assertFalse(Files.exists(target), "nothing was made");
+
+    arguments.set(1, survivor.toString());
+    Run restored = snapshot(arguments.toArray(new String[0]));
+    assertEquals(0, restored.exitCode(), restored::output);
   }
 
   @Test
@@ -289,6 +333,8 @@ final class RestoreIT {
     JsonNode cluster = NEW.node(0).cluster();
     assertEquals(first.path("cluster_id"), cluster.path("cluster_id"));
     assertEquals(2, cluster.path("epoch").asInt(), cluster::toString);
+    assertEquals(numberOfInvoice, invoice(NEW, "before-the-backup"));
+    assertNotEquals(numberOfInvoice, invoice(NEW, "after-the-restore"));
     Map<String, String> lines = new TreeMap<>(AFTER);
     lines.remove("snowflake53");
     lines.forEach(NEW::put);

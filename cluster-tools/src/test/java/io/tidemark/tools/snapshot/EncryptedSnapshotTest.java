@@ -16,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,7 @@ final class EncryptedSnapshotTest {
 
   @TempDir private Path directory;
   private HttpServer node;
+  private volatile int missingBytes;
   private Path key;
   private Path backup;
 
@@ -44,7 +46,7 @@ final class EncryptedSnapshotTest {
         exchange -> {
           try (exchange) {
             exchange.sendResponseHeaders(200, bytes.length);
-            exchange.getResponseBody().write(bytes);
+            exchange.getResponseBody().write(bytes, 0, bytes.length - missingBytes);
           }
         });
     node.start();
@@ -66,6 +68,16 @@ final class EncryptedSnapshotTest {
         to.toString(),
         "--endpoints",
         "http://127.0.0.1:" + node.getAddress().getPort());
+  }
+
+  @Test
+  void aDownloadThatBreaksOffLeavesNoFile() {
+    missingBytes = 1;
+    CommandRun saved = save(key);
+
+    assertEquals(1, saved.exit(), saved::toString);
+    assertTrue(saved.err().contains("nothing was saved"), saved::toString);
+    assertEquals(Set.of("plain", "backup.key"), Set.of(directory.toFile().list()));
   }
 
   @Test

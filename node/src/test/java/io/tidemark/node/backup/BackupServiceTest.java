@@ -1,0 +1,141 @@
+package io.tidemark.node.backup;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.service.Backups.Backup;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
+import io.tidemark.snapshot.LogicalBackup;
+import io.tidemark.snapshot.SnapshotSummary;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Downloads that are larger than the buffer between the producer and the client. */
+final class BackupServiceTest {
+
+  private static final Duration PATIENT = Duration.ofMinutes(5);
+
+  @TempDir private Path work;
+
+  private final TestingNode node = new TestingNode();
+  private final byte[] bytes = new byte[3 * BackupPipe.BUFFER_BYTES + 17];
+  private final AtomicInteger open = new AtomicInteger();
+  private volatile boolean broken;
+  private BackupService service;
+
+  @BeforeEach
+  void start() {
+    new Random(1).nextBytes(bytes);
+    StateReader state =
+        new StateReader() {
+          @Override
+          public <R> R read(Function<? super View, R> query) {
+            return node.log.store().read(query);
+          }
+        };
+    QuorumRead read = new QuorumRead(node.log, node.sight);
+    service = new BackupService(state, _ -> new FakeBackup(), read, node.sight, work, _ -> {});
+  }
+
+  @Test
+  void aDownloadArrivesWholeAndReleasesItsSnapshot() throws IOException {
+    Files.createDirectories(work.resolve("left/by/a/crash"));
+    try (InputStream content = download(PATIENT)) {
+      assertArrayEquals(bytes, content.readAllBytes());
+      assertEquals(0, open.get());
+      assertEquals(0, work.toFile().list().length);
+    }
+  }
+
+  @Test
+  void aFailureIsNotTheEndOfTheStream() throws IOException {
+    broken = true;
+    try (InputStream content = download(PATIENT)) {
+      assertThrows(IOException.class, content::readAllBytes);
+      assertEquals(0, open.get());
+    }
+  }
+
+  @Test
+  void aStalledClientLosesItsDownload() throws IOException {
+    try (InputStream content = download(Duration.ofMillis(1))) {
+      await().until(() -> open.get() == 0);
+      assertThrows(IOException.class, content::readAllBytes);
+    }
+  }
+
+  @Test
+  void aClientThatDisconnectsMakesRoomForAnother() throws IOException {
+    InputStream first = download(PATIENT);
+    try (InputStream _ = download(PATIENT)) {
+      assertEquals(
+          Problem.Code.OVERLOADED,
+          TestingNode.problem(service.backup(RequestContext.ofNode())).code());
+
+      first.close();
+      await().until(() -> open.get() == 1);
+      download(PATIENT).close();
+    }
+  }
+
+  private InputStream download(Duration stallMax) {
+    Result<Backup> result = service.backup(RequestContext.ofNode(), stallMax);
+    return ((Backup) assertInstanceOf(Result.Success.class, result).value()).content();
+  }
+
+  private final class FakeBackup implements LogicalBackup {
+
+    FakeBackup() {
+      open.incrementAndGet();
+    }
+
+    @Override
+    public String clusterId() {
+      return "cluster";
+    }
+
+    @Override
+    public LogPosition applied() {
+      return new LogPosition(1, 2);
+    }
+
+    @Override
+    public long sizeBytes() {
+      return bytes.length;
+    }
+
+    @Override
+    public SnapshotSummary writeTo(OutputStream out) throws IOException {
+      out.write(bytes);
+      if (broken) {
+        throw new IOException("the disk failed");
+      }
+      return new SnapshotSummary(clusterId(), 1, applied(), 0, sizeBytes(), "");
+    }
+
+    @Override
+    public void close() {
+      open.decrementAndGet();
+    }
+  }
+}
