@@ -1,9 +1,5 @@
 package io.tidemark.replica;
 
-import java.time.Duration;
-import io.tidemark.snapshot.ProgressReporter;
-import io.tidemark.snapshot.SnapshotSource;
-
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Reply;
@@ -29,13 +25,16 @@ import io.tidemark.replica.transfer.CheckpointReceiver;
 import io.tidemark.replica.transfer.CheckpointSender;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.Manifest;
+import io.tidemark.snapshot.ProgressReporter;
 import io.tidemark.snapshot.SnapshotFile;
+import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.store.HybridStore;
 import io.tidemark.store.StoreFailedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -431,7 +430,8 @@ final class Replica {
     Optional<String> manifestId = SnapshotFile.claimedManifest(snapshot);
     if (manifestId.isEmpty()) {
       try (ProgressReporter progress =
-          ProgressReporter.start(PROGRESS_INTERVAL, line -> LOG.info("{}: {}", snapshot.getFileName(), line))) {
+          ProgressReporter.start(
+              PROGRESS_INTERVAL, line -> LOG.info("{}: {}", snapshot.getFileName(), line))) {
         SnapshotSource source = SnapshotSource.of(snapshot).reportingTo(progress);
         live.replace(store -> schedule.found(SnapshotFile.load(source, store)));
       }

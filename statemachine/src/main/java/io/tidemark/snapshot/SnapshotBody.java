@@ -40,6 +40,11 @@ final class SnapshotBody extends InputStream {
     return sizeBytes;
   }
 
+  /** Returns how many bytes before the trailer have not been read yet. */
+  long leftBytes() {
+    return leftBytes;
+  }
+
   @Override
   public int read() throws IOException {
     byte[] one = new byte[1];

@@ -80,12 +80,12 @@ final class SnapshotInput {
       SnapshotHeader header = input.readHeader();
       String manifest = header.manifest();
       if (manifest == null || extent == Extent.FILE_ONLY) {
-        source.progress().begin(rows.step(), body.sizeBytes());
+        source.progress().begin(rows.step(), body.leftBytes());
         return input.read(header, null);
       }
       try (SnapshotHistory history =
           SnapshotHistory.open(source, manifest, header.applied().index())) {
-        source.progress().begin(rows.step(), body.sizeBytes() + history.sizeBytes(schema));
+        source.progress().begin(rows.step(), body.leftBytes() + history.sizeBytes(schema));
         return input.read(header, history);
       }
     } catch (EOFException e) {
