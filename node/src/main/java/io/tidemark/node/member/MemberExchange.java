@@ -105,8 +105,9 @@ final class MemberExchange implements PeerExchange {
     Running now = running;
     return CompletableFuture.completedFuture(
         now == null
-            ? statusResponse(null, null, -1, -1, -1)
+            ? statusResponse(request, null, null, -1, -1, -1)
             : statusResponse(
+                request,
                 now.division().role(),
                 now.division().leader(),
                 now.division().term(),
@@ -264,7 +265,12 @@ final class MemberExchange implements PeerExchange {
   }
 
   private Inquiry.Response statusResponse(
-      @Nullable String role, @Nullable NodeName leader, long term, long commit, long applied) {
+      Inquiry.Request request,
+      @Nullable String role,
+      @Nullable NodeName leader,
+      long term,
+      long commit,
+      long applied) {
     return new Inquiry.Response(
         identity().clusterId(),
         httpAddress,
@@ -276,7 +282,7 @@ final class MemberExchange implements PeerExchange {
         self.version(),
         self.trouble(),
         self.clockMillis(),
-        self.vitals());
+        request.history() ? self.vitals() : self.vitals().withHistory(null));
   }
 
   private static Propose.Response toResponse(Submission submission) {
