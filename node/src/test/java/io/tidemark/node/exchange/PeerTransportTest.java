@@ -207,6 +207,25 @@ class PeerTransportTest {
     assertEquals(Status.Code.PERMISSION_DENIED, Status.fromThrowable(e).getCode());
   }
 
+  @Test
+  void aNodeCanTransferCheckpointsOnlyInItsOwnName() throws Exception {
+    serve(PeerTlsMode.REQUIRED);
+    PeerTls caller = authority.issued(PeerTlsMode.REQUIRED, N2);
+    var read = new ReadCheckpoint.Request("c", "n3", "id", "name", 0, 1);
+    var offer = new OfferCheckpoint.Request("c", "n3", address.toString(), "id", 1);
+    try (ExchangeClient client =
+        new ExchangeClient(
+            new PeerTransport(caller, InstantSource.system()), ExchangeTest.identity("n2"))) {
+      for (var response :
+          List.of(
+              client.call(N1, address, PeerRpc.READ_CHECKPOINT, read, DEADLINE_MILLIS),
+              client.call(N1, address, PeerRpc.OFFER_CHECKPOINT, offer, DEADLINE_MILLIS))) {
+        CompletionException e = assertThrows(CompletionException.class, response::join);
+        assertEquals(Status.Code.PERMISSION_DENIED, Status.fromThrowable(e).getCode());
+      }
+    }
+  }
+
   /** Guarded in the same way as Ratis's own service, which runs beside the exchange. */
   @Test
   void aNodeCanRequestVotesOnlyInItsOwnName() throws Exception {
