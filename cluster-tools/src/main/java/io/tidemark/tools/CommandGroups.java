@@ -16,7 +16,8 @@ final class CommandGroups implements IHelpSectionRenderer {
           new Group("Run Tidemark", List.of("demo", "server", "config")),
           new Group("IDs and namespaces", List.of("generate", "decode", "namespace", "gaps")),
           new Group("Transactions and leases", List.of("tx", "saga", "destination", "lease")),
-          new Group("Cluster operations", List.of("cluster", "member", "node", "snapshot")),
+          new Group(
+              "Cluster operations", List.of("cluster", "member", "node", "snapshot", "upgrade")),
           new Group("Monitoring and troubleshooting", List.of("check", "debug", "bench")),
           new Group("Security", List.of("access", "key", "token", "tenant", "certs")),
           new Group("Audit", List.of("events", "ship")),

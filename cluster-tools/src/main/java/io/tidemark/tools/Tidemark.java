@@ -9,6 +9,7 @@ import io.tidemark.tools.check.CheckCommand;
 import io.tidemark.tools.cluster.ClusterCommand;
 import io.tidemark.tools.cluster.MemberCommand;
 import io.tidemark.tools.cluster.NodeCommand;
+import io.tidemark.tools.cluster.UpgradeCommand;
 import io.tidemark.tools.config.ConfigCommand;
 import io.tidemark.tools.debug.DebugCommand;
 import io.tidemark.tools.demo.DemoCommand;
@@ -124,6 +125,7 @@ public final class Tidemark implements Runnable {
       case "cluster" -> new ClusterCommand();
       case "member" -> new MemberCommand();
       case "node" -> new NodeCommand();
+      case "upgrade" -> new UpgradeCommand();
       case "check" -> new CheckCommand();
       case "debug" -> new DebugCommand();
       case "bench" -> new BenchCommand();

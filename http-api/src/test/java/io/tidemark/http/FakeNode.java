@@ -45,10 +45,12 @@ import io.tidemark.node.service.ServingNode;
 import io.tidemark.node.service.TokenIssuers;
 import io.tidemark.node.service.Tokens;
 import io.tidemark.node.service.Transactions;
+import io.tidemark.node.service.Upgrades;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
+import io.tidemark.snapshot.Progress;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
@@ -326,6 +328,25 @@ final class FakeNode
   @Override
   public ClusterOperations operations() {
     return this;
+  }
+
+  @Override
+  public Upgrades upgrades() {
+    return new Upgrades() {
+      @Override
+      public Result<Progress> progress(RequestContext context) {
+        Problem denial = denial(context);
+        return denial == null
+            ? Result.of(new Progress(5, 6, List.of(), List.of("n2 is not reachable")))
+            : Result.failure(denial);
+      }
+
+      @Override
+      public Result<Finished> finish(RequestContext context) {
+        Problem denial = denial(context);
+        return denial == null ? Result.of(new Finished(5, 6)) : Result.failure(denial);
+      }
+    };
   }
 
   @Override

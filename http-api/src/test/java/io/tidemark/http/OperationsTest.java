@@ -66,6 +66,17 @@ final class OperationsTest {
   }
 
   @Test
+  void anUpgradeIsShownAndFinished() throws Exception {
+    assertEquals(
+        "{\"feature_level\":5,\"target_level\":6,\"rollback_possible\":true,"
+            + "\"obstacles\":[\"n2 is not reachable\"],\"members\":[]}",
+        server.get("/v1/cluster/upgrade").body());
+    assertEquals(
+        "{\"previous_level\":5,\"feature_level\":6}",
+        server.post("/v1/cluster/upgrade/finish", "").body());
+  }
+
+  @Test
   void aMemberIsDrainedAndUndrainedByName() throws Exception {
     assertEquals(
         "{\"node\":\"n2\",\"draining\":true,\"leader\":\"n1\",\"detail\":null}",

@@ -4,10 +4,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.access.StartupAuthorizer;
 import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.config.UpgradeMode;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.member.MemberPorts;
 import io.tidemark.node.member.MemberStart;
@@ -20,6 +22,7 @@ import io.tidemark.node.meter.VitalsMeters;
 import io.tidemark.node.operate.ClusterStatusService;
 import io.tidemark.node.operate.DrainService;
 import io.tidemark.node.peer.DrainControl;
+import io.tidemark.node.peer.UpgradeState;
 import io.tidemark.node.peer.Vitals;
 import io.tidemark.node.process.Build;
 import io.tidemark.node.process.ClockWatch;
@@ -77,6 +80,8 @@ public final class Node implements NodeServices {
   /** The interval between disk usage checks. Peers get the latest result. */
   private static final long DISK_MILLIS = 5_000;
 
+  private static final long MIGRATION_MILLIS = 1_000;
+
   private static final long CLOCK_MILLIS = 10_000;
 
   /** Sized so that commands are rejected at the row limit long before the store is full. */
@@ -95,6 +100,7 @@ public final class Node implements NodeServices {
   private final ScheduledExecutorService drainThread;
   private volatile String progress = "starting";
   private volatile boolean draining;
+  private volatile boolean migrated;
   private volatile DiskSpace disk = DiskSpace.UNKNOWN;
   private volatile @Nullable RaftMember member;
   private volatile @Nullable ClockWatch clock;
@@ -192,6 +198,8 @@ public final class Node implements NodeServices {
         "check disk usage",
         DISK_MILLIS,
         () -> disk = DiskSpace.of(config.dataDir(), stores));
+    Recurring.run(
+        drainThread, "check the migration", MIGRATION_MILLIS, () -> checkMigration(started));
     begun.start(number -> registered(started, number));
   }
 
@@ -330,6 +338,12 @@ public final class Node implements NodeServices {
     }
   }
 
+  private void checkMigration(RaftMember running) {
+    if (!migrated && running.read(view -> view.cluster().featureLevel()) >= FeatureLevel.LATEST) {
+      migrated = !running.files().hasLogicalSnapshot();
+    }
+  }
+
   /** The status that this node reports to its peers. */
   private final class Report implements SelfReport {
 
@@ -357,6 +371,9 @@ public final class Node implements NodeServices {
               known.diskTotalBytes(),
               known.mapUsedBytes(),
               known.mapBytes())
+          .withUpgrade(
+              new UpgradeState(
+                  FeatureLevel.LATEST, config.upgrade() == UpgradeMode.MANUAL, migrated))
           .withHistory(history.report());
     }
   }

@@ -22,6 +22,7 @@ import io.tidemark.node.backup.ScheduledBackup;
 import io.tidemark.node.compensation.CompensationComponents;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.config.UpgradeMode;
 import io.tidemark.node.decode.DecodingService;
 import io.tidemark.node.event.BackupRecorder;
 import io.tidemark.node.event.EventService;
@@ -53,6 +54,7 @@ import io.tidemark.node.namespace.SequenceForecast;
 import io.tidemark.node.operate.DrainService;
 import io.tidemark.node.operate.MembershipService;
 import io.tidemark.node.operate.OperationsService;
+import io.tidemark.node.operate.UpgradeService;
 import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.node.peer.MembershipChanger;
 import io.tidemark.node.peer.Peers;
@@ -60,6 +62,8 @@ import io.tidemark.node.process.ClockCarryingLog;
 import io.tidemark.node.process.ClockReports;
 import io.tidemark.node.process.ClockWatch;
 import io.tidemark.node.process.ExtraClockReports;
+import io.tidemark.node.process.HeldLevel;
+import io.tidemark.node.process.LevelAnnouncement;
 import io.tidemark.node.process.OwnIncarnation;
 import io.tidemark.node.process.Registration;
 import io.tidemark.node.process.VoterClocks;
@@ -172,7 +176,13 @@ public final class Serving implements DrainService.Work {
         new ExtraClockReports(name, proposer, state, () -> name.equals(log.leader()), nanos);
     this.registration =
         new Registration(
-            proposer, scheduler, processNonce, ClusterSecret.of(generateSecret(random)));
+            proposer,
+            scheduler,
+            processNonce,
+            ClusterSecret.of(generateSecret(random)),
+            config.upgrade() == UpgradeMode.MANUAL
+                ? new HeldLevel(log, state, scheduler)
+                : LevelAnnouncement.LATEST);
     this.founding = new AccessBootstrap(rootKey, proposer, state, scheduler);
     this.clockReports = new ClockReports(proposer, wall, limits);
     this.printing =
@@ -240,7 +250,13 @@ public final class Serving implements DrainService.Work {
             new EventService(
                 commands, state, quorumRead, leaderTracker, access::signCheckpoint, nanos),
             new OperationsService(
-                commands, log, peers, leaderTracker, nanos, limits.drainMillisMax()),
+                commands,
+                log,
+                peers,
+                leaderTracker,
+                nanos,
+                limits.drainMillisMax(),
+                new UpgradeService(commands, state, quorumRead, peers, leaderTracker)),
             new MembershipService(extraReports.around(roster), log, leaderTracker, nanos),
             backups,
             access.accessControl(),

@@ -59,6 +59,19 @@ public final class MemberFiles {
     return newestSnapshot().map(this::writtenMillis).orElse(startedMillis);
   }
 
+  /**
+   * Returns whether the newest snapshot holds the history as rows, as below feature level 6, or is
+   * being replaced.
+   */
+  public boolean hasLogicalSnapshot() {
+    Optional<Path> newest = newestSnapshot();
+    try {
+      return newest.isPresent() && SnapshotFile.claimedManifest(newest.get()).isEmpty();
+    } catch (IOException e) {
+      return true;
+    }
+  }
+
   private Optional<Path> newestSnapshot() {
     return list(snapshots).stream()
         .filter(file -> SNAPSHOT.matcher(file.getFileName().toString()).matches())

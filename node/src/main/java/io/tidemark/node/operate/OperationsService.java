@@ -12,6 +12,7 @@ import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.peer.SnapshotResult;
 import io.tidemark.node.service.ClusterOperations;
+import io.tidemark.node.service.Upgrades;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
@@ -39,6 +40,7 @@ public final class OperationsService implements ClusterOperations {
   private final LeaderTracker leaderTracker;
   private final LongSupplier nanos;
   private final long drainMillisMax;
+  private final Upgrades upgrades;
 
   /**
    * @param drainMillisMax how long a member may take to drain
@@ -49,13 +51,20 @@ public final class OperationsService implements ClusterOperations {
       Peers peers,
       LeaderTracker leaderTracker,
       LongSupplier nanos,
-      long drainMillisMax) {
+      long drainMillisMax,
+      Upgrades upgrades) {
     this.commands = commands;
     this.log = log;
     this.peers = peers;
     this.leaderTracker = leaderTracker;
     this.nanos = nanos;
     this.drainMillisMax = drainMillisMax;
+    this.upgrades = upgrades;
+  }
+
+  @Override
+  public Upgrades upgrades() {
+    return upgrades;
   }
 
   @Override

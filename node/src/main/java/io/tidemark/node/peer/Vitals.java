@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param mapBytes the maximum size of the live store; 0 if unknown
  * @param tls its peer TLS state; null if unknown
  * @param history its totals of the history; null if unknown
+ * @param upgrade its supported feature level and upgrade mode; null if unknown
  */
 public record Vitals(
     boolean draining,
@@ -21,27 +22,34 @@ public record Vitals(
     long mapUsedBytes,
     long mapBytes,
     @Nullable TlsState tls,
-    @Nullable HistoryReport history) {
+    @Nullable HistoryReport history,
+    @Nullable UpgradeState upgrade) {
 
-  /** Creates vitals without a peer TLS state and a history report. */
+  /** Creates vitals without the optional parts. */
   public Vitals(
       boolean draining,
       long diskUsableBytes,
       long diskTotalBytes,
       long mapUsedBytes,
       long mapBytes) {
-    this(draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, null, null);
+    this(draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, null, null, null);
   }
 
   /** Returns a copy with the given peer TLS state. */
   public Vitals withTls(TlsState state) {
     return new Vitals(
-        draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, state, history);
+        draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, state, history, upgrade);
   }
 
   /** Returns a copy with the given history report. */
   public Vitals withHistory(@Nullable HistoryReport report) {
     return new Vitals(
-        draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, tls, report);
+        draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, tls, report, upgrade);
+  }
+
+  /** Returns a copy with the given upgrade state. */
+  public Vitals withUpgrade(UpgradeState state) {
+    return new Vitals(
+        draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, tls, history, state);
   }
 }

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ClusterOperations {
 
+  /** Returns the operations that show and finish an upgrade. */
+  Upgrades upgrades();
+
   /** Commits a no-op entry to verify that a quorum is available. */
   Result<Commit> commit(RequestContext context);
 

@@ -7,12 +7,15 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.state.View;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.FakeLog.Fate;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.StateReader;
 import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.peer.LeadershipTransfer;
@@ -29,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 final class OperationsServiceTest {
@@ -45,7 +49,18 @@ final class OperationsServiceTest {
           peers,
           node.sight,
           node.ticker,
-          9_000);
+          9_000,
+          new UpgradeService(
+              new ClientCommands(node.proposer, node.sight),
+              new StateReader() {
+                @Override
+                public <R> R read(Function<? super View, R> query) {
+                  return node.log.store().read(query);
+                }
+              },
+              new QuorumRead(node.log, node.sight),
+              peers,
+              node.sight));
 
   private Result<Commit> commit() {
     return get(later(() -> service.commit(CONTEXT)));

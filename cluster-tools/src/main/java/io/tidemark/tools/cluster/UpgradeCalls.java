@@ -1,0 +1,53 @@
+package io.tidemark.tools.cluster;
+
+import io.tidemark.tools.client.ApiCall;
+import io.tidemark.tools.client.ApiClient;
+import io.tidemark.tools.client.ApiResult;
+import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.Endpoint;
+import io.tidemark.tools.client.ExitCode;
+import io.tidemark.tools.client.Failure;
+import io.tidemark.tools.output.CommandOutput;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Sends requests about an upgrade, passing over nodes of releases that don't have the routes. */
+final class UpgradeCalls {
+
+  static final String PATH = "/v1/cluster/upgrade";
+
+  private UpgradeCalls() {}
+
+  /** Returns the result from the first upgraded node, or else a 404 or why no node responded. */
+  static ApiResult send(ClientOptions client, ApiCall call) {
+    List<Endpoint> endpoints = new ArrayList<>(client.endpoints());
+    ApiResult result = new ApiClient(endpoints).call(client.addressed(call));
+    while (result instanceof ApiResult.Response response
+        && isFromEarlierRelease(response)
+        && endpoints.remove(response.endpoint())
+        && !endpoints.isEmpty()) {
+      result = new ApiClient(endpoints).call(client.addressed(call));
+    }
+    return result;
+  }
+
+  /** Prints a result as it is, but explains a 404. Returns the exit code. */
+  static int print(CommandSpec spec, ApiResult result) {
+    if (result instanceof ApiResult.Response response && isFromEarlierRelease(response)) {
+      return CommandOutput.fail(
+          spec,
+          Failure.of(
+              ExitCode.FAILED,
+              "%s runs a release without this command; upgrade a node, and name it in --endpoints"
+                  .formatted(response.endpoint())));
+    }
+    return CommandOutput.print(spec, result);
+  }
+
+  private static boolean isFromEarlierRelease(ApiResult.Response response) {
+    return response.status() == HttpURLConnection.HTTP_NOT_FOUND
+        && response.text().contains("path_not_found");
+  }
+}

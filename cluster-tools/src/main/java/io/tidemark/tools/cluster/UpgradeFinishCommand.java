@@ -1,0 +1,55 @@
+package io.tidemark.tools.cluster;
+
+import io.tidemark.http.api.cluster.FinishedUpgrade;
+import io.tidemark.tools.client.ApiCall;
+import io.tidemark.tools.client.ApiResult;
+import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.ExitCode;
+import io.tidemark.tools.output.CommandOutput;
+import io.tidemark.tools.output.ConfirmationPrompt;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Finishes an upgrade. */
+@Command(
+    name = "finish",
+    description = {
+      "Raise the feature level. The upgrade can't be rolled back afterwards.",
+      "Refused unless every member is reachable and runs the new version. Safe to repeat."
+    },
+    footer = {"", "Example:", "  tidemark upgrade finish --yes"})
+final class UpgradeFinishCommand implements Callable<Integer> {
+
+  @Spec private CommandSpec spec;
+  @Mixin private ClientOptions client;
+  @Mixin private ConfirmationPrompt consent;
+
+  @Override
+  public Integer call() {
+    if (!consent.confirm("No member can return to the previous version after this.", "finish")) {
+      return ExitCode.FAILED.code();
+    }
+    ApiResult result =
+        UpgradeCalls.send(client, ApiCall.idempotent("POST", UpgradeCalls.PATH + "/finish", null));
+    if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
+      return UpgradeCalls.print(spec, result);
+    }
+    FinishedUpgrade finished = response.as(FinishedUpgrade.class);
+    CommandOutput.print(
+        spec,
+        switch (client.output()) {
+          case JSON -> response.text();
+          case PLAIN -> String.valueOf(finished.featureLevel());
+          case TABLE ->
+              finished.previousLevel() == finished.featureLevel()
+                  ? "the upgrade was finished already; the feature level is %d"
+                      .formatted(finished.featureLevel())
+                  : "the upgrade is finished; the feature level rose from %d to %d"
+                      .formatted(finished.previousLevel(), finished.featureLevel());
+        });
+    return ExitCode.OK.code();
+  }
+}

@@ -1,0 +1,49 @@
+package io.tidemark.http.resource.cluster;
+
+import static io.tidemark.http.problem.ApiError.valueOrThrow;
+
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Post;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import io.tidemark.access.Permission;
+import io.tidemark.http.api.cluster.FinishedUpgrade;
+import io.tidemark.http.api.cluster.Upgrade;
+import io.tidemark.http.edge.EmptyBody;
+import io.tidemark.http.edge.Errors;
+import io.tidemark.http.edge.Exchange;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.resource.Services;
+import io.tidemark.node.service.request.Problem.Code;
+
+/** {@code /v1/cluster/upgrade}: shows and finishes an upgrade. */
+@Controller(value = "/v1/cluster/upgrade", consumes = MediaType.ALL, produces = MediaType.ALL)
+@Tag(name = "Cluster")
+final class UpgradeResource {
+
+  private final Services services;
+
+  UpgradeResource(Services services) {
+    this.services = services;
+  }
+
+  /** Show the feature level and each member's version. */
+  @Get
+  @RequiresPermission(Permission.MONITOR)
+  Upgrade getUpgrade(Exchange exchange) throws ApiErrorException {
+    return Upgrade.of(
+        valueOrThrow(services.open().operations().upgrades().progress(exchange.context())));
+  }
+
+  /** Finish an upgrade. This raises the feature level, after which a rollback is impossible. */
+  @Post("/finish")
+  @RequiresPermission(Permission.OPERATE)
+  @EmptyBody
+  @Errors(Code.MEMBER_UNFIT)
+  FinishedUpgrade finishUpgrade(Exchange exchange) throws ApiErrorException {
+    return FinishedUpgrade.of(
+        valueOrThrow(services.open().operations().upgrades().finish(exchange.context())));
+  }
+}

@@ -1,0 +1,191 @@
+package io.tidemark.node.operate;
+
+import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.peer.FakePeers.N1;
+import static io.tidemark.node.peer.FakePeers.N2;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.FakeLog;
+import io.tidemark.node.log.LeaderTracker;
+import io.tidemark.node.log.Proposer;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.RecordedFaults;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.log.TestingClock;
+import io.tidemark.node.log.TestingTicker;
+import io.tidemark.node.peer.FakePeers;
+import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.UpgradeState;
+import io.tidemark.node.peer.Vitals;
+import io.tidemark.node.process.HeldLevel;
+import io.tidemark.node.process.LevelAnnouncement;
+import io.tidemark.node.process.Registration;
+import io.tidemark.node.schedule.TestingScheduler;
+import io.tidemark.node.service.Upgrades;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** A cluster at level 5 whose only voter holds the level, and a listener. */
+final class UpgradeServiceTest {
+
+  private static final RequestContext CONTEXT =
+      new RequestContext(TenantId.DEFAULT, "ops", "request-1");
+  private static final UpgradeState UPGRADED = new UpgradeState(6, true, false);
+
+  private final TestingTicker ticker = new TestingTicker();
+  private final FakeLog log = new FakeLog(ticker, "n1");
+  private final TestingScheduler scheduler = new TestingScheduler();
+  private final FakePeers peers = new FakePeers();
+  private final LeaderTracker tracker = new LeaderTracker(log, NodeLimits.DEFAULT, ticker);
+  private final StateReader state =
+      new StateReader() {
+        @Override
+        public <R> R read(Function<? super View, R> query) {
+          return log.store().read(query);
+        }
+      };
+  private final HeldLevel manual = new HeldLevel(log, state, Runnable::run);
+  private int processes;
+
+  @Test
+  void aNewClusterWithManualUpgradesStartsAtTheLatestLevel() {
+    start(manual);
+    assertEquals(FeatureLevel.LATEST, level());
+  }
+
+  @Test
+  void restartsHoldTheLevelBeforeTheFinishAndKeepItAfterwards() {
+    upgraded();
+    Upgrades service = start(manual);
+    assertEquals(5, level());
+    assertEquals(Result.of(new Upgrades.Finished(5, 6)), service.finish(CONTEXT));
+    start(manual);
+    assertEquals(6, level());
+  }
+
+  @Test
+  void theLevelRisesWhenTheLastManualVoterRestartsAsAutomatic() {
+    upgraded();
+    start(LevelAnnouncement.LATEST);
+    assertEquals(6, level());
+  }
+
+  @Test
+  void aMemberThatIsDownPreventsTheFinish() {
+    Upgrades service = upgraded();
+    listener(MemberStatus.State.DOWN, null);
+    assertRefused(service, "n2 is not reachable");
+  }
+
+  @Test
+  void aListenerOfThePreviousReleasePreventsTheFinish() {
+    Upgrades service = upgraded();
+    listener(MemberStatus.State.UP, null);
+    assertRefused(service, "n2 supports only feature level 5");
+  }
+
+  @Test
+  void aMemberOfALaterReleasePreventsAFinishAtALowerLevel() {
+    Upgrades service = upgraded();
+    listener(MemberStatus.State.UP, new UpgradeState(7, true, false));
+    assertRefused(service, "n1 supports only feature level 6");
+  }
+
+  @Test
+  void aRepeatedFinishSucceedsWithoutAnEntryEvenIfAMemberIsDown() {
+    Upgrades service = upgraded();
+    assertEquals(Result.of(new Upgrades.Finished(5, 6)), service.finish(CONTEXT));
+    listener(MemberStatus.State.DOWN, null);
+    assertEquals(Result.of(new Upgrades.Finished(6, 6)), service.finish(CONTEXT));
+    assertEquals(1, log.submitted(IncarnationCommand.FinishUpgrade.class).size());
+  }
+
+  @Test
+  void aProcessWaitsUntilItsLevelIsKnown() {
+    Queue<OptionalInt> levels = new ArrayDeque<>(List.of(OptionalInt.empty(), OptionalInt.of(5)));
+    Registration registration =
+        registration(proposer(), () -> CompletableFuture.completedFuture(levels.remove()));
+    CompletableFuture<IncarnationNumber> registered = registration.start();
+    assertFalse(registered.isDone());
+    assertEquals(List.of(), log.submitted());
+    scheduler.passMillis(100);
+    assertTrue(registered.isDone());
+    assertEquals(5, level());
+  }
+
+  private void assertRefused(Upgrades service, String reason) {
+    Problem problem = problem(service.finish(CONTEXT));
+    assertEquals(Problem.Code.MEMBER_UNFIT, problem.code());
+    assertTrue(problem.detail().contains(reason), problem::detail);
+    assertEquals(List.of(), log.submitted(IncarnationCommand.FinishUpgrade.class));
+  }
+
+  /** Forms the cluster with the previous release, and restarts the voter with this one. */
+  private Upgrades upgraded() {
+    start(() -> CompletableFuture.completedFuture(OptionalInt.of(5)));
+    listener(MemberStatus.State.UP, UPGRADED);
+    return start(manual);
+  }
+
+  private Upgrades start(LevelAnnouncement announcement) {
+    Proposer proposer = proposer();
+    assertTrue(registration(proposer, announcement).start().isDone());
+    return new UpgradeService(
+        new ClientCommands(proposer, tracker), state, new QuorumRead(log, tracker), peers, tracker);
+  }
+
+  private Proposer proposer() {
+    return new Proposer(log, N1, new TestingClock(), NodeLimits.DEFAULT, new RecordedFaults(), 1);
+  }
+
+  private Registration registration(Proposer proposer, LevelAnnouncement announcement) {
+    return new Registration(
+        proposer,
+        scheduler,
+        "process-" + ++processes,
+        new ClusterSecret("ab".repeat(32)),
+        announcement);
+  }
+
+  private int level() {
+    return state.read(view -> view.cluster().featureLevel());
+  }
+
+  private void listener(MemberStatus.State reachable, @Nullable UpgradeState upgrade) {
+    peers.statuses =
+        List.of(
+            member(N1, MemberStatus.Role.VOTER, MemberStatus.State.UP, UPGRADED),
+            member(N2, MemberStatus.Role.LISTENER, reachable, upgrade));
+  }
+
+  private static MemberStatus member(
+      NodeName name,
+      MemberStatus.Role role,
+      MemberStatus.State reachable,
+      @Nullable UpgradeState upgrade) {
+    Vitals plain = new Vitals(false, 0, 0, -1, 0);
+    Vitals vitals = upgrade == null ? plain : plain.withUpgrade(upgrade);
+    return new MemberStatus(
+        name, role, reachable, "h:1", null, null, null, -1, -1, -1, null, true, "", -1, vitals);
+  }
+}
