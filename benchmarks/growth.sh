@@ -5,6 +5,7 @@
 # These measure everything once, on clusters of their own.
 
 fact() { # group, case, figure, value
+  [ -n "$4" ] || die "$1: \"$3\" could not be measured"
   printf '%s\t%s\t%s\t%s\n' "$1" "$2" "$3" "$4" >>"$facts"
   printf '  %-28s %-44s %s\n' "$2" "$3" "$4" >&2
 }

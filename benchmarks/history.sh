@@ -9,15 +9,15 @@ now_ms() { date +%s%3N; }
 
 refs() { http "$1" "$node" 1 "$invoices" '' refs; } # connections
 
-number_of() { # node, ref
-  field id "$(curl -sf -m 2 "$(http_of "$1")/generate" -d "{\"namespace\":\"invoices\",\"ref\":\"$2\"}")"
+number_of() { # node, ref, seconds to wait; prints nothing if there is no number
+  field id "$(curl -sf -m "${3:-60}" "$(http_of "$1")/generate" -d "{\"namespace\":\"invoices\",\"ref\":\"$2\"}")"
 }
 
-new_number() { number_of "$1" "probe-$(date +%s%N)"; } # node
+new_number() { number_of "$1" "probe-$(date +%s%N)" "${2:-}"; } # node, seconds to wait
 
 await_number() { # node: until it numbers a new document; polls often, because the wait is measured
   local end=$((SECONDS + start_seconds_max))
-  until responds "$(http_of "$1")/health/readiness" && [ -n "$(new_number "$1")" ]; do
+  until responds "$(http_of "$1")/health/readiness" && [ -n "$(new_number "$1" 2)" ]; do
     kill -0 "${pid_of[n$1]}" 2>/dev/null && [ $SECONDS -lt $end ] || die "n$1 numbers nothing: $(tail -n 5 "$work/n$1.log")"
     sleep 0.05
   done
@@ -53,6 +53,7 @@ load_facts() { # group, case, result of "http"
   local rate p99 errors slowest
   read -r rate _ p99 errors slowest <<<"$3"
   [ -n "$slowest" ] || die "$1: wrk has no result"
+  [ "$slowest" != 0 ] || die "$1: no request got a response"
   fact "$1" "$2" "new refs a second" "${rate%.*}"
   fact "$1" "$2" "p99, ms" $((p99 / 1000))
   fact "$1" "$2" "slowest request, ms" $((slowest / 1000))
