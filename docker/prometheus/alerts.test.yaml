@@ -361,6 +361,22 @@ tests:
         eval_time: 4m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkStateFull", alertstate="firing", job="tidemark", node="n2", severity="warning"}', value: 1}]
 
+  - name: documents near their limit
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x40'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x40'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x40'}
+      - {series: 'tidemark_state_table_rows{job="tidemark", node="n1", table="refs"}', values: '5x8 75x32'}
+      - {series: 'tidemark_state_table_rows_max{job="tidemark", node="n1", table="refs"}', values: '100x40'}
+      - {series: 'tidemark_state_table_rows{job="tidemark", node="n1", table="events"}', values: '80x40'}
+      - {series: 'tidemark_state_table_rows_max{job="tidemark", node="n1", table="events"}', values: '100x40'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 3m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 4m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkTableFull", alertstate="firing", table="refs", severity="warning"}', value: 1}]
+
   - name: a node that was left drained
     interval: 15s
     input_series:

@@ -24,6 +24,7 @@ import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.service.AccessControl;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.Backups;
+import io.tidemark.node.service.ClusterLimits;
 import io.tidemark.node.service.ClusterMembership;
 import io.tidemark.node.service.ClusterOperations;
 import io.tidemark.node.service.Compensations;
@@ -163,6 +164,7 @@ final class FakeNode
   final FakeLeases leases = new FakeLeases(this::denial);
   final FakeEvents events = new FakeEvents(this::denial);
   final FakeTransactions transactions = new FakeTransactions(this::denial);
+  final FakeLimits limits = new FakeLimits(this::denial);
   final FakeCompensations compensations = new FakeCompensations(this::denial);
 
   FakeNode() {
@@ -268,6 +270,11 @@ final class FakeNode
   @Override
   public Compensations compensations() {
     return new GuardedCompensations(compensations, transactions, admission);
+  }
+
+  @Override
+  public ClusterLimits limits() {
+    return limits;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.tidemark.node;
 
 import io.tidemark.node.service.AccessControl;
 import io.tidemark.node.service.Backups;
+import io.tidemark.node.service.ClusterLimits;
 import io.tidemark.node.service.ClusterMembership;
 import io.tidemark.node.service.ClusterOperations;
 import io.tidemark.node.service.Compensations;
@@ -28,6 +29,7 @@ record ServiceSet(
     Events events,
     ClusterOperations operations,
     ClusterMembership membership,
+    ClusterLimits limits,
     Backups backups,
     AccessControl access,
     Tokens tokens,

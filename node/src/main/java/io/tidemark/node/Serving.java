@@ -52,6 +52,7 @@ import io.tidemark.node.namespace.DocumentService;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.SequenceForecast;
 import io.tidemark.node.operate.DrainService;
+import io.tidemark.node.operate.LimitService;
 import io.tidemark.node.operate.MembershipService;
 import io.tidemark.node.operate.OperationsService;
 import io.tidemark.node.operate.UpgradeService;
@@ -61,6 +62,7 @@ import io.tidemark.node.peer.Peers;
 import io.tidemark.node.process.ClockCarryingLog;
 import io.tidemark.node.process.ClockReports;
 import io.tidemark.node.process.ClockWatch;
+import io.tidemark.node.process.DiskWatch;
 import io.tidemark.node.process.ExtraClockReports;
 import io.tidemark.node.process.HeldLevel;
 import io.tidemark.node.process.LevelAnnouncement;
@@ -115,6 +117,7 @@ public final class Serving implements DrainService.Work {
   private final LongSupplier nanos;
   private final ScheduledExecutorService scheduler;
   private final TenantShares shares;
+  private final DiskWatch disk;
   private final StateReader state;
   private final AppliedWatch applied;
   private final ReplicatedLog log;
@@ -236,9 +239,10 @@ public final class Serving implements DrainService.Work {
             state,
             nanos,
             count -> Thread.ofPlatform().daemon().name("tidemark-count").start(count));
+    this.disk = new DiskWatch(peers, state, limits.diskReserveBytes());
     TransactionService transactions =
         new TransactionService(
-            commands, state, quorumRead, leaderTracker, shares, printing, random::nextLong);
+            commands, state, quorumRead, leaderTracker, shares, disk, printing, random::nextLong);
     this.services =
         new ServiceSet(
             namespaces,
@@ -258,6 +262,7 @@ public final class Serving implements DrainService.Work {
                 limits.drainMillisMax(),
                 new UpgradeService(commands, state, quorumRead, peers, leaderTracker)),
             new MembershipService(extraReports.around(roster), log, leaderTracker, nanos),
+            new LimitService(commands, state, quorumRead, leaderTracker),
             backups,
             access.accessControl(),
             access.tokens(),
@@ -419,6 +424,7 @@ public final class Serving implements DrainService.Work {
             limits,
             known,
             shares,
+            disk,
             confirmation,
             nanos,
             wall,
@@ -437,6 +443,9 @@ public final class Serving implements DrainService.Work {
     Recurring.run(scheduler, "check replicated time", CLOCK_CHECK_MILLIS, periodClock::sample);
     Recurring.run(scheduler, "reserve again", REPLENISH_MILLIS, opened::replenish);
     Recurring.run(scheduler, "time out waiting requests", REPLENISH_MILLIS, issuing::expireWaits);
+    disk.poll();
+    Recurring.run(
+        scheduler, "compare disk space with the reserve", DiskWatch.POLL_MILLIS, disk::poll);
     clockReports.start(scheduler);
     Recurring.run(
         scheduler,

@@ -1,15 +1,20 @@
 package io.tidemark.tools.check;
 
 import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.http.api.cluster.LimitUse;
+import io.tidemark.http.api.cluster.LimitsReport;
 import io.tidemark.http.api.cluster.Member;
 import io.tidemark.tools.check.ClusterReading.MemberMetric;
 import io.tidemark.tools.check.Finding.Measure;
 import io.tidemark.tools.check.Finding.Thresholds;
+import io.tidemark.tools.client.ApiCall;
+import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Tenths;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,7 +26,7 @@ import picocli.CommandLine.Spec;
     name = "disk",
     description = {
       "Check the usage of each data directory's disk, of the live store's memory map,"
-          + " and of the replicated state's size limit.",
+          + " and of the limits of the replicated state and its history.",
       "An unresponsive member is a warning."
     },
     exitCodeOnInvalidInput = Finding.Level.UNKNOWN_CODE,
@@ -56,11 +61,23 @@ final class CheckDiskCommand implements Callable<Integer> {
         .print(spec, client);
   }
 
-  private static Finding judge(ClusterReading reading, Thresholds thresholds) {
+  private Finding judge(ClusterReading reading, Thresholds thresholds) {
     List<Measure> measures = new ArrayList<>();
     double rows = rowsPercent(reading.cluster());
     if (rows >= 0) {
       measures.add(new Measure("rows", rows, "%", thresholds));
+    }
+    // An older version doesn't report these limits.
+    if (client.call(ApiCall.get("/v1/cluster/limits")) instanceof ApiResult.Response response
+        && response.succeeded()) {
+      response
+          .tryAs(LimitsReport.class)
+          .ifPresent(
+              limits -> {
+                add(measures, "documents", limits.documents(), thresholds);
+                add(measures, "transactions", limits.transactions(), thresholds);
+                add(measures, "idempotency_records", limits.idempotencyRecords(), thresholds);
+              });
     }
     return reading.each(
         "disk",
@@ -71,6 +88,14 @@ final class CheckDiskCommand implements Callable<Integer> {
         measures,
         worst ->
             "%s is the fullest, %s %% used".formatted(worst.label(), Tenths.plain(worst.value())));
+  }
+
+  private static void add(
+      List<Measure> measures, String label, @Nullable LimitUse use, Thresholds thresholds) {
+    if (use != null) {
+      measures.add(
+          new Measure(label, percent((double) use.used(), (double) use.limit()), "%", thresholds));
+    }
   }
 
   private static double rowsPercent(Cluster cluster) {

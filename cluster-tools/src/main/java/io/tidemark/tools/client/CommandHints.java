@@ -42,6 +42,7 @@ final class CommandHints {
     commands.put("DELETE " + NAMESPACE, "namespace delete $1");
     commands.put("GET " + NAMESPACE, "namespace get $1");
     commands.put("GET /v1/namespaces", "namespace list");
+    commands.put("PATCH /v1/cluster/limits", "cluster limits set");
     commands.put("GET /v1/cluster", "cluster status -o json");
     commands.put("PUT /v1/destinations/NAME", "destination put NAME URL");
     return commands;

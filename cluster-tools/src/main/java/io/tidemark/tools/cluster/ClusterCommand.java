@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
     subcommands = {
       ClusterStatusCommand.class,
       ClusterHealthCommand.class,
+      LimitsCommand.class,
       TransferLeaderCommand.class,
       RollingRestartCommand.class
     })

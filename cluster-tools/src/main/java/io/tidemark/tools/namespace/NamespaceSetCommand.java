@@ -2,6 +2,7 @@ package io.tidemark.tools.namespace;
 
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.PatchClient;
 import io.tidemark.tools.output.Fields;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -61,6 +62,6 @@ final class NamespaceSetCommand implements Callable<Integer> {
       call = call.withHeader("If-Match", "\"%d\"".formatted(generation));
     }
     return Fields.print(
-        spec, client, new NamespacePatch(client.endpoints()).send(client.addressed(call)));
+        spec, client, new PatchClient(client.endpoints()).send(client.addressed(call)));
   }
 }

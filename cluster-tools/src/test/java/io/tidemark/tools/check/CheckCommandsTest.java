@@ -89,6 +89,23 @@ final class CheckCommandsTest {
   }
 
   @Test
+  void theDiskCheckIncludesTheLimitsOfTheHistoryIfTheServerHasThem() {
+    String limits =
+        """
+        {"documents":{"used":95,"limit":100},"transactions":{"used":2,"limit":20},
+         "idempotency_records":{"used":3,"limit":300}}\
+        """;
+    try (FakeNode node = FakeNode.answering(200, limits).first(up(0, 0, 900))) {
+      CommandRun full = run(node.url(), "disk");
+      assertEquals(2, full.exit());
+      assertTrue(full.out().contains("documents is the fullest, 95 % used"), full.out());
+    }
+    try (FakeNode node = FakeNode.answering(404, "{}").first(200, up(0, 0, 900))) {
+      assertEquals(0, run(node.url(), "disk").exit());
+    }
+  }
+
+  @Test
   void aMemberWithoutMetricsIsAWarning() {
     String down = cluster("\"state\":\"down\",\"lag\":null");
     for (String what : new String[] {"lag", "clock", "disk"}) {

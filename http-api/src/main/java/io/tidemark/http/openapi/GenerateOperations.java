@@ -63,7 +63,8 @@ interface GenerateOperations {
     Code.CLOCK_OUT_OF_BOUNDS,
     Code.WORKERS_EXHAUSTED,
     Code.SEQUENCE_EXHAUSTED,
-    Code.LAYOUT_EXHAUSTED
+    Code.LAYOUT_EXHAUSTED,
+    Code.DISK_FULL
   })
   HttpResponse<?> generateIds(@Body GenerateRequest body);
 
@@ -101,7 +102,8 @@ interface GenerateOperations {
     Code.CLOCK_OUT_OF_BOUNDS,
     Code.WORKERS_EXHAUSTED,
     Code.SEQUENCE_EXHAUSTED,
-    Code.LAYOUT_EXHAUSTED
+    Code.LAYOUT_EXHAUSTED,
+    Code.DISK_FULL
   })
   HttpResponse<?> generateIdsV1(@Body GenerateRequest body);
 }

@@ -75,6 +75,7 @@ public record ProblemType(String code, int status, String title) {
       case SEQUENCE_EXHAUSTED -> named(code.name(), 507, "Sequence exhausted");
       case LAYOUT_EXHAUSTED -> named(code.name(), 507, "Layout exhausted");
       case STATE_FULL -> named(code.name(), 507, "State full");
+      case DISK_FULL -> named(code.name(), 507, "Disk full");
     };
   }
 

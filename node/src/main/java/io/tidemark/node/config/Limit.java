@@ -27,7 +27,8 @@ public enum Limit {
   SNAPSHOT_BYTES(1 << 20, 1L << 40),
   LOG_KEPT_ENTRIES(0, 100_000_000),
   LOG_SEGMENT_BYTES(1 << 14, 1 << 26),
-  DRAIN_MILLIS_MAX(100, 600_000);
+  DRAIN_MILLIS_MAX(100, 600_000),
+  DISK_RESERVE_BYTES(-1, 1L << 50);
 
   private final long min;
   private final long max;
@@ -84,6 +85,7 @@ public enum Limit {
       case LOG_KEPT_ENTRIES -> limits.logKeptEntries();
       case LOG_SEGMENT_BYTES -> limits.logSegmentBytes();
       case DRAIN_MILLIS_MAX -> limits.drainMillisMax();
+      case DISK_RESERVE_BYTES -> limits.diskReserveBytes();
     };
   }
 
@@ -112,6 +114,7 @@ public enum Limit {
         choice.applyAsLong(SNAPSHOT_BYTES),
         choice.applyAsLong(LOG_KEPT_ENTRIES),
         Math.toIntExact(choice.applyAsLong(LOG_SEGMENT_BYTES)),
-        choice.applyAsLong(DRAIN_MILLIS_MAX));
+        choice.applyAsLong(DRAIN_MILLIS_MAX),
+        choice.applyAsLong(DISK_RESERVE_BYTES));
   }
 }

@@ -27,6 +27,7 @@ package io.tidemark.node.config;
  * @param logKeptEntries the most log entries that are retained before a snapshot
  * @param logSegmentBytes the size of a log segment, the unit in which the log is purged
  * @param drainMillisMax how long a graceful shutdown may take
+ * @param diskReserveBytes the free disk space below which history stops growing; -1 for automatic
  */
 public record NodeLimits(
     long requestMillisMax,
@@ -47,11 +48,12 @@ public record NodeLimits(
     long snapshotBytes,
     long logKeptEntries,
     int logSegmentBytes,
-    long drainMillisMax) {
+    long drainMillisMax,
+    long diskReserveBytes) {
 
   /** The default limits. */
   public static final NodeLimits DEFAULT =
       new NodeLimits(
           2_000, 7_000, 2_000, 60_000, 10_000, 20_000, 15_000, 1_500, 1_000, 4, 100_000, 20_000,
-          600, 1_200, 2_000, 32 << 20, 20_000, 16 << 20, 9_000);
+          600, 1_200, 2_000, 32 << 20, 20_000, 16 << 20, 9_000, -1);
 }

@@ -13,6 +13,7 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.IdempotencyRecord;
+import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
@@ -144,7 +145,7 @@ public final class IdempotentIssuer {
             && !isSlowlyPrinted(rule)
             && ofSequence(request, namespace, rule)
                 instanceof Result.Success<Submission>(Submission submission)
-            && hasRoom(submission)
+            && lackOfRoom(submission) == null
         ? submission
         : null;
   }
@@ -282,14 +283,29 @@ public final class IdempotentIssuer {
         command);
   }
 
-  /** Returns false if the command binds a new ref that exceeds the tenant's share. */
-  boolean hasRoom(Submission submission) {
-    if (!(submission.command() instanceof IdempotentCommand.BindRef(String ref, _))) {
-      return true;
+  /**
+   * Returns why there is no room for the request's record, or null if there is or this node already
+   * has the record.
+   */
+  @Nullable Problem lackOfRoom(Submission submission) {
+    TenantId tenant = submission.request().tenant();
+    Problem diskFull = context.disk().refusal();
+    if (submission.command() instanceof IdempotentCommand.Execute execute) {
+      return diskFull == null
+              || context.shares().exists(new IdempotencyRecordKey(tenant, execute.request()))
+          ? null
+          : diskFull;
     }
     NamespaceRecord namespace = namespaceOf(submission.request());
-    return namespace == null
-        || context.shares().hasRoom(TenantShares.REFS, RefKey.of(namespace, ref));
+    if (namespace == null
+        || !(submission.command() instanceof IdempotentCommand.BindRef(String ref, _))) {
+      return null;
+    }
+    RefKey key = RefKey.of(namespace, ref);
+    if (diskFull != null) {
+      return context.shares().exists(TenantShares.REFS, key) ? null : diskFull;
+    }
+    return context.shares().hasRoom(TenantShares.REFS, key) ? null : shareUsedUp(tenant);
   }
 
   /** Returns whether IDs are encrypted, which is too slow for the threads that deliver results. */
@@ -298,11 +314,11 @@ public final class IdempotentIssuer {
     return template != null && template.isOpaque();
   }
 
-  static Problem noRoom(TenantId tenant) {
+  private Problem shareUsedUp(TenantId tenant) {
     return Problem.refused(
         Problem.Code.LIMIT_REACHED,
-        "tenant %s has used up its share of the cluster's capacity for document refs; use an Idempotency-Key"
-            .formatted(tenant));
+        "tenant %s has used up its share of the cluster's capacity for document refs; use an Idempotency-Key, or else %s"
+            .formatted(tenant, context.shares().advice()));
   }
 
   private IssuedIds idsOf(IdempotentOutcome outcome, NamespaceRecord namespace, SequenceRule rule) {

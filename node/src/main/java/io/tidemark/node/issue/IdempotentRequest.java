@@ -89,8 +89,9 @@ record IdempotentRequest(
       case null -> null;
       case Result.Failure<Submission>(Problem problem) -> Result.failure(problem);
       case Result.Success<Submission>(Submission submission) -> {
-        if (!proposed && !issuer.hasRoom(submission)) {
-          yield caughtUp ? Result.failure(IdempotentIssuer.noRoom(request.tenant())) : null;
+        Problem noRoom = proposed ? null : issuer.lackOfRoom(submission);
+        if (noRoom != null) {
+          yield caughtUp ? Result.failure(noRoom) : null;
         }
         yield decide(submission, deadline, proposed, caughtUp);
       }

@@ -10,6 +10,9 @@ import io.tidemark.core.lease.PoolNumberRecord;
 import io.tidemark.core.lease.PoolRecord;
 import io.tidemark.core.limit.TableLimits;
 import io.tidemark.core.state.AgeRecord;
+import io.tidemark.core.state.HistoryLimits;
+import io.tidemark.core.state.IdempotencyIndex;
+import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.ReadableTable;
 import io.tidemark.core.state.TableId;
@@ -20,6 +23,8 @@ import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -82,7 +87,10 @@ public final class TenantShares {
 
   private static final long COUNTED_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
 
-  /** Counting millions of rows takes seconds, so it is limited to one percent of the time. */
+  /** Bounds each read of a count, because an open read keeps the stores from reusing space. */
+  private static final int CHUNK_ROWS = 2_000;
+
+  /** Counting a large table takes minutes, so it is limited to one percent of the time. */
   private static final int PAUSES_PER_COUNT = 100;
 
   private final StateReader state;
@@ -113,7 +121,7 @@ public final class TenantShares {
    * Creates the check on a node's applied state.
    *
    * @param nanos monotonic clock
-   * @param counting runs the row counts, which can take seconds
+   * @param counting runs the row counts, which can take minutes
    */
   public TenantShares(StateReader state, LongSupplier nanos, Executor counting) {
     this.state = state;
@@ -123,8 +131,22 @@ public final class TenantShares {
 
   /** Returns whether the row is allowed: it already exists, or its tenant is within its share. */
   public <K extends Comparable<? super K>> boolean hasRoom(Share<K> share, K key) {
-    return !isUsedUp(share, share.tenantOf().apply(key))
-        || state.read(view -> view.table(share.id()).get(key) != null);
+    return !isUsedUp(share, share.tenantOf().apply(key)) || exists(share, key);
+  }
+
+  /** Returns whether this node has the row, so that a request for it needs no room. */
+  public <K extends Comparable<? super K>> boolean exists(Share<K> share, K key) {
+    return state.read(view -> view.table(share.id()).get(key) != null);
+  }
+
+  /** Returns whether this node has an idempotency record that has not expired. */
+  public boolean exists(IdempotencyRecordKey key) {
+    return state.read(view -> IdempotencyIndex.isLive(view, key));
+  }
+
+  /** Tells a refused caller how the limit of documents or transactions can be raised. */
+  public String advice() {
+    return state.read(HistoryLimits::advice);
   }
 
   /** Returns whether the tenant has used up its share of the table. */
@@ -173,7 +195,7 @@ public final class TenantShares {
           () -> {
             try {
               long begun = nanos.getAsLong();
-              long rows = state.read(view -> count(view.table(share.id()), share, tenant));
+              long rows = count(share, tenant);
               long ended = nanos.getAsLong();
               long pause = Math.max(COUNTED_NANOS_MIN, (ended - begun) * PAUSES_PER_COUNT);
               counts.put(countKey, new Count(rows, ended + pause));
@@ -186,16 +208,29 @@ public final class TenantShares {
     return last == null ? 0 : last.rows();
   }
 
-  private static <K extends Comparable<? super K>> long count(
-      ReadableTable<K, ?> table, Share<K> share, TenantId tenant) {
-    long[] rows = new long[1];
+  /** Counts in many short reads, so rows that change meanwhile may or may not be included. */
+  private <K extends Comparable<? super K>> long count(Share<K> share, TenantId tenant) {
+    long rows = 0;
+    K next = share.first().apply(tenant);
+    while (true) {
+      K from = next;
+      List<K> keys = state.read(view -> chunk(view.table(share.id()), share, tenant, from));
+      if (keys.size() <= CHUNK_ROWS) {
+        return rows + keys.size();
+      }
+      rows += CHUNK_ROWS;
+      next = keys.getLast();
+    }
+  }
+
+  /** Returns the keys of one chunk, followed by the first key of the next one if there is any. */
+  private static <K extends Comparable<? super K>> List<K> chunk(
+      ReadableTable<K, ?> table, Share<K> share, TenantId tenant, K from) {
+    List<K> keys = new ArrayList<>();
     table.scanGroup(
-        share.first().apply(tenant),
+        from,
         key -> share.tenantOf().apply(key).equals(tenant),
-        (key, row) -> {
-          rows[0]++;
-          return true;
-        });
-    return rows[0];
+        (key, _) -> keys.add(key) && keys.size() <= CHUNK_ROWS);
+    return keys;
   }
 }

@@ -2,10 +2,8 @@ package io.tidemark.node.meter;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tidemark.core.state.IdempotencyBatch;
-import io.tidemark.core.state.IdempotencyCount;
+import io.tidemark.core.limit.TableLimits;
 import io.tidemark.core.state.TableId;
-import io.tidemark.core.state.View;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.encoding.Schema;
 import io.tidemark.encoding.TableEncoding;
@@ -92,21 +90,18 @@ public final class RaftMeters {
 
   /** Registers the gauges of a table that has its own row limit, outside the overall one. */
   private static void budget(MeterRegistry registry, RaftMember member, TableId<?, ?> table) {
-    Gauge.builder("tidemark.state.table.rows", member, m -> m.read(view -> countOf(view, table)))
+    Gauge.builder(
+            "tidemark.state.table.rows", member, m -> m.read(view -> TableLimits.used(view, table)))
         .tag("table", table.name())
         .description("Rows of a table with a limit of its own")
         .register(registry);
-    Gauge.builder("tidemark.state.table.rows.max", table, TableId::rowsMax)
+    Gauge.builder(
+            "tidemark.state.table.rows.max",
+            member,
+            m -> m.read(view -> TableLimits.limit(view, table)) * 1.25)
         .tag("table", table.name())
         .description("Row limit of the table; new objects are rejected from 80% of it")
         .register(registry);
-  }
-
-  /** Idempotency records are batched into rows, but their limit counts records. */
-  private static long countOf(View view, TableId<?, ?> table) {
-    return table.equals(IdempotencyBatch.TABLE)
-        ? IdempotencyCount.of(view)
-        : view.table(table).rows();
   }
 
   private static void gauge(

@@ -30,6 +30,9 @@ public interface ServingNode {
   /** Returns the service for membership changes. */
   ClusterMembership membership();
 
+  /** Returns the service for the limits of the history. */
+  ClusterLimits limits();
+
   /** Returns the backup service. */
   Backups backups();
 

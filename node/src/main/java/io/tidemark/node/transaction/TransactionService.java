@@ -18,12 +18,14 @@ import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.support.RandomBits;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.DiskGuard;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
@@ -56,6 +58,7 @@ public final class TransactionService implements Transactions {
   private final QuorumRead quorumRead;
   private final LeaderTracker leaderTracker;
   private final TenantShares shares;
+  private final DiskGuard disk;
   private final TransactionIds ids;
   private final AttemptCheck attempts;
   private final TransactionPrinting printing;
@@ -66,6 +69,7 @@ public final class TransactionService implements Transactions {
       QuorumRead quorumRead,
       LeaderTracker leaderTracker,
       TenantShares shares,
+      DiskGuard disk,
       SequencePrinting printing,
       RandomBits random) {
     this.commands = commands;
@@ -73,6 +77,7 @@ public final class TransactionService implements Transactions {
     this.quorumRead = quorumRead;
     this.leaderTracker = leaderTracker;
     this.shares = shares;
+    this.disk = disk;
     this.attempts = new AttemptCheck(state, quorumRead, leaderTracker);
     this.ids = new TransactionIds(random);
     this.printing = new TransactionPrinting(printing);
@@ -86,7 +91,8 @@ public final class TransactionService implements Transactions {
       return retryingOnPeriodEnd(
           () -> reserve(context, id, opening)); // A replay is not charged again.
     }
-    if (shares.isUsedUp(TenantShares.TRANSACTIONS, context.tenant())) {
+    Problem noRoom = lackOfRoom(context.tenant());
+    if (noRoom != null) {
       // It may have been opened through another node.
       Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
       if (readFailure != null) {
@@ -95,11 +101,7 @@ public final class TransactionService implements Transactions {
       if (state.read(view -> isKnown(view, new TransactionKey(context.tenant(), id)))) {
         return retryingOnPeriodEnd(() -> reserve(context, id, opening));
       }
-      return Result.failure(
-          Problem.limited(
-              "tenant %s has used up its share of the cluster's capacity for transactions; voided ones are deleted after a day if space is needed, committed ones after a week"
-                  .formatted(context.tenant()),
-              RETRY_AFTER_SECONDS));
+      return Result.failure(noRoom);
     }
     int count = opening.items().stream().mapToInt(Item::count).sum();
     return switch (context.caller().quota().take(count)) {
@@ -113,6 +115,18 @@ public final class TransactionService implements Transactions {
         yield result;
       }
     };
+  }
+
+  /** Returns why there is no room for a new transaction, or null. */
+  private @Nullable Problem lackOfRoom(TenantId tenant) {
+    Problem diskFull = disk.refusal();
+    if (diskFull != null || !shares.isUsedUp(TenantShares.TRANSACTIONS, tenant)) {
+      return diskFull;
+    }
+    return Problem.limited(
+        "tenant %s has used up its share of the cluster's capacity for transactions; voided ones are deleted after a day if space is needed, committed ones after a week; %s"
+            .formatted(tenant, shares.advice()),
+        RETRY_AFTER_SECONDS);
   }
 
   private static boolean isKnown(View view, TransactionKey key) {

@@ -70,6 +70,7 @@ final class CompensationCallsTest {
           quorumRead,
           node.sight,
           node.context.shares(),
+          node.context.disk(),
           node.context.printing(),
           () -> 7);
   private final Queue<String> called = new ConcurrentLinkedQueue<>();

@@ -91,7 +91,8 @@ final class IssuingServiceTest {
         defaults.snapshotBytes(),
         defaults.logKeptEntries(),
         defaults.logSegmentBytes(),
-        defaults.drainMillisMax());
+        defaults.drainMillisMax(),
+        defaults.diskReserveBytes());
   }
 
   private static IssueRequest of(String namespace) {
@@ -315,6 +316,23 @@ final class IssuingServiceTest {
   private static String numberOf(Idempotency name, IssuingService service) {
     IssueRequest request = of("orders").withIdempotency(name);
     return written(service.issue(request, WITHOUT_THREAD));
+  }
+
+  @ParameterizedTest
+  @MethodSource("names")
+  void lowDiskSpaceRefusesOnlyRequestsThatAddARecord(Idempotency name) {
+    service.open(issuers);
+    putMonotonic();
+    IssueRequest request = of("orders").withIdempotency(name);
+    Problem full = Problem.refused(Problem.Code.DISK_FULL, "n1 has no space");
+    node.diskFull = full;
+    assertEquals(full, problem(get(service.issue(request, work -> later(work)))));
+    node.diskFull = null;
+    assertEquals("1", numberOf(name, service));
+    catchUp("orders");
+    node.diskFull = full;
+    assertEquals("1", numberOf(name, service));
+    assertEquals("2", written(issueAsync("orders")));
   }
 
   @Test

@@ -50,6 +50,7 @@ final class IssuingSpeed {
             base.limits(),
             base.applied(),
             base.shares(),
+            base.disk(),
             new Confirmation(deadline -> null, System::nanoTime, base.limits().holdMillisMax()),
             System::nanoTime,
             InstantSource.system(),

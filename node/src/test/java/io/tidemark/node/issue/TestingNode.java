@@ -76,6 +76,9 @@ public final class TestingNode {
   public final Proposer proposer;
   public final IssuingContext context;
 
+  /** The refusal for lack of disk space; null while there is enough. */
+  public volatile @Nullable Problem diskFull;
+
   /** Creates the only voter of a new cluster. */
   public TestingNode() {
     this(new TestingTicker());
@@ -124,6 +127,7 @@ public final class TestingNode {
                 },
                 ticker,
                 Runnable::run),
+            () -> diskFull,
             confirmation,
             ticker,
             clock,

@@ -23,6 +23,7 @@ final class TenantSharesTest {
   private static final TenantId OTHER = new TenantId("other");
   private static final int HALF = (int) PoolRecord.TABLE.userRowsMax() / 2;
 
+  private int reads;
   private final MemoryStore store = new MemoryStore();
   private final TestingTicker ticker = new TestingTicker();
   private final Queue<Runnable> counting = new ArrayDeque<>();
@@ -31,6 +32,7 @@ final class TenantSharesTest {
           new StateReader() {
             @Override
             public <R> R read(Function<? super View, R> query) {
+              reads++;
               return store.read(query);
             }
           },
@@ -83,6 +85,20 @@ final class TenantSharesTest {
     use(OTHER, 0, HALF / 2);
     ticker.advanceMillis(10_000);
     assertFalse(hasRoom(OTHER, HALF));
+  }
+
+  @Test
+  void aCountIsSplitIntoShortReadsAndCountsEachRowOnce() {
+    make(ACME);
+    use(ACME, 0, HALF - 1);
+    use(OTHER, 0, 1);
+    shares.hasRoom(TenantShares.POOLS, pool(ACME, HALF));
+    reads = 0;
+    counting.remove().run();
+    assertTrue(reads > 1);
+    assertTrue(hasRoom(ACME, HALF), "one row fewer than remain free");
+    use(OTHER, 1, 2);
+    assertFalse(hasRoom(ACME, HALF));
   }
 
   @Test

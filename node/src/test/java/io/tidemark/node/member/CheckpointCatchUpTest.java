@@ -185,7 +185,7 @@ class CheckpointCatchUpTest {
     NodeLimits limits =
         new NodeLimits(
             2_000, 7_000, 2_000, 60_000, 10_000, 20_000, 15_000, 1_500, 1_000, 4, 100_000, 20_000,
-            2_000, 3_000, 5, 32 << 20, 0, 8 << 10, 9_000);
+            2_000, 3_000, 5, 32 << 20, 0, 8 << 10, 9_000, -1);
     NodeConfig config = node.config;
     node.config =
         new NodeConfig(

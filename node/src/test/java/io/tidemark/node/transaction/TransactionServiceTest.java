@@ -11,6 +11,7 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.FeatureLevel;
@@ -79,6 +80,7 @@ final class TransactionServiceTest {
         quorumRead,
         node.sight,
         node.context.shares(),
+        node.context.disk(),
         node.context.printing(),
         generated::incrementAndGet);
   }
@@ -116,6 +118,23 @@ final class TransactionServiceTest {
 
   private Report report() {
     return granted(() -> gaps.report(CONTEXT, INVOICES, Optional.empty(), 10, Optional.empty()));
+  }
+
+  @Test
+  void lowDiskSpaceRefusesOnlyNewTransactions() {
+    reserve("a", false);
+    reserve("b", true);
+    node.diskFull = Problem.refused(Problem.Code.DISK_FULL, "n1 has no space");
+    assertEquals(
+        Problem.Code.DISK_FULL,
+        code(() -> service.reserve(CONTEXT, opening(new Name.Given("c"), false))));
+    assertTrue(reserve("a", false).replayed());
+    assertEquals(List.of("2026-0002"), committed("a"));
+    assertEquals(
+        TransactionState.VOIDED,
+        granted(() -> service.annul(CONTEXT, "b", "", TransactionAttempts.NONE)).state());
+    node.diskFull = null;
+    assertEquals(TransactionState.OPEN, reserve("c", false).state());
   }
 
   @Test

@@ -107,7 +107,8 @@ final class TransactionsResource {
     Code.TRANSACTION_ENDED,
     Code.WRONG_KIND,
     Code.DESTINATION_NOT_ALLOWED,
-    Code.SEQUENCE_EXHAUSTED
+    Code.SEQUENCE_EXHAUSTED,
+    Code.DISK_FULL
   })
   HttpResponse<Transaction> openTransaction(Exchange exchange, @Body TransactionRequest body)
       throws ApiErrorException {
@@ -128,7 +129,8 @@ final class TransactionsResource {
     Code.TRANSACTION_ENDED,
     Code.WRONG_KIND,
     Code.DESTINATION_NOT_ALLOWED,
-    Code.SEQUENCE_EXHAUSTED
+    Code.SEQUENCE_EXHAUSTED,
+    Code.DISK_FULL
   })
   HttpResponse<Transaction> putTransaction(
       Exchange exchange, @PathVariable String id, @Body TransactionRequest body)

@@ -5,6 +5,7 @@ import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.layout.InstanceField;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.period.PeriodClock;
+import io.tidemark.node.log.DiskGuard;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.TenantShares;
@@ -18,6 +19,7 @@ import java.util.function.LongSupplier;
  * @param instanceField the cluster's permutation of incarnation numbers
  * @param applied this node's applied state
  * @param shares each tenant's share of the replicated state's rows
+ * @param disk whether there is disk space for more history
  * @param confirmation how long this node may rely on its applied state
  * @param nanos monotonic clock
  * @param printing formats the values of sequences
@@ -35,6 +37,7 @@ public record IssuingContext(
     NodeLimits limits,
     AppliedState applied,
     TenantShares shares,
+    DiskGuard disk,
     Confirmation confirmation,
     LongSupplier nanos,
     InstantSource wall,

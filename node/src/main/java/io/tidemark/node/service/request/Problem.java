@@ -163,6 +163,8 @@ public record Problem(
     LAYOUT_EXHAUSTED,
     /** The replicated state is near its size limit. */
     STATE_FULL,
+    /** Too little disk space is left for more history. */
+    DISK_FULL,
     /** Every member must be upgraded first. */
     UNKNOWN_FEATURE,
     /** The operation requires a credential. */

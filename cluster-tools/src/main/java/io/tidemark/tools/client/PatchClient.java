@@ -1,12 +1,5 @@
-package io.tidemark.tools.namespace;
+package io.tidemark.tools.client;
 
-import io.tidemark.tools.client.ApiCall;
-import io.tidemark.tools.client.ApiClient;
-import io.tidemark.tools.client.ApiResult;
-import io.tidemark.tools.client.CallOutcome;
-import io.tidemark.tools.client.Endpoint;
-import io.tidemark.tools.client.Failure;
-import io.tidemark.tools.client.SingleRequest;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
@@ -20,18 +13,18 @@ import javax.net.ssl.SSLHandshakeException;
  * {@code HttpURLConnection} doesn't support that method. The request is retried only if it is known
  * to have had no effect.
  */
-final class NamespacePatch {
+public final class PatchClient {
 
   private final List<Endpoint> endpoints;
 
   /**
    * @param endpoints in the order in which they are tried
    */
-  NamespacePatch(List<Endpoint> endpoints) {
+  public PatchClient(List<Endpoint> endpoints) {
     this.endpoints = List.copyOf(endpoints);
   }
 
-  ApiResult send(ApiCall call) {
+  public ApiResult send(ApiCall call) {
     List<String> reasons = new ArrayList<>();
     ApiResult.Response unavailable = null;
     for (Endpoint endpoint : endpoints) {

@@ -1,0 +1,36 @@
+package io.tidemark.tools.cluster;
+
+import static io.tidemark.tools.CommandRun.run;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.tools.CommandRun;
+import io.tidemark.tools.FakeNode;
+import org.junit.jupiter.api.Test;
+
+final class LimitsCommandTest {
+
+  private static final String LIMITS =
+      """
+      {"documents":{"used":95,"limit":100},"transactions":{"used":2,"limit":20},
+       "idempotency_records":{"used":3,"limit":300}}\
+      """;
+
+  @Test
+  void limitsAreShownAndOnlyTheGivenOnesAreSent() {
+    try (FakeNode node = FakeNode.answering(200, LIMITS)) {
+      assertEquals(
+          new CommandRun(
+              0, "documents\t95\t100\ntransactions\t2\t20\nidempotency_records\t3\t300\n", ""),
+          run("cluster", "limits", "-o", "plain", "--endpoints", node.url()));
+      CommandRun set =
+          run("cluster", "limits", "set", "--idempotency-records=300", "--endpoints", node.url());
+      assertEquals(0, set.exit(), set::err);
+      assertTrue(set.out().startsWith("NAME"), set.out());
+      String sent = node.calls().getLast();
+      assertTrue(sent.startsWith("PATCH /v1/cluster/limits "), sent);
+      assertTrue(sent.endsWith(" {\"idempotency_records\":300}"), sent);
+      assertEquals(2, run("cluster", "limits", "set", "--endpoints", node.url()).exit());
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package io.tidemark.http.resource.cluster;
+
+import static io.tidemark.core.limit.LimitCommand.SetLimits.UNCHANGED;
+import static io.tidemark.http.problem.ApiError.valueOrThrow;
+import static java.util.Objects.requireNonNullElse;
+
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Body;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Patch;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import io.tidemark.access.Permission;
+import io.tidemark.core.limit.LimitCommand;
+import io.tidemark.http.api.cluster.LimitsReport;
+import io.tidemark.http.api.cluster.LimitsRequest;
+import io.tidemark.http.edge.Errors;
+import io.tidemark.http.edge.Exchange;
+import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.resource.Services;
+import io.tidemark.node.service.request.Problem.Code;
+
+/** {@code /v1/cluster/limits}: how far the history may grow. */
+@Controller(value = "/v1/cluster/limits", consumes = MediaType.ALL, produces = MediaType.ALL)
+@Tag(name = "Cluster")
+final class LimitsResource {
+
+  private final Services services;
+
+  LimitsResource(Services services) {
+    this.services = services;
+  }
+
+  /** Get the limits of documents, transactions and idempotency records, and their use. */
+  @Get
+  @RequiresPermission(Permission.MONITOR)
+  LimitsReport getLimits(Exchange exchange) throws ApiErrorException {
+    return LimitsReport.of(valueOrThrow(services.open().limits().get(exchange.context())));
+  }
+
+  /** Change the limits of documents, transactions or idempotency records. */
+  @Patch
+  @RequiresPermission(Permission.OPERATE)
+  @Errors(Code.UNKNOWN_FEATURE)
+  LimitsReport setLimits(Exchange exchange, @Body LimitsRequest body) throws ApiErrorException {
+    LimitCommand.SetLimits change =
+        new LimitCommand.SetLimits(
+            requireNonNullElse(body.documents(), UNCHANGED),
+            requireNonNullElse(body.transactions(), UNCHANGED),
+            requireNonNullElse(body.idempotencyRecords(), UNCHANGED));
+    return LimitsReport.of(valueOrThrow(services.open().limits().set(exchange.context(), change)));
+  }
+}
