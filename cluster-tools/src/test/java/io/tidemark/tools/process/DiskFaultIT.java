@@ -92,8 +92,8 @@ final class DiskFaultIT {
       disk.fillUpTo(80 << 10);
       cluster.start(victim);
       assertEquals(STORE_FAILED, victim.process().exitCode(), victim::logText);
-      // LMDB reports a partial write to a full disk as an I/O error.
-      assertHalt(victim, "the live store in");
+      // Either store may fail first, and LMDB reports a partial write as an I/O error.
+      assertHalt(victim, "replica/live");
       othersServe(victim);
 
       disk.free();

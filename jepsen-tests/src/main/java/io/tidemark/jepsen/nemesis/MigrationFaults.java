@@ -17,7 +17,7 @@ import java.util.concurrent.Executors;
 
 /** Faults that interrupt the migration from logical snapshots to checkpoints. */
 final class MigrationFaults {
-  private static final Duration UNTIL_STEP = Duration.ofSeconds(60);
+
   private static final Duration POLL = Duration.ofMillis(2);
 
   /** The directory that each step creates: loading the rows, writing the checkpoint, storing it. */
@@ -36,7 +36,7 @@ final class MigrationFaults {
    */
   private static Injection kill(Db db, SplittableRandom random) {
     List<Node> nodes = db.nodes();
-    Db.await(UNTIL_STEP, () -> nodes.stream().noneMatch(n -> DataFiles.snapshots(n).isEmpty()));
+    Db.await(Db.PATIENCE, () -> nodes.stream().noneMatch(n -> DataFiles.snapshots(n).isEmpty()));
     nodes.parallelStream().forEach(Node::kill);
     nodes.forEach(MigrationFaults::undoMigration);
     List<CompletableFuture<Boolean>> kills = new ArrayList<>();
@@ -62,7 +62,7 @@ final class MigrationFaults {
   /** Returns whether the node was killed in time. It is restarted, as the others need a quorum. */
   private static boolean killAt(Db db, Node node, Path step) {
     db.start(node);
-    long deadline = System.nanoTime() + UNTIL_STEP.toNanos();
+    long deadline = System.nanoTime() + Db.PATIENCE.toNanos();
     while (!Files.exists(step) && !Files.exists(node.checkpoints())) {
       if (!node.isAlive() || System.nanoTime() > deadline) {
         return false;
