@@ -141,28 +141,34 @@ final class HistoryFaults {
   }
 
   /**
-   * Damages all SST files that the leader's live store shares with its newest checkpoint. Clients
-   * get the leader's decisions, so they would see any row that it misses.
+   * Damages all SST files of the leader's live store, and so the checkpoints that share them.
+   * Clients get the leader's decisions, so they would see any row that it misses.
    */
   private static Injection whileLeading(Db db, SplittableRandom random, Change change) {
     Node victim = Victims.leader(db, random);
     awaitCheckpoint(victim);
     victim.stop();
     try {
-      List<Path> files = Target.SST.of(victim);
+      // An empty file is only just being written.
+      List<Path> files =
+          DataFiles.LIVE_SST.of(victim).stream().filter(f -> f.toFile().length() > 0).toList();
       if (files.isEmpty()) {
         return CorruptionFaults.missed(victim);
       }
+      List<Path> shared = new ArrayList<>();
       for (Path file : files) {
-        if (change == Change.DELETE) {
-          deleteLiveLinks(victim, file);
-        }
+        shared.addAll(linksInCheckpoints(victim, file));
         change.apply(file, random, FLIP_EVERY_BYTES);
       }
+      if (change == Change.DELETE) {
+        for (Path link : shared) {
+          Files.delete(link);
+        }
+      }
       Damage damage =
-          new Damage("live-sst", null, () -> files.stream().anyMatch(HistoryFaults::isCorrupt));
+          new Damage("live-sst", null, () -> shared.stream().anyMatch(HistoryFaults::isCorrupt));
       return Injection.ofFiles(victim, RUNS_DAMAGED, victim::kill, damage)
-          .withDetail("path", victim.dataDir().relativize(victim.checkpoints()))
+          .withDetail("path", victim.dataDir().relativize(files.getLast()))
           .withDetail("files", files.size());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -171,12 +177,14 @@ final class HistoryFaults {
     }
   }
 
-  private static void deleteLiveLinks(Node node, Path file) throws IOException {
-    for (Path live : DataFiles.LIVE_SST.of(node)) {
-      if (Files.isSameFile(live, file)) {
-        Files.delete(live);
+  private static List<Path> linksInCheckpoints(Node node, Path live) throws IOException {
+    List<Path> links = new ArrayList<>();
+    for (Path stored : DataFiles.CHECKPOINT.of(node)) {
+      if (Files.isSameFile(live, stored)) {
+        links.add(stored);
       }
     }
+    return links;
   }
 
   /** A new cluster has no checkpoint yet. */
