@@ -397,15 +397,15 @@ final class FakeNode
       private long left = COPY_BYTES;
 
       @Override
-      public int read() throws IOException {
-        if (backupsFail && left < COPY_BYTES / 2) {
-          throw new IOException("the backup was aborted");
-        }
+      public int read() {
         return left-- > 0 ? 0 : -1;
       }
 
       @Override
-      public int read(byte[] buffer, int offset, int length) {
+      public int read(byte[] buffer, int offset, int length) throws IOException {
+        if (backupsFail && left < COPY_BYTES / 2) {
+          throw new IOException("the backup was aborted");
+        }
         int count = (int) Math.min(left, length);
         Arrays.fill(buffer, offset, offset + count, (byte) 0);
         left -= count;

@@ -47,6 +47,7 @@ final class EncryptedSnapshotTest {
           try (exchange) {
             exchange.sendResponseHeaders(200, bytes.length);
             exchange.getResponseBody().write(bytes, 0, bytes.length - missingBytes);
+            exchange.getResponseBody().flush();
           }
         });
     node.start();

@@ -1,5 +1,6 @@
 package io.tidemark.http.edge;
 
+import io.netty.channel.ChannelHandlerContext;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -88,7 +89,11 @@ public final class ResponseFactory {
         try {
           return in.read(buffer, offset, length);
         } catch (IOException e) {
-          var _ = channel.close();
+          // Bypasses GenerateHandler, which would wait for the end of this response.
+          ChannelHandlerContext first = channel.pipeline().firstContext();
+          if (first != null) {
+            var _ = first.close();
+          }
           throw e;
         }
       }
