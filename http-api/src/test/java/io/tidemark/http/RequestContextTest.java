@@ -87,6 +87,8 @@ final class RequestContextTest {
         "PATCH  | /v1/cluster/limits                 | {}",
         "POST   | /v1/cluster/commit                 | {}",
         "POST   | /v1/cluster/transfer-leader        | {}",
+        "GET    | /v1/cluster/upgrade                | -",
+        "POST   | /v1/cluster/upgrade/finish         | {}",
         "GET    | /v1/cluster/snapshot               | -",
         "POST   | /v1/cluster/members                | {\"name\":\"n4\",\"raft_address\":\"h:1\"}",
         "POST   | /v1/cluster/members/n2/promote     | {}",

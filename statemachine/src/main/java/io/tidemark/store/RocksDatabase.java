@@ -153,6 +153,7 @@ final class RocksDatabase implements AutoCloseable {
 
     byte @Nullable [] get(byte[] key) {
       try {
+        // Never multiGetAsList, which returns null for a row that it failed to read.
         return db.get(readOptions, key);
       } catch (RocksDBException e) {
         throw failed(directory, e);

@@ -1,6 +1,5 @@
 package io.tidemark.http.edge;
 
-import io.netty.channel.ChannelHandlerContext;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -10,6 +9,7 @@ import io.micronaut.http.MutableHttpResponse;
 import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.micronaut.http.server.types.files.StreamedFile;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
