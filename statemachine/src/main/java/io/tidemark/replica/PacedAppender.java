@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 final class PacedAppender extends GrpcLogAppender {
   private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(20);
 
+  /** How long a joining node may be down while the cluster is busy. It allows for a restart. */
+  private static final long JOIN_SILENCE_MILLIS_MAX = TimeUnit.MINUTES.toMillis(1);
+
   private final SendingPace pace = new SendingPace(PAUSE_NANOS_MAX, System::nanoTime);
   private final Wakeup work = new Wakeup();
 
@@ -87,6 +90,11 @@ final class PacedAppender extends GrpcLogAppender {
 
   @Override
   public @Nullable SnapshotInfo shouldInstallSnapshot() {
+    long silentMillis = getFollower().getLastRpcResponseTime().elapsedTimeMs();
+    if ((abandoned || silentMillis > JOIN_SILENCE_MILLIS_MAX) && isJoining()) {
+      // Ratis only checks a join for its timeout after this call, or while nothing is committed.
+      getLeaderState().onFollowerSuccessAppendEntries(getFollower());
+    }
     SnapshotInfo newest = super.shouldInstallSnapshot();
     if (newest == null) {
       waiting = false;
@@ -94,8 +102,7 @@ final class PacedAppender extends GrpcLogAppender {
       return null;
     }
     abandoned = abandoned || (catchUp.hasStalled() && isJoining());
-    boolean responsive =
-        getFollower().getLastRpcResponseTime().elapsedTimeMs() < RaftSettings.REQUEST_MILLIS;
+    boolean responsive = silentMillis < RaftSettings.REQUEST_MILLIS;
     SnapshotInfo snapshot = abandoned ? null : catchUp.snapshotToSend(newest, responsive);
     waiting = snapshot == null;
     return snapshot;

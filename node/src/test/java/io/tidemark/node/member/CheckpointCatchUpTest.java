@@ -8,6 +8,7 @@ import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.RefRecord;
+import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -35,13 +36,13 @@ import io.tidemark.snapshot.Manifest;
 import io.tidemark.snapshot.StateHash;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.core.ConditionFactory;
@@ -103,28 +104,64 @@ class CheckpointCatchUpTest {
   void aJoinResumesAfterARestartWhileTheLeaderTakesSnapshots() throws Exception {
     LocalNode leader = form(1);
     fill(leader);
-    NodeName name = new NodeName("n2");
-    Map<NodeName, HostPort> peers = new TreeMap<>(cluster.peers);
-    peers.put(name, new HostPort("127.0.0.1", TestPorts.next()));
-    LocalNode joining = new LocalNode(name, root.resolve("n2"), peers, leader.member().clusterId());
-    cluster.nodes.add(configure(joining));
-    var _ = joining.start();
-    MemberChange add =
-        new MemberChange(
-            MemberChange.Action.ADD, name, joining.config.raft(), null, MemberChange.ANY_INDEX);
-    Callable<MemberChange.Verdict> adding =
-        () -> leader.member().roster().change(add, 200).join().verdict();
-    waiting().until(() -> adding.call() == MemberChange.Verdict.RUNNING && paused.getCount() == 0);
+    LocalNode joining = startJoining(leader);
+    MemberChange add = adding(joining);
+    waiting()
+        .until(
+            () -> verdict(leader, add) == MemberChange.Verdict.RUNNING && paused.getCount() == 0);
     Path offered = onlyManifest(joining);
     Manifest manifest = Manifest.read(offered.getParent(), Manifest.checksumOf(offered));
 
     joining.close();
     fill(leader);
     var _ = joining.start();
-    waiting().until(() -> adding.call() == MemberChange.Verdict.DONE);
+    waiting().until(() -> verdict(leader, add) == MemberChange.Verdict.DONE);
 
     assertEquals(manifest.sizeBytes() + manifest.text().length(), received.get());
     assertCaughtUp(leader, joining);
+  }
+
+  @Test
+  @Tag("release")
+  void theJoinOfADeadNodeIsAbortedWhileTheClusterCommits() throws Exception {
+    LocalNode leader = form(1);
+    fill(leader);
+    LocalNode joining = startJoining(leader);
+    MemberChange add = adding(joining);
+    waiting()
+        .until(
+            () -> verdict(leader, add) == MemberChange.Verdict.RUNNING && paused.getCount() == 0);
+
+    joining.close();
+
+    await()
+        .atMost(Duration.ofSeconds(100))
+        .until(
+            () -> {
+              commit(leader, leader.entry(new IncarnationCommand.ReportClock()));
+              return verdict(leader, add) != MemberChange.Verdict.RUNNING;
+            });
+    assertEquals(
+        Set.of(leader.name), leader.member().read(view -> view.cluster().members().voters()));
+  }
+
+  private LocalNode startJoining(LocalNode leader) throws Exception {
+    NodeName name = new NodeName("n2");
+    Map<NodeName, HostPort> peers = new TreeMap<>(cluster.peers);
+    peers.put(name, new HostPort("127.0.0.1", TestPorts.next()));
+    LocalNode joining = new LocalNode(name, root.resolve("n2"), peers, leader.member().clusterId());
+    cluster.nodes.add(configure(joining));
+    var _ = joining.start();
+    return joining;
+  }
+
+  private static MemberChange adding(LocalNode node) {
+    return new MemberChange(
+        MemberChange.Action.ADD, node.name, node.config.raft(), null, MemberChange.ANY_INDEX);
+  }
+
+  private static MemberChange.Verdict verdict(LocalNode leader, MemberChange change) {
+    return leader.member().roster().change(change, 200).join().verdict();
   }
 
   @Test
