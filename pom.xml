@@ -46,6 +46,8 @@
       "full" and "slow" choose other tiers.
     -->
     <excludedGroups>slow,release</excludedGroups>
+    <!-- Quick tests end before the optimizing compiler pays off. -->
+    <test.jvm.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm.flags>
     <!-- Building the AOT cache only pays off for the tiers that start many nodes. -->
     <aot.skip>true</aot.skip>
     <!-- Whether the integration tests run at full scale. -->
@@ -410,7 +412,7 @@
               Keep forkCount at 1. With more, Maven's own JVM looks for the tests, and one older than
               25 silently finds none.
             -->
-            <argLine>${jvm.flags}</argLine>
+            <argLine>${jvm.flags} ${test.jvm.flags}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <properties>
               <configurationParameters>
@@ -482,6 +484,7 @@
               <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
               <!-- A javac lives for seconds: the C2 compiler would cost more time than it saves. -->
               <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-Xmn384m</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
             </compilerArgs>
           </configuration>
@@ -626,6 +629,7 @@
       <id>full</id>
       <properties>
         <aot.skip>false</aot.skip>
+        <test.jvm.flags/>
         <tidemark.it.full>true</tidemark.it.full>
         <excludedGroups/>
       </properties>
@@ -635,6 +639,7 @@
       <id>slow</id>
       <properties>
         <aot.skip>false</aot.skip>
+        <test.jvm.flags/>
         <groups>slow</groups>
         <excludedGroups>release</excludedGroups>
         <format.skip>true</format.skip>
@@ -649,6 +654,7 @@
         </property>
       </activation>
       <properties>
+        <test.jvm.flags/>
         <excludedGroups/>
       </properties>
     </profile>

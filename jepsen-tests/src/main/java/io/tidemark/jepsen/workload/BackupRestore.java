@@ -17,7 +17,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tla2sany.parser.Operator;
 
 /**
  * Clients use sequences while an operator repeatedly saves a backup and restores it for each node.

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import tla2sany.parser.Operator;
 
 /**
  * A node is repeatedly added and removed, while clients of the other nodes request monotonic values
