@@ -10,6 +10,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.access.StartupAuthorizer;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.UpgradeMode;
+import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.member.MemberPorts;
 import io.tidemark.node.member.MemberStart;
@@ -42,6 +43,8 @@ import io.tidemark.node.service.ServingNode;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
+import io.tidemark.replica.disk.DivergenceMarker;
+import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.store.LmdbStore;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -134,7 +137,9 @@ public final class Node implements NodeServices {
     this.faults = faults;
     this.wall = wall;
     this.nanos = nanos;
-    this.history = new HistoryComparison(config.name(), sampler::samples, faults);
+    DivergenceMarker diverged =
+        new DivergenceMarker(new ReplicaDirectory(DataDirectory.replicaIn(config.dataDir())));
+    this.history = new HistoryComparison(config.name(), sampler::samples, diverged.before(faults));
     this.scheduler =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("tidemark-node").factory());

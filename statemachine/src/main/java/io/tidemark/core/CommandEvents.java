@@ -92,7 +92,9 @@ final class CommandEvents {
                 .put("documents", limits.documents())
                 .put("transactions", limits.transactions())
                 .put("idempotency_records", limits.idempotencyRecords());
-        add(transition, actor, "limits.changed", transition.cluster().clusterId(), facts);
+        Actor ofCluster =
+            new Actor(TenantId.DEFAULT, actor.principal(), actor.requestId(), actor.clockMillis());
+        add(transition, ofCluster, "limits.changed", transition.cluster().clusterId(), facts);
       }
       case LeaseOutcome.Leased o when !o.renewed() ->
           lease(transition, actor, "lease.acquired", envelope.command(), o.lease().token());

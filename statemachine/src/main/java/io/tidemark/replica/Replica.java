@@ -13,6 +13,7 @@ import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
 import io.tidemark.encoding.UnsupportedVersionException;
 import io.tidemark.replica.disk.CorruptionMarker;
+import io.tidemark.replica.disk.DivergenceMarker;
 import io.tidemark.replica.disk.DurabilityMarker;
 import io.tidemark.replica.disk.DurabilityMarkerFile;
 import io.tidemark.replica.disk.RaftFiles;
@@ -128,6 +129,7 @@ final class Replica {
     faults.load(
         () -> {
           directory.create();
+          new DivergenceMarker(directory).requireAbsent();
           snapshots.open();
           receiver.open();
           DurabilityMarkerFile markerFile = DurabilityMarkerFile.open(directory.durabilityMarker());
@@ -184,6 +186,7 @@ final class Replica {
   /** Allows the next installation, after this one was loaded or abandoned. */
   void finishInstall() {
     snapshots.finishInstall();
+    writer.deleteUnusedFilesSoon();
   }
 
   /**

@@ -37,6 +37,7 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.replica.disk.CorruptionMarker;
+import io.tidemark.replica.disk.DivergenceMarker;
 import io.tidemark.replica.disk.DurabilityMarker;
 import io.tidemark.replica.disk.DurabilityMarkerFile;
 import io.tidemark.replica.disk.DurableFiles;
@@ -264,6 +265,18 @@ class CheckpointTest {
     open();
     bind(0, 1_001);
     assertFalse(new CorruptionMarker(directory).isSet());
+  }
+
+  @Test
+  void aReplicaThatDivergedFromTheMajorityDoesNotStartAgain() throws Exception {
+    checkpoint();
+    new DivergenceMarker(directory)
+        .before(faults)
+        .halt(new Fault(Fault.Cause.STATE_BROKEN, "the history differs", null));
+    replica.close();
+
+    IOException refused = assertThrows(IOException.class, this::open);
+    assertTrue(refused.getMessage().endsWith("diverged says: the history differs"));
   }
 
   /** Pins format 2, including RocksDB's own files, which later versions of it must still open. */

@@ -70,6 +70,11 @@ public final class DataDirectory implements AutoCloseable {
     return root.resolve(RAFT);
   }
 
+  /** Returns what {@link #replica} would return, without opening the data directory. */
+  public static Path replicaIn(Path root) {
+    return root.resolve(REPLICA);
+  }
+
   /** Returns the directory for the replica's snapshots and live store. */
   public Path replica() {
     return root.resolve(REPLICA);
