@@ -6,13 +6,18 @@ import io.tidemark.core.RandomTraffic;
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.Subtypes;
 import io.tidemark.core.access.AccessOutcome;
+import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.compensation.CompensationOutcome;
 import io.tidemark.core.document.IdempotentOutcome;
+import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.lease.LeaseOutcome;
+import io.tidemark.core.limit.LimitCommand;
 import io.tidemark.core.transaction.TransactionOutcome;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.encoding.ReplyEncoding;
@@ -78,12 +83,38 @@ final class StoresAgreeTest {
         traffic.learn(replies);
         replies.forEach(reply -> met.add(sortOf(reply.outcome().getClass())));
       }
+      // These two are left out of the random traffic, because they change its rules.
+      for (int i = 0; i < 20; i++) {
+        Envelope sender = traffic.nextEntry().envelopes().getFirst();
+        Entry entry =
+            new Entry(
+                List.of(
+                    withCommand(sender, new IncarnationCommand.FinishUpgrade(FeatureLevel.LATEST)),
+                    withCommand(sender, new LimitCommand.SetLimits(1_000, 1_000, 1_000))));
+        LogPosition position = traffic.nextPosition();
+        store
+            .write(tables -> ReplicatedState.apply(tables, position, entry))
+            .forEach(reply -> met.add(sortOf(reply.outcome().getClass())));
+      }
     }
     assertEquals(
         Subtypes.recordsOf(Outcome.class).stream()
             .map(StoresAgreeTest::sortOf)
             .collect(Collectors.toSet()),
         met);
+  }
+
+  private static Envelope withCommand(Envelope sender, Command command) {
+    return new Envelope(
+        sender.proposer(),
+        sender.incarnation(),
+        sender.clockMillis(),
+        sender.nonce(),
+        sender.tenant(),
+        sender.principal(),
+        sender.requestId(),
+        1,
+        command);
   }
 
   private static Class<?> sortOf(Class<?> outcome) {
