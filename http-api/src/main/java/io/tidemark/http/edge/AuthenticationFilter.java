@@ -1,5 +1,7 @@
 package io.tidemark.http.edge;
 
+import io.tidemark.http.annotation.PublicRoute;
+import io.tidemark.http.annotation.RequiresPermission;
 import static io.tidemark.http.problem.ApiError.valueOrThrow;
 
 import io.micronaut.web.router.RouteAttributes;

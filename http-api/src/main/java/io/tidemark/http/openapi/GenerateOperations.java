@@ -15,9 +15,9 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.http.api.id.GenerateRequest;
 import io.tidemark.http.api.id.GeneratedIds;
-import io.tidemark.http.edge.Errors;
-import io.tidemark.http.edge.MayReplay;
-import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.MayReplay;
+import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.node.service.request.Problem.Code;
 

@@ -11,7 +11,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.PublicRoute;
+import io.tidemark.http.annotation.PublicRoute;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.problem.ApiErrorException;
 import java.lang.reflect.Method;

@@ -11,7 +11,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.http.api.cluster.Configuration;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.problem.ApiErrorException;
 import java.util.List;

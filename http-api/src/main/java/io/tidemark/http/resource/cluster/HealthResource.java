@@ -11,7 +11,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.http.api.cluster.Health;
-import io.tidemark.http.edge.PublicRoute;
+import io.tidemark.http.annotation.PublicRoute;
 import io.tidemark.node.service.ClusterObservation;
 import io.tidemark.node.service.NodeServices;
 import java.util.function.Predicate;

@@ -14,7 +14,7 @@ import io.tidemark.http.api.cluster.LoggedRequest;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.RecentRequests;
 import io.tidemark.http.edge.RecentRequests.Request;
-import io.tidemark.http.edge.RequiresPermission;
+import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.DurationText;

@@ -1,4 +1,4 @@
-package io.tidemark.http.edge;
+package io.tidemark.http.annotation;
 
 import io.tidemark.access.Permission;
 import java.lang.annotation.ElementType;

@@ -1,4 +1,4 @@
-package io.tidemark.http.edge;
+package io.tidemark.http.annotation;
 
 import io.tidemark.node.service.request.Problem;
 import java.lang.annotation.ElementType;

@@ -1,4 +1,4 @@
-package io.tidemark.http.edge;
+package io.tidemark.http.annotation;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
