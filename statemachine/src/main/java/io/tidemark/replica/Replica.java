@@ -25,20 +25,13 @@ import io.tidemark.replica.disk.StoredConfiguration;
 import io.tidemark.replica.transfer.CheckpointReceiver;
 import io.tidemark.replica.transfer.CheckpointSender;
 import io.tidemark.snapshot.BrokenSnapshotException;
-import io.tidemark.snapshot.Manifest;
-import io.tidemark.snapshot.ProgressReporter;
 import io.tidemark.snapshot.SnapshotFile;
-import io.tidemark.snapshot.SnapshotSource;
-import io.tidemark.store.HybridStore;
 import io.tidemark.store.StoreFailedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -66,8 +59,6 @@ final class Replica {
 
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
-  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
-
   private final ReplicaDirectory directory;
   private final FaultLatch faults;
   private final AppliedListener listener;
@@ -76,6 +67,7 @@ final class Replica {
   private final SnapshotStorage snapshots;
   private final SnapshotSchedule schedule;
   private final SnapshotWriter writer;
+  private final SnapshotLoader loader;
   private final Scrubber scrubber;
   private final CheckpointSender sender;
   private final CheckpointReceiver receiver;
@@ -114,6 +106,7 @@ final class Replica {
     this.schedule =
         new SnapshotSchedule(bounds, snapshots, sender, () -> applied.index(), faults, events);
     this.writer = new SnapshotWriter(live, snapshots, directory.outgoing(), schedule);
+    this.loader = new SnapshotLoader(directory, snapshots, live, schedule);
     this.receiver =
         new CheckpointReceiver(
             snapshots.checkpoints(), writer::deleteUnusedFilesSoon, events, System::nanoTime);
@@ -343,7 +336,7 @@ final class Replica {
     faults.requireHealthy();
     if (!migrationChecked && live.read(View::cluster).featureLevel() >= FeatureLevel.REGISTRY) {
       migrationChecked = true;
-      if (needsMigration()) {
+      if (loader.needsMigration()) {
         LOG.info("migrating to snapshots with checkpoints; the next snapshot completes that");
         schedule.takeSoon();
       }
@@ -411,7 +404,7 @@ final class Replica {
   private void rebuild() throws IOException {
     String clusterId = opened().clusterId();
     LogPosition position = snapshots.position();
-    load(clusterId);
+    loader.load(clusterId);
     migrationChecked = false;
     ClusterRecord cluster = live.read(View::cluster);
     if (!cluster.applied().equals(position) || !cluster.clusterId().equals(clusterId)) {
@@ -422,43 +415,6 @@ final class Replica {
     schedule.loaded(position.index());
     listener.stateReplaced(cluster);
     publishApplied(position);
-  }
-
-  private void load(String clusterId) throws IOException {
-    Path snapshot = snapshots.latestFile();
-    if (snapshot == null) {
-      live.replace(store -> store.writeOnly(tables -> ReplicatedState.begin(tables, clusterId)));
-      return;
-    }
-    Optional<String> manifestId = SnapshotFile.claimedManifest(snapshot);
-    if (manifestId.isEmpty()) {
-      try (ProgressReporter progress =
-          ProgressReporter.start(
-              PROGRESS_INTERVAL, line -> LOG.info("{}: {}", snapshot.getFileName(), line))) {
-        SnapshotSource source = SnapshotSource.of(snapshot).reportingTo(progress);
-        live.replace(store -> schedule.found(SnapshotFile.load(source, store)));
-      }
-    } else {
-      if (!Files.exists(directory.checkpoints().resolve(Manifest.storedName(manifestId.get())))) {
-        SnapshotFile.verify(snapshot); // The damage may be in the snapshot's header instead.
-      }
-      live.replace(
-          snapshots.checkpoints(),
-          manifestId.get(),
-          store -> schedule.found(SnapshotFile.loadOntoCheckpoint(snapshot, store)));
-    }
-  }
-
-  /** Returns whether the next start would load the history row by row, although it needn't. */
-  private boolean needsMigration() {
-    Path snapshot = snapshots.latestFile();
-    try {
-      return snapshot != null
-          && live.use(store -> store instanceof HybridStore)
-          && SnapshotFile.claimedManifest(snapshot).isEmpty();
-    } catch (IOException e) {
-      return false; // An installation has moved it away.
-    }
   }
 
   private Opened opened() {

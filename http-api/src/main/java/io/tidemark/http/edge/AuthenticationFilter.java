@@ -1,7 +1,5 @@
 package io.tidemark.http.edge;
 
-import io.tidemark.http.annotation.PublicRoute;
-import io.tidemark.http.annotation.RequiresPermission;
 import static io.tidemark.http.problem.ApiError.valueOrThrow;
 
 import io.micronaut.web.router.RouteAttributes;
@@ -9,6 +7,8 @@ import io.micronaut.web.router.RouteMatch;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.annotation.PublicRoute;
+import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.node.service.Admission;

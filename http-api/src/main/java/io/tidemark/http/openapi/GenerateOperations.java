@@ -13,11 +13,11 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
-import io.tidemark.http.api.id.GenerateRequest;
-import io.tidemark.http.api.id.GeneratedIds;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.MayReplay;
 import io.tidemark.http.annotation.RequiresPermission;
+import io.tidemark.http.api.id.GenerateRequest;
+import io.tidemark.http.api.id.GeneratedIds;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.node.service.request.Problem.Code;
 

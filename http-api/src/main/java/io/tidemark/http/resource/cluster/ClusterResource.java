@@ -5,9 +5,9 @@ import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.node.service.NodeServices;
 
 /** {@code GET /v1/cluster}: the status of the cluster and its members. */

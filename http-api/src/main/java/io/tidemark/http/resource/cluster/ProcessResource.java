@@ -10,9 +10,9 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.Version;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.edge.ResponseFactory;
 
 /** {@code GET /metrics} and {@code GET /version}, which work regardless of the cluster's state. */
