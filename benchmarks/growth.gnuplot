@@ -6,7 +6,7 @@ set terminal svg size 340 * columns, 260 * rows font "sans-serif,11" background 
 set output output
 set datafile separator "\t"
 stats data using 2 nooutput
-if (STATS_max > 50 * STATS_min) { set logscale x; set format x "10^{%T}" } else { set xtics 1 }
+if (STATS_max > 50 * STATS_min) { set logscale x; set format x "10^{%T}" } else { if (STATS_max < 20) { set xtics 1 } else { set format x "%.0s%c" } }
 set xrange [STATS_min : STATS_max]
 set format y "%g"
 set grid

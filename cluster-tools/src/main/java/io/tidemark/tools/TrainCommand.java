@@ -135,6 +135,7 @@ final class TrainCommand implements Callable<Integer> {
   }
 
   private static void trainDocuments(ApiClient client, String name) {
+    call(client, "POST", "/generate", "{\"namespace\":\"orderly\",\"ref\":\"%s\"}".formatted(name));
     client.call(
         ApiCall.rawMutation("POST", "/generate", "{\"namespace\":\"orderly\"}")
             .withHeader("Idempotency-Key", name));

@@ -33,8 +33,11 @@ public record SnapshotBounds(
    */
   static final long ENTRIES_BY_BYTES_MAX = 50_000;
 
-  /** How many commands count as much as one entry towards the next snapshot. */
-  private static final long COMMANDS_PER_ENTRY = 25;
+  /**
+   * How many commands count as much as one entry towards the next snapshot. A JVM that has just
+   * started replays about 10,000 a second.
+   */
+  private static final long COMMANDS_PER_ENTRY = 10;
 
   /** Startup replays this much log in seconds. */
   private static final long REPLAYED_BYTES = 256 << 20;
