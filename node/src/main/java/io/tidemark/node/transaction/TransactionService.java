@@ -1,6 +1,5 @@
 package io.tidemark.node.transaction;
 
-import io.tidemark.access.Permission;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
@@ -285,50 +284,12 @@ public final class TransactionService implements Transactions {
                   .formatted(pageToken.get())));
     }
     Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-    return readFailure == null
-        ? state.read(
-            view -> Result.of(page(view, context.caller(), wanted, namespace, limit, pageToken)))
-        : Result.failure(readFailure);
-  }
-
-  private Page page(
-      View view,
-      Caller caller,
-      @Nullable TransactionState wanted,
-      @Nullable NamespaceName namespace,
-      int limit,
-      Optional<String> after) {
-    long served = AgeRecord.servedMillis(view);
-    List<TransactionRecord> found = new ArrayList<>();
-    view.table(TransactionRecord.TABLE)
-        .scanGroup(
-            new TransactionKey(caller.tenant(), after.orElse(TransactionKey.ID_LOWEST)),
-            key -> key.tenant().equals(caller.tenant()),
-            (key, row) -> {
-              if (!after.equals(Optional.of(key.id()))
-                  && (wanted == null || row.stateAt(served) == wanted)
-                  && isAbout(row, namespace)
-                  && isVisibleTo(caller, row)) {
-                found.add(row);
-              }
-              return found.size() <= limit;
-            });
-    boolean more = found.size() > limit;
-    return new Page(
-        found.stream()
-            .limit(limit)
-            .map(row -> printing.status(view, caller.tenant(), row, true))
-            .toList(),
-        more ? Optional.of(found.get(limit - 1).id()) : Optional.empty());
-  }
-
-  private static boolean isAbout(TransactionRecord row, @Nullable NamespaceName namespace) {
-    return namespace == null
-        || row.items().stream().anyMatch(item -> item.namespace().equals(namespace));
-  }
-
-  private static boolean isVisibleTo(Caller caller, TransactionRecord row) {
-    return row.items().stream().allMatch(item -> caller.may(Permission.READ, item.namespace()));
+    if (readFailure != null) {
+      return Result.failure(readFailure);
+    }
+    TransactionQuery query =
+        new TransactionQuery(context.caller(), wanted, namespace, limit, pageToken);
+    return Result.of(state.read(view -> query.page(view, printing)));
   }
 
   /**
