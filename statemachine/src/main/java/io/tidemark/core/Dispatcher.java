@@ -53,7 +53,7 @@ final class Dispatcher {
     if (needed > transition.featureLevel() || envelope.command() instanceof Command.Unrecognized) {
       return Rejected.of(
           RejectionReason.UNKNOWN_FEATURE,
-          "the command needs feature level %d, the cluster is at %d; upgrade every member first"
+          "the command needs feature level %d, the cluster is at %d; upgrade every member and finish the upgrade first"
               .formatted(needed, transition.featureLevel()));
     }
     boolean registers = envelope.command() instanceof IncarnationCommand.RegisterIncarnation;

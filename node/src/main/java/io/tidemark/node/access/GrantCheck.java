@@ -29,7 +29,7 @@ final class GrantCheck {
         ? Problem.refused(
             Problem.Code.UNKNOWN_FEATURE,
             ("the roles cluster-auditor and backup need feature level %d, the cluster is at %d;"
-                    + " upgrade every member first")
+                    + " upgrade every member and finish the upgrade first")
                 .formatted(needed, level))
         : null;
   }

@@ -118,7 +118,7 @@ public final class NamespaceService implements Namespaces {
         ? null
         : Problem.refused(
             Problem.Code.UNKNOWN_FEATURE,
-            "the rule of namespace %s needs feature level %d, the cluster is at %d; upgrade every member first"
+            "the rule of namespace %s needs feature level %d, the cluster is at %d; upgrade every member and finish the upgrade first"
                 .formatted(name, rule.featureLevel(), level));
   }
 
