@@ -18,7 +18,7 @@ final class HistoryMutants {
         new Mutant(
             "checkpoint-later-than-the-rows",
             "refs",
-            List.of("kill-all", "kill-all"),
+            List.of("kill-all-after-checkpoint"),
             "one-number",
             false,
             List.of(
@@ -26,16 +26,22 @@ final class HistoryMutants {
                     STORE + "History.java",
                     "overlay.add(generation, changes);",
                     "overlay.add(generation, changes); database.write(changes, totals);"),
-                // The race is otherwise too short to be hit at this request rate.
+                // Waits for a write, as the race is too short to be hit at this request rate.
                 new Edit(
                     STORE + "HybridStore.java",
                     "rocks.checkpoint(target);",
-                    "java.util.concurrent.locks.LockSupport.parkNanos(300_000_000);"
-                        + " rocks.checkpoint(target);"),
+                    "for (int i = 0; i < 100 && history.overlayBytes() == 0; i++)"
+                        + " java.util.concurrent.locks.LockSupport.parkNanos(30_000_000);"
+                        + " changing.lock(); changing.unlock(); rocks.checkpoint(target);"),
                 new Edit(
                     SNAPSHOT + "SnapshotFile.java",
                     "if (checkpointIndex != index) {",
-                    "if (false) {"))),
+                    "if (false) {"),
+                new Edit(SNAPSHOT + "SnapshotHistory.java", "if (found != index) {", "if (false) {"),
+                new Edit(
+                    "node/src/main/java/io/tidemark/node/process/HistoryComparison.java",
+                    ".ifPresent(faults::halt);",
+                    ".ifPresent(fault -> {});"))),
         new Mutant(
             "failed-read-taken-for-absent",
             "refs",

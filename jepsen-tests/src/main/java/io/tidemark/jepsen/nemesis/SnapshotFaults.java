@@ -51,6 +51,7 @@ final class SnapshotFaults {
             (db, random) ->
                 install(db, random, "", "snapshots", SnapshotFaults::cutPowerWhenReady)),
         new Fault("kill-checkpoint", Need.NOTHING, (db, random) -> take(db, random, "checkpoints")),
+        new Fault("kill-all-after-checkpoint", Need.NOTHING, (db, _) -> killAllAfterSnapshot(db)),
         new Fault("kill-transfer", Need.NOTHING, (db, random) -> transfer(db, random, false)),
         new Fault(
             "kill-transfer-leader", Need.NOTHING, (db, random) -> transfer(db, random, true)));
@@ -110,6 +111,21 @@ final class SnapshotFaults {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Makes every node start from a snapshot that it took while clients were writing. */
+  private static Injection killAllAfterSnapshot(Db db) {
+    List<Boolean> taken = db.nodes().parallelStream().map(SnapshotFaults::takeSnapshot).toList();
+    db.nodes().parallelStream().forEach(Node::kill);
+    return Injection.of(db.nodes(), Duration.ZERO, Injection::nothing)
+        .withDetail(Injection.STRUCK, !taken.contains(false));
+  }
+
+  /** Watches the files, because the request may time out before the snapshot is complete. */
+  private static boolean takeSnapshot(Node node) {
+    List<Path> before = DataFiles.snapshots(node);
+    node.client().post("/v1/cluster/members/%s/snapshot".formatted(node.name()), "");
+    return Db.await(UNTIL_SEEN, () -> !before.containsAll(DataFiles.snapshots(node)));
   }
 
   /** Kills a node that is receiving a snapshot when a file appears in the target directory. */

@@ -162,9 +162,10 @@ record ReleaseRun(
                 "kill-install-rename")),
         usual(
                 "checkpoints",
-                20,
+                24,
                 List.of(
                     "kill-checkpoint",
+                    "kill-all-after-checkpoint",
                     "kill-transfer",
                     "kill-transfer-leader",
                     "power-cut-install",

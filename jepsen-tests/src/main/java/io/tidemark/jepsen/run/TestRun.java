@@ -50,6 +50,9 @@ public final class TestRun {
 
   private static final int DISK_MEBIBYTES = 192;
 
+  /** How long clients continue after the last recovery, so that they see what the fault broke. */
+  private static final Duration AFTER_LAST_FAULT = Duration.ofSeconds(3);
+
   /** The operator's first process number, far above those of the clients. */
   private static final int OPERATOR = 1 << 30;
 
@@ -273,6 +276,9 @@ public final class TestRun {
       Fault fault = plan.faults().get(which);
       System.out.printf("%5.0f s  %s%n", history.now() / 1e9, fault.name());
       whole = nemesis.injectFault(fault);
+    }
+    if (whole && !plan.faults().isEmpty()) {
+      Db.pause(AFTER_LAST_FAULT);
     }
     while (whole && plan.faults().isEmpty() && System.nanoTime() < end) {
       LockSupport.parkNanos(PAUSE_NANOS_MAX);
