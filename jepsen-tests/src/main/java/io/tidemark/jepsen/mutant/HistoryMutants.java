@@ -37,7 +37,8 @@ final class HistoryMutants {
                     SNAPSHOT + "SnapshotFile.java",
                     "if (checkpointIndex != index) {",
                     "if (false) {"),
-                new Edit(SNAPSHOT + "SnapshotHistory.java", "if (found != index) {", "if (false) {"),
+                new Edit(
+                    SNAPSHOT + "SnapshotHistory.java", "if (found != index) {", "if (false) {"),
                 new Edit(
                     "node/src/main/java/io/tidemark/node/process/HistoryComparison.java",
                     ".ifPresent(faults::halt);",
@@ -66,8 +67,8 @@ final class HistoryMutants {
             false,
             List.of(
                 new Edit(
-                    SNAPSHOT + "SnapshotInput.java",
-                    "historyCount += history.read(section, rows);",
-                    ""))));
+                    SNAPSHOT + "SnapshotFile.java",
+                    "read(source, Extent.WITH_HISTORY, load, schema);",
+                    "read(source, Extent.FILE_ONLY, load, schema);"))));
   }
 }

@@ -8,7 +8,10 @@ import io.tidemark.jepsen.checker.OneNumber;
 import io.tidemark.jepsen.client.CallResult;
 import io.tidemark.jepsen.client.NodeClient;
 import io.tidemark.jepsen.nemesis.Fault;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +41,11 @@ final class Documents implements Workload {
   private final StalledWorkers stalled = new StalledWorkers(LINE);
   private final boolean refsOnly;
   private int documents;
+
+  /** The documents that the cluster has stored. After an outage, they are a small minority. */
+  private final List<Integer> stored = new ArrayList<>();
+
+  private final Set<Integer> storedSet = new HashSet<>();
 
   private Documents(boolean refsOnly) {
     this.refsOnly = refsOnly;
@@ -87,16 +95,18 @@ final class Documents implements Workload {
       case 0 ->
           sendRequest(
               session,
-              "key-" + document,
+              document,
+              "key-",
               count,
               client -> client.postIdempotent(GENERATE, generate(count, null), "key-" + document));
       case 1 ->
           sendRequest(
               session,
-              "ref-" + document,
+              document,
+              "ref-",
               1,
               client -> client.post(GENERATE, generate(1, "ref-" + document)));
-      default -> deal(session, "tx-" + document, count, document % 4 == 2);
+      default -> deal(session, document, count, document % 4 == 2);
     }
     if (session.random().nextInt(20) == 0) {
       report(session);
@@ -107,8 +117,18 @@ final class Documents implements Workload {
     if (documents == 0 || random.nextInt(3) == 0) {
       return ++documents;
     }
-    int among = random.nextInt(OLD_EVERY) == 0 ? documents : Math.min(documents, RECENT);
-    return documents - random.nextInt(among);
+    if (random.nextInt(OLD_EVERY) == 0 && !stored.isEmpty()) {
+      return stored.get(random.nextInt(stored.size()));
+    }
+    return documents - random.nextInt(Math.min(documents, RECENT));
+  }
+
+  /** Notes a document as stored if the request succeeded, and returns the result. */
+  private synchronized CallResult noteStored(int document, CallResult result) {
+    if (result.isOk() && storedSet.add(document)) {
+      stored.add(document);
+    }
+    return result;
   }
 
   private static String generate(int count, @Nullable String ref) {
@@ -119,16 +139,22 @@ final class Documents implements Workload {
   /**
    * Requests a document's numbers and records them under one function name for all request types.
    */
-  private static void sendRequest(
-      Session session, String name, int count, Function<NodeClient, CallResult> call) {
+  private void sendRequest(
+      Session session,
+      int document,
+      String prefix,
+      int count,
+      Function<NodeClient, CallResult> call) {
+    String name = prefix + document;
     session.call(
         "number",
         Calls.object().put("document", name).put("count", count),
-        call,
+        client -> noteStored(document, call.apply(client)),
         reply -> numbers(reply, name, reply.body().path("ids")));
   }
 
-  private void deal(Session session, String id, int count, boolean early) {
+  private void deal(Session session, int document, int count, boolean early) {
+    String id = "tx-" + document;
     ObjectNode body = Calls.object().put("ttl", "1h");
     ObjectNode item = body.putArray("reserve").addObject();
     item.put("namespace", LINE).put("count", count).put("number_at", early ? "reserve" : "commit");
@@ -136,7 +162,7 @@ final class Documents implements Workload {
     session.call(
         "reserve",
         Calls.object().put("document", id),
-        client -> client.put(path, body.toString(), null),
+        client -> noteStored(document, client.put(path, body.toString(), null)),
         reply -> reply.isOk() ? Calls.object().put("document", id) : null);
     // Most are committed. Clients may disagree, and only one of them wins.
     if (session.random().nextInt(8) == 0) {
