@@ -72,6 +72,7 @@
     <bouncycastle.version>1.86</bouncycastle.version>
     <nimbus.version>10.10</nimbus.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <postgresql.version>42.7.8</postgresql.version>
     <kafka.version>4.4.0</kafka.version>
@@ -150,6 +151,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${fastcsv.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

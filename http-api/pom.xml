@@ -53,6 +53,10 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <dependency>
+      <groupId>de.siegmar</groupId>
+      <artifactId>fastcsv</artifactId>
+    </dependency>
     <!-- Annotations on the API's records and routes. -->
     <dependency>
       <groupId>jakarta.validation</groupId>
