@@ -14,7 +14,9 @@ final class CommandGroups implements IHelpSectionRenderer {
   private static final List<Group> GROUPS =
       List.of(
           new Group("Run Tidemark", List.of("demo", "server", "config")),
-          new Group("IDs and namespaces", List.of("generate", "decode", "namespace", "gaps")),
+          new Group(
+              "IDs and namespaces",
+              List.of("generate", "decode", "namespace", "documents", "gaps")),
           new Group("Transactions and leases", List.of("tx", "saga", "destination", "lease")),
           new Group(
               "Cluster operations", List.of("cluster", "member", "node", "snapshot", "upgrade")),

@@ -13,6 +13,7 @@ import io.tidemark.tools.cluster.UpgradeCommand;
 import io.tidemark.tools.config.ConfigCommand;
 import io.tidemark.tools.debug.DebugCommand;
 import io.tidemark.tools.demo.DemoCommand;
+import io.tidemark.tools.document.DocumentsCommand;
 import io.tidemark.tools.event.EventsCommand;
 import io.tidemark.tools.ids.DecodeCommand;
 import io.tidemark.tools.ids.GenerateCommand;
@@ -116,6 +117,7 @@ public final class Tidemark implements Runnable {
       case "generate" -> new GenerateCommand();
       case "decode" -> new DecodeCommand();
       case "tx" -> new TransactionCommand();
+      case "documents" -> new DocumentsCommand();
       case "gaps" -> new GapsCommand();
       case "saga" -> new SagaCommand();
       case "destination" -> new DestinationCommand();

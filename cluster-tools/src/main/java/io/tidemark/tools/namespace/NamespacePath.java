@@ -4,14 +4,14 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
 /** The HTTP paths of namespaces. */
-final class NamespacePath {
+public final class NamespacePath {
 
   static final String ALL = "/v1/namespaces";
 
   private NamespacePath() {}
 
   /** Returns a namespace's path. The name is escaped here and validated by the server. */
-  static String of(String name) {
+  public static String of(String name) {
     return ALL + "/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
   }
 }

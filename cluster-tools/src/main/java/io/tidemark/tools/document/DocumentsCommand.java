@@ -1,0 +1,12 @@
+package io.tidemark.tools.document;
+
+import picocli.CommandLine.Command;
+
+/** Groups the document commands. */
+@Command(
+    name = "documents",
+    description = "Work with the register of a namespace's documents.",
+    synopsisSubcommandLabel = "COMMAND",
+    footer = {"", "Example:", "  tidemark documents cancel invoices order-8812"},
+    subcommands = {DocumentsCancelCommand.class})
+public final class DocumentsCommand {}
