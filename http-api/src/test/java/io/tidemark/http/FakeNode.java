@@ -40,6 +40,7 @@ import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.Leases;
+import io.tidemark.node.service.Marks;
 import io.tidemark.node.service.Namespaces;
 import io.tidemark.node.service.NodeServices;
 import io.tidemark.node.service.ServingNode;
@@ -328,6 +329,15 @@ final class FakeNode
   }
 
   @Override
+  public Marks marks() {
+    return new FakeMarks(
+        context -> {
+          changes.add(context);
+          return denial(context);
+        });
+  }
+
+  @Override
   public Decoding decoding() {
     return this;
   }
@@ -539,18 +549,6 @@ final class FakeNode
     }
     namespaces.remove(name);
     return Result.of(change(stored, false));
-  }
-
-  @Override
-  public Result<Raised> raise(
-      RequestContext context,
-      NamespaceName name,
-      Optional<String> period,
-      long to,
-      @Nullable String key) {
-    changes.add(context);
-    Problem denial = denial(context);
-    return denial == null ? Result.of(new Raised(1, to, key != null)) : Result.failure(denial);
   }
 
   /** Shows what it was asked to go by. */

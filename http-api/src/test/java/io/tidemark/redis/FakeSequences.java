@@ -197,16 +197,6 @@ final class FakeSequences implements NodeServices, Namespaces {
   }
 
   @Override
-  public Result<Raised> raise(
-      RequestContext context,
-      NamespaceName name,
-      Optional<String> period,
-      long to,
-      @Nullable String key) {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
   public Result<Preview> preview(
       RequestContext context,
       NamespaceName name,

@@ -12,6 +12,7 @@ import io.tidemark.node.service.Documents;
 import io.tidemark.node.service.Events;
 import io.tidemark.node.service.Gaps;
 import io.tidemark.node.service.Leases;
+import io.tidemark.node.service.Marks;
 import io.tidemark.node.service.Namespaces;
 import io.tidemark.node.service.ServingNode;
 import io.tidemark.node.service.TokenIssuers;
@@ -21,6 +22,7 @@ import io.tidemark.node.service.Transactions;
 /** The services of a serving node, one per subject. */
 record ServiceSet(
     Namespaces namespaces,
+    Marks marks,
     Decoding decoding,
     Documents documents,
     Transactions transactions,

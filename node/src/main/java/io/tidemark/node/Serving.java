@@ -46,6 +46,7 @@ import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TenantShares;
+import io.tidemark.node.mark.MarkService;
 import io.tidemark.node.meter.IssuingMeters;
 import io.tidemark.node.meter.ServingMeters;
 import io.tidemark.node.namespace.DocumentService;
@@ -246,6 +247,7 @@ public final class Serving implements DrainService.Work {
     this.services =
         new ServiceSet(
             namespaces,
+            new MarkService(commands, peers, state, quorumRead, leaderTracker, wall),
             new DecodingService(state, leaderTracker, log, printing),
             new DocumentService(commands, state, quorumRead, leaderTracker, printing),
             new GuardedTransactions(transactions, access.authorizer()),

@@ -1,11 +1,6 @@
 package io.tidemark.node.namespace;
 
 import io.tidemark.access.Permission;
-import io.tidemark.core.command.Command;
-import io.tidemark.core.command.Outcome;
-import io.tidemark.core.document.IdempotentCommand;
-import io.tidemark.core.document.IdempotentOutcome;
-import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -18,7 +13,6 @@ import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.IssuingService;
@@ -162,52 +156,6 @@ public final class NamespaceService implements Namespaces {
                     outcome instanceof NamespaceOutcome.NamespaceDeleted(var tombstone)
                         ? inForce(tombstone, false, position)
                         : null));
-  }
-
-  @Override
-  public Result<Raised> raise(
-      RequestContext context,
-      NamespaceName name,
-      Optional<String> period,
-      long to,
-      @Nullable String key) {
-    Problem readFailure = readBeforeChange();
-    if (readFailure != null) {
-      return Result.failure(readFailure);
-    }
-    Result<Command> raising =
-        state.read(view -> outlook.raising(live(view, context.tenant(), name), name, period, to));
-    return switch (raising) {
-      case Result.Failure<Command>(Problem problem) -> Result.failure(problem);
-      case Result.Success<Command>(Command command) ->
-          raise(context, key == null ? command : idempotent(context, key, command));
-    };
-  }
-
-  private static Command idempotent(RequestContext context, String key, Command command) {
-    return new IdempotentCommand.Execute(
-        RequestHash.of(List.of(context.principal(), "raise", key)),
-        RequestHash.of(List.of(command.toString())),
-        command);
-  }
-
-  private Result<Raised> raise(RequestContext context, Command command) {
-    return commands.untilDecided(
-        context,
-        command,
-        (outcome, position) -> {
-          boolean replayed =
-              outcome instanceof IdempotentOutcome.Executed executed && executed.replayed();
-          Outcome done =
-              outcome instanceof IdempotentOutcome.Executed executed
-                  ? executed.stored().outcome()
-                  : outcome;
-          if (done instanceof LineOutcome.HighWaterMarkRaised(long from, long raised)) {
-            peers.applied(position, IN_FORCE_MILLIS_MAX).join();
-            return new Raised(from, raised, replayed);
-          }
-          return null;
-        });
   }
 
   @Override

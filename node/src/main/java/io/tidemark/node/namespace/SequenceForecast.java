@@ -1,6 +1,5 @@
 package io.tidemark.node.namespace;
 
-import io.tidemark.core.command.Command;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
@@ -30,7 +29,6 @@ import io.tidemark.period.Period;
 import io.tidemark.period.Reset;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -218,34 +216,6 @@ public final class SequenceForecast {
                 passed,
                 rule.reset() == Reset.NONE ? "" : "later periods begin at the start; ",
                 remedy));
-  }
-
-  /** Returns the command that raises the high-water mark of a period's line. */
-  Result<Command> raising(
-      @Nullable NamespaceRecord namespace, NamespaceName name, Optional<String> period, long to) {
-    SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
-    if (rule == null || (rule.reset() == Reset.NONE && period.isEmpty())) {
-      return Result.of(new LineCommand.RaiseHighWaterMark(name, PeriodLabel.NONE, to));
-    }
-    Optional<Period> parsed = period.flatMap(label -> Period.parse(rule.recurrence(), label));
-    Optional<PeriodCalendar> calendar = PeriodCalendar.of(rule);
-    if (parsed.isEmpty() || calendar.isEmpty()) {
-      String detail =
-          rule.reset() == Reset.NONE
-              ? "is not for a namespace that never resets; leave it out"
-              : "must name the period whose mark is meant, as %s does"
-                  .formatted(
-                      rule.recurrence()
-                          .periodOf(LocalDate.ofEpochDay(wall.millis() / 86_400_000), 0)
-                          .label());
-      return Result.failure(
-          Problem.refused(
-              Problem.Code.RULE_INVALID,
-              "the mark of %s can't be raised: period %s".formatted(name, detail),
-              List.of(new FieldFault("period", detail))));
-    }
-    PeriodSpan span = calendar.get().spanOf(parsed.get());
-    return Result.of(new LineCommand.RaiseHighWaterMark(name, span.label(), to, span.proposed()));
   }
 
   private Optional<PeriodSpan> present(View view, SequenceRule rule) {

@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and changes namespaces and their ID rules. Every method can block until the request
@@ -46,25 +45,6 @@ public interface Namespaces {
 
   /** Deletes a namespace, leaving a tombstone. */
   Result<Change> delete(RequestContext context, NamespaceName name, Precondition precondition);
-
-  /**
-   * Raises a high-water mark.
-   *
-   * @param period the label of the line; empty for a namespace that never resets
-   * @param key the idempotency key; null if there is none
-   */
-  Result<Raised> raise(
-      RequestContext context,
-      NamespaceName name,
-      Optional<String> period,
-      long to,
-      @Nullable String key);
-
-  /** Raises a high-water mark without an idempotency key. */
-  default Result<Raised> raise(
-      RequestContext context, NamespaceName name, Optional<String> period, long to) {
-    return raise(context, name, period, to, null);
-  }
 
   /**
    * Returns example IDs without reserving any: the next values of a sequence, or samples of other
@@ -168,17 +148,4 @@ public interface Namespaces {
       List<NodeName> inForceOn,
       List<NodeName> stillHolding,
       long heldUntilMillis) {}
-
-  /**
-   * A high-water mark that was raised.
-   *
-   * @param replayed whether the request was a replay and changed nothing
-   */
-  record Raised(long from, long to, boolean replayed) {
-
-    /** Creates the result of a request that is not a replay. */
-    public Raised(long from, long to) {
-      this(from, to, false);
-    }
-  }
 }

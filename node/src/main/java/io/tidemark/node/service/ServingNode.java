@@ -6,6 +6,9 @@ public interface ServingNode {
   /** Returns the service for namespaces and their rules. */
   Namespaces namespaces();
 
+  /** Returns the service that moves high-water marks. */
+  Marks marks();
+
   /** Returns the service that decodes IDs. */
   Decoding decoding();
 

@@ -28,15 +28,16 @@ import io.tidemark.node.issue.support.Issuer;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingClock;
+import io.tidemark.node.mark.TestingMarks;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.service.Decoding.Printed;
 import io.tidemark.node.service.Decoding.Reading;
+import io.tidemark.node.service.Marks.Raised;
 import io.tidemark.node.service.Namespaces.Consistency;
 import io.tidemark.node.service.Namespaces.LineStatus;
 import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.Namespaces.Preview;
-import io.tidemark.node.service.Namespaces.Raised;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
@@ -230,7 +231,11 @@ class TemplateDecodingTest {
   }
 
   private Result<Raised> raise(Optional<String> period, long to) {
-    return get(later(() -> namespaces.raise(RequestContext.ofNode(), ORDERS, period, to)));
+    return get(
+        later(
+            () ->
+                TestingMarks.of(node, new FakePeers())
+                    .raise(RequestContext.ofNode(), ORDERS, period, to)));
   }
 
   @Test

@@ -41,14 +41,16 @@ import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.StateReader;
+import io.tidemark.node.mark.MarkService;
+import io.tidemark.node.mark.TestingMarks;
 import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.Marks.Raised;
 import io.tidemark.node.service.Namespaces.Change;
 import io.tidemark.node.service.Namespaces.Consistency;
 import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.Namespaces.Page;
 import io.tidemark.node.service.Namespaces.Preview;
-import io.tidemark.node.service.Namespaces.Raised;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
@@ -80,6 +82,8 @@ final class NamespaceServiceTest {
   private final TestingNode node = new TestingNode();
   private final FakePeers peers = new FakePeers();
   private final NamespaceService service = service(node.proposer);
+
+  private final MarkService marks = TestingMarks.of(node, peers);
 
   private NamespaceService service(Proposer proposer) {
     StateReader state =
@@ -120,7 +124,7 @@ final class NamespaceServiceTest {
   }
 
   private Result<Raised> raise(long to) {
-    return run(() -> service.raise(CONTEXT, ORDERS, Optional.empty(), to));
+    return run(() -> marks.raise(CONTEXT, ORDERS, Optional.empty(), to));
   }
 
   private List<Long> noncesOf(Class<? extends Command> kind) {

@@ -6,7 +6,6 @@ import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
-import io.micronaut.http.MutableHttpResponse;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Delete;
@@ -29,27 +28,21 @@ import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.MayCreate;
-import io.tidemark.http.annotation.MayReplay;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.Deleted;
 import io.tidemark.http.api.namespace.Namespace;
 import io.tidemark.http.api.namespace.NamespacePage;
 import io.tidemark.http.api.namespace.Preview;
-import io.tidemark.http.api.namespace.RaiseRequest;
-import io.tidemark.http.api.namespace.RaisedMark;
 import io.tidemark.http.api.namespace.RuleRequest;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.edge.IdempotencyKey;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.Namespaces;
 import io.tidemark.node.service.Namespaces.Change;
 import io.tidemark.node.service.Namespaces.Consistency;
 import io.tidemark.node.service.Namespaces.Listed;
-import io.tidemark.node.service.Namespaces.Raised;
 import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.node.service.request.Result;
 import jakarta.validation.constraints.Max;
@@ -204,43 +197,6 @@ final class NamespacesResource {
         Namespace.of(
             valueOrThrow(namespaces().delete(exchange.context(), namespace, precondition)));
     return new Deleted(name, true, deleted.inForceOn(), deleted.stillHolding());
-  }
-
-  /** Raise a sequence's high-water mark. */
-  @Post("/{name}/raise")
-  @RequiresPermission(Permission.MANAGE)
-  @Parameter(
-      name = "Idempotency-Key",
-      in = ParameterIn.HEADER,
-      description = "a random key that makes the request idempotent")
-  @MayReplay
-  @Errors({
-    Code.NAMESPACE_NOT_FOUND,
-    Code.MARK_NOT_RAISED,
-    Code.TRANSACTIONS_OPEN,
-    Code.WRONG_KIND,
-    Code.IDEMPOTENCY_KEY_REUSED
-  })
-  HttpResponse<RaisedMark> raiseMark(
-      Exchange exchange, @PathVariable String name, @Body RaiseRequest body)
-      throws ApiErrorException {
-    NamespaceName namespace = Requests.namespace(name);
-    Optional<String> period = Optional.ofNullable(body.period());
-    Idempotency.ByKey key = IdempotencyKey.of(exchange.getHeaders().getAll(IdempotencyKey.NAME));
-    Raised raised =
-        valueOrThrow(
-            namespaces()
-                .raise(
-                    exchange.context(),
-                    namespace,
-                    period,
-                    body.to(),
-                    key == null ? null : key.key()));
-    MutableHttpResponse<RaisedMark> response =
-        HttpResponse.ok(new RaisedMark(name, body.period(), raised.from(), raised.to()));
-    return raised.replayed()
-        ? response.header(IdempotencyKey.REPLAYED.toString(), "true")
-        : response;
   }
 
   /**
