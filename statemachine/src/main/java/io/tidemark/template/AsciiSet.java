@@ -1,7 +1,8 @@
 package io.tidemark.template;
 
 /**
- * A set of ASCII characters.
+ * A set of ASCII characters. All other characters are stored as DEL, which no token prints, so a
+ * set that has one is within no alphabet of a token.
  *
  * @param low a bit for each of the characters 0 to 63
  * @param high a bit for each of the characters 64 to 127
@@ -14,13 +15,11 @@ record AsciiSet(long low, long high) {
     long low = 0;
     long high = 0;
     for (int i = 0; i < characters.length(); i++) {
-      char c = characters.charAt(i);
+      int c = Math.min(characters.charAt(i), 0x7f);
       if (c < 64) {
         low |= 1L << c;
-      } else if (c < 128) {
-        high |= 1L << (c - 64);
       } else {
-        throw new IllegalArgumentException("character %d is not ASCII".formatted((int) c));
+        high |= 1L << (c - 64);
       }
     }
     return new AsciiSet(low, high);

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A date field that a template can print. Only fixed-width numeric fields are supported. They use
- * the pattern letters of {@code java.time} where it has them.
+ * A date field that a template can print. Only numeric fields are supported. They use the pattern
+ * letters of {@code java.time} where it has them.
  */
 enum DateField {
   YEAR(4, "yyyy", "uuuu"),

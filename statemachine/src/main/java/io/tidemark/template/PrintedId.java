@@ -1,6 +1,7 @@
 package io.tidemark.template;
 
 import io.tidemark.period.Period;
+import java.time.LocalDateTime;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -12,9 +13,18 @@ import java.util.OptionalLong;
  * @param check whether the check digits are correct
  * @param node the issuing node, if the template prints it
  * @param epoch the cluster's epoch, if the template prints it
+ * @param series the series, if the template prints it
+ * @param date the earliest moment in the period for which the template prints this text; empty
+ *     unless {@link Template#printsDocumentDate}
  */
 public record PrintedId(
-    Optional<Period> period, long number, Check check, Optional<String> node, OptionalLong epoch) {
+    Optional<Period> period,
+    long number,
+    Check check,
+    Optional<String> node,
+    OptionalLong epoch,
+    Optional<String> series,
+    Optional<LocalDateTime> date) {
 
   /** The result of verifying the check digits. */
   public enum Check {

@@ -3,10 +3,11 @@ package io.tidemark.template;
 import io.tidemark.period.Period;
 import io.tidemark.period.Recurrence;
 import io.tidemark.period.Reset;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,30 +15,35 @@ import org.jspecify.annotations.Nullable;
  * ORD-{date:yyyyMMdd}-{seq:8}-{check:luhn}}.
  *
  * <ol>
- *   <li>Different (period, value) pairs produce different strings: see {@link UniquenessProof}.
- *   <li>Parsing a string returns the pair that it was printed from.
+ *   <li>Different (series, period, value) triples produce different strings: see {@link
+ *       UniquenessProof}.
+ *   <li>Parsing a string returns the triple that it was printed from.
  *   <li>Values above {@link #valueMax}, and periods that {@link #prints} rejects, are never
  *       printed.
  * </ol>
  */
 public final class Template {
 
-  /** The maximum length of a template. */
+  /** The maximum length of a template, in bytes of UTF-8. */
   public static final int TEXT_LENGTH_MAX = 200;
 
-  /** The maximum length of a printed ID. */
+  /** The maximum length of a printed ID, in bytes of UTF-8. */
   public static final int ID_LENGTH_MAX = 200;
 
   /** The maximum length of a node name. */
   public static final int NODE_LENGTH_MAX = 63;
 
+  /** The maximum length of a series. */
+  public static final int SERIES_LENGTH_MAX = 64;
+
+  /** What {@link #printMasked} prints for an unknown part. */
+  private static final char MASK = '*';
+
   private final String text;
   private final Recurrence recurrence;
   private final List<Token> tokens;
-
-  /** The two-digit year fields. */
-  private final List<DateField> ofCentury;
-
+  private final TemplateDates dates;
+  private final boolean hasSeries;
   private final Token value;
   private final long valueMax;
 
@@ -46,11 +52,8 @@ public final class Template {
     this.text = text;
     this.recurrence = recurrence;
     this.tokens = tokens;
-    this.ofCentury =
-        tokens.stream()
-            .flatMap(t -> t instanceof Token.Date(_, DateField field) ? Stream.of(field) : null)
-            .filter(DateField::isOfCentury)
-            .toList();
+    this.dates = new TemplateDates(tokens, recurrence);
+    this.hasSeries = tokens.stream().anyMatch(token -> token instanceof Token.Series);
     this.value =
         tokens.stream()
             .filter(t -> t instanceof Token.Sequence || t instanceof Token.Opaque)
@@ -72,16 +75,20 @@ public final class Template {
    */
   public static Template compile(String text, Recurrence recurrence)
       throws MalformedTemplateException {
-    if (text.length() > TEXT_LENGTH_MAX) {
+    String unit = text.length() == bytes(text) ? "characters" : "bytes in UTF-8";
+    if (bytes(text) > TEXT_LENGTH_MAX) {
       throw new MalformedTemplateException(
-          "has %d characters, more than %d".formatted(text.length(), TEXT_LENGTH_MAX));
+          "has %d %s, more than %d".formatted(bytes(text), unit, TEXT_LENGTH_MAX));
     }
     List<Token> tokens = TemplateParser.parse(text);
     UniquenessProof.require(tokens, recurrence);
-    int widthMax = tokens.stream().mapToInt(Token::widthMax).sum();
+    int widthMax =
+        tokens.stream()
+            .mapToInt(t -> t instanceof Token.Literal ? bytes(t.text()) : t.widthMax())
+            .sum();
     if (widthMax > ID_LENGTH_MAX) {
       throw new MalformedTemplateException(
-          "may print %d characters, more than %d".formatted(widthMax, ID_LENGTH_MAX));
+          "may print %d %s, more than %d".formatted(widthMax, unit, ID_LENGTH_MAX));
     }
     return new Template(text, recurrence, tokens);
   }
@@ -117,8 +124,54 @@ public final class Template {
 
   /** Returns whether it can print the period's IDs. Two-digit years only cover 2000 to 2099. */
   public boolean prints(Period period) {
-    return ofCentury.isEmpty()
-        || ofCentury.stream().allMatch(field -> field.isWithinCentury(period));
+    return dates.prints(period);
+  }
+
+  /** Returns whether it prints a series. */
+  public boolean hasSeries() {
+    return hasSeries;
+  }
+
+  /** Returns whether the text is a valid series: 1 to 64 of {@code A-Za-z0-9_.-}. */
+  public static boolean isSeries(String text) {
+    return !text.isEmpty()
+        && text.length() <= SERIES_LENGTH_MAX
+        && text.chars().allMatch(c -> Token.Series.ALPHABET.contains((char) c));
+  }
+
+  /** Returns whether it prints a date field that the period does not determine. */
+  public boolean printsDocumentDate() {
+    return dates.printsDocumentDate();
+  }
+
+  /** Returns whether it prints an hour that the period does not determine. */
+  public boolean printsDocumentHour() {
+    return dates.has(DateField.HOUR) && !dates.isConstant(DateField.HOUR);
+  }
+
+  /** Returns whether all its date fields are equal for both moments. */
+  public boolean printsSameDate(LocalDateTime a, LocalDateTime b) {
+    return dates.printsSame(a, b);
+  }
+
+  /** Returns whether both templates may print the same text. If false, they never do. */
+  public boolean overlaps(Template other) {
+    return TemplateComparison.overlap(tokens, other.tokens);
+  }
+
+  /**
+   * Returns whether this template can replace another while the counters continue: none of its
+   * texts equals one that the other printed for a different series, period or value.
+   */
+  public boolean canFollow(Template former) {
+    boolean samePeriods = recurrence.equals(former.recurrence);
+    if (isOpaque() || former.isOpaque()) {
+      return samePeriods && text.equals(former.text);
+    }
+    return hasSeries == former.hasSeries
+        && ((samePeriods
+                && TemplateComparison.differSafelyInWidth(tokens, former.tokens, recurrence))
+            || !overlaps(former));
   }
 
   /** Returns whether every node always prints a value the same way. */
@@ -133,17 +186,49 @@ public final class Template {
   }
 
   /**
+   * Returns whether it uses a series, the document's date, an unpadded month or day, a space or a
+   * character outside ASCII. Nodes from before the registry reject these.
+   */
+  public boolean usesRegistrySyntax() {
+    return hasSeries
+        || printsDocumentDate()
+        || !LiteralText.isPlain(text)
+        || tokens.stream().anyMatch(token -> token instanceof Token.Date && !token.isFixedWidth());
+  }
+
+  /**
    * Prints an ID.
    *
    * @param period the value's period; null if and only if the line never resets
-   * @throws IllegalArgumentException if the value is above {@link #valueMax}, or {@link #prints}
-   *     rejects the period
+   * @throws IllegalArgumentException if the value is above {@link #valueMax}, {@link #prints}
+   *     rejects the period, or the context lacks a valid series or a date in the period that the
+   *     template needs
    */
   public String print(@Nullable Period period, long number, TemplateContext context) {
+    if (hasSeries && context.series() == null) {
+      throw new IllegalArgumentException("%s needs a series".formatted(text));
+    }
+    if (printsDocumentDate() && context.date() == null) {
+      throw new IllegalArgumentException("%s needs a date".formatted(text));
+    }
+    return printMasked(period, number, context);
+  }
+
+  /**
+   * As {@link #print}, but prints {@code *} for a series or date that the context lacks, and for
+   * check digits that depend on it.
+   */
+  public String printMasked(@Nullable Period period, long number, TemplateContext context) {
     if (number < 0 || number > valueMax) {
       throw new IllegalArgumentException(
           "value %d is not within 0..%d, what %s can print".formatted(number, valueMax, text));
     }
+    String series = hasSeries ? context.series() : null;
+    if (series != null && !isSeries(series)) {
+      throw new IllegalArgumentException("'%s' is not a valid series".formatted(series));
+    }
+    Period hour = printsDocumentDate() ? hourOf(period, context.date()) : null;
+    boolean masked = (hasSeries && series == null) || (printsDocumentDate() && hour == null);
     StringBuilder id = new StringBuilder(48);
     Token.Check inFront = null;
     int placeInFront = 0;
@@ -154,10 +239,19 @@ public final class Template {
             base.append(id, number, widthMin);
         case Token.Opaque(_, int width, NumberBase base) ->
             base.append(id, context.permuted(number), width);
-        case Token.Date(_, DateField field) ->
-            NumberBase.BASE10.append(id, field.of(required(period)), field.width());
+        case Token.Date(_, DateField field, int widthMin) -> {
+          Period source = dates.isConstant(field) ? required(period) : hour;
+          if (source == null) {
+            id.append(MASK);
+          } else {
+            NumberBase.BASE10.append(id, field.of(source), widthMin);
+          }
+        }
+        case Token.Series _ -> id.append(series == null ? String.valueOf(MASK) : series);
         case Token.Check check -> {
-          if (check.checksum().isInFront()) {
+          if (masked) {
+            id.append(MASK);
+          } else if (check.checksum().isInFront()) {
             inFront = check;
             placeInFront = id.length();
             id.repeat('0', check.widthMin());
@@ -186,7 +280,7 @@ public final class Template {
    * template.
    */
   public Optional<PrintedId> read(String id) {
-    return TemplateReading.read(tokens, recurrence, id).filter(this::isPrinted);
+    return TemplateReading.read(tokens, dates, id).filter(this::isPrinted);
   }
 
   /**
@@ -198,6 +292,22 @@ public final class Template {
    */
   public Set<String> spellings(String typed) {
     return TemplateSpelling.of(tokens, this::read, typed);
+  }
+
+  /** A date outside the period is refused, because its text may belong to another period. */
+  private @Nullable Period hourOf(@Nullable Period period, @Nullable LocalDateTime date) {
+    if (date == null) {
+      return null;
+    }
+    if (recurrence.reset() != Reset.NONE
+        && !recurrence.periodOf(date.toLocalDate(), date.getHour()).equals(required(period))) {
+      throw new IllegalArgumentException("%s is not in the period %s".formatted(date, period));
+    }
+    return dates.hourOf(date.toLocalDate(), date.getHour());
+  }
+
+  private static int bytes(String text) {
+    return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
   private Period required(@Nullable Period period) {

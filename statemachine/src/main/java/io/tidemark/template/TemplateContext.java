@@ -1,5 +1,8 @@
 package io.tidemark.template;
 
+import java.time.LocalDateTime;
+import org.jspecify.annotations.Nullable;
+
 /** Port: supplies the parts of an ID other than its period and value. Thread-safe. */
 public interface TemplateContext {
 
@@ -14,4 +17,17 @@ public interface TemplateContext {
 
   /** Applies the line's permutation of the numbers from 0 to {@link Template#valueMax}. */
   long permuted(long value);
+
+  /** Returns the document's series; needed if {@link Template#hasSeries}. */
+  default @Nullable String series() {
+    return null;
+  }
+
+  /**
+   * Returns the document's local date, which lies in its period; needed if {@link
+   * Template#printsDocumentDate}.
+   */
+  default @Nullable LocalDateTime date() {
+    return null;
+  }
 }

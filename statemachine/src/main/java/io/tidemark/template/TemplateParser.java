@@ -11,7 +11,8 @@ final class TemplateParser {
   private static final int RANDOM_WIDTH_MAX = 32;
 
   private static final String TOKENS =
-      "{seq}, {opaque:WIDTH}, {date:PATTERN}, {check:NAME}, {rand:WIDTH}, {node} or {epoch}";
+      "{seq}, {opaque:WIDTH}, {series}, {date:PATTERN}, {check:NAME}, {rand:WIDTH}, {node} or"
+          + " {epoch}";
 
   private static final String BASES = "base10, base16, base32, base36, base58 or base62";
 
@@ -26,6 +27,7 @@ final class TemplateParser {
   static List<Token> parse(String text) throws MalformedTemplateException {
     TemplateParser parser = new TemplateParser(text);
     parser.parse();
+    LiteralText.require(parser.tokens);
     return List.copyOf(parser.tokens);
   }
 
@@ -53,8 +55,12 @@ final class TemplateParser {
     if (c == '}') {
       throw at(at, "'}' closes nothing, and braces can't be printed");
     }
-    if (c <= ' ' || c >= 0x7f) {
-      throw at(at, "only printable ASCII characters other than the space can be printed");
+    boolean endsPair = at > 0 && Character.isSurrogatePair(text.charAt(at - 1), c);
+    if (!endsPair && !LiteralText.isPrintable(text.codePointAt(at))) {
+      throw at(
+          at,
+          "U+%04X is invisible, a control character or unassigned; remove it"
+              .formatted(text.codePointAt(at)));
     }
     literal.append(c);
   }
@@ -77,6 +83,7 @@ final class TemplateParser {
       case "date" -> date(at + "{date:".length(), options);
       case "check" -> tokens.add(check(at, written, options));
       case "rand" -> tokens.add(random(at, written, options));
+      case "series" -> tokens.add(new Token.Series(without(at, written, options)));
       case "node" -> tokens.add(new Token.Node(without(at, written, options)));
       case "epoch" -> tokens.add(new Token.Epoch(without(at, written, options)));
       default -> throw at(at, "%s is unknown; write one of %s".formatted(written, TOKENS));
@@ -201,9 +208,12 @@ final class TemplateParser {
   }
 
   private static Token field(int at, String letters) throws MalformedTemplateException {
+    if (letters.equals("M") || letters.equals("d")) {
+      return new Token.Date(letters, letters.equals("M") ? DateField.MONTH : DateField.DAY, 1);
+    }
     Optional<DateField> field = DateField.of(letters);
     if (field.isPresent()) {
-      return new Token.Date(letters, field.get());
+      return new Token.Date(letters, field.get(), field.get().width());
     }
     throw at(at, "'%s' %s".formatted(letters, reasonAgainst(letters.charAt(0))));
   }
@@ -215,7 +225,7 @@ final class TemplateParser {
           "is neither four digits nor two; write yyyy or yy, YYYY or YY for the year of an ISO"
               + " week, FFFF or FF and ffff or ff for where a fiscal year begins and ends";
       case 'M', 'd', 'H', 'D', 'w', 'Q' ->
-          "is text or of variable width; write MM, dd, HH, DDD, ww or Q";
+          "is text or has an unsupported width; write M, MM, d, dd, HH, DDD, ww or Q";
       case 'h', 'K', 'a', 'B', 'k' ->
           "is a 12-hour clock or counts from 1, so that two hours could look the same; write HH";
       case 'L', 'E', 'e', 'c', 'G', 'q' ->

@@ -6,11 +6,13 @@ import io.tidemark.period.Reset;
 import io.tidemark.period.YearStart;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,12 +21,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class TemplateReading {
 
+  /** Weekdays and leap years repeat after this many years. */
+  private static final int CALENDAR_CYCLE_YEARS = 28;
+
   private final List<Token> tokens;
   private final String id;
   private final Map<DateField, Integer> fields = new EnumMap<>(DateField.class);
   private long number = -1;
   private PrintedId.Check check = PrintedId.Check.ABSENT;
   private Optional<String> node = Optional.empty();
+  private Optional<String> series = Optional.empty();
   private OptionalLong epoch = OptionalLong.empty();
 
   private TemplateReading(List<Token> tokens, String id) {
@@ -32,9 +38,9 @@ final class TemplateReading {
     this.id = id;
   }
 
-  static Optional<PrintedId> read(List<Token> tokens, Recurrence recurrence, String id) {
+  static Optional<PrintedId> read(List<Token> tokens, TemplateDates dates, String id) {
     TemplateReading reading = new TemplateReading(tokens, id);
-    return reading.divide() ? reading.result(recurrence) : Optional.empty();
+    return reading.divide() ? reading.result(dates) : Optional.empty();
   }
 
   /**
@@ -96,7 +102,12 @@ final class TemplateReading {
       case Token.Sequence(_, int widthMin, _, NumberBase base) ->
           (width == widthMin || base.digit(text.charAt(0)) != 0) && takeNumber(base, text);
       case Token.Opaque(_, _, NumberBase base) -> takeNumber(base, text);
-      case Token.Date(_, DateField field) -> takeField(field, text);
+      case Token.Date(_, DateField field, int widthMin) ->
+          (width == widthMin || text.charAt(0) != '0') && takeField(field, text);
+      case Token.Series _ -> {
+        series = Optional.of(text);
+        yield Template.isSeries(text);
+      }
       case Token.Check(_, Checksum checksum) -> takeCheck(checksum, begin, text);
       case Token.Random(_, _, NumberBase base) -> base.parsesEach(text);
       case Token.Node _ -> {
@@ -133,16 +144,72 @@ final class TemplateReading {
     return NumberBase.BASE10.parsesEach(text);
   }
 
-  private Optional<PrintedId> result(Recurrence recurrence) {
-    if (recurrence.reset() == Reset.NONE) {
-      return Optional.of(new PrintedId(Optional.empty(), number, check, node, epoch));
+  private Optional<PrintedId> result(TemplateDates dates) {
+    Recurrence recurrence = dates.recurrence();
+    boolean resets = recurrence.reset() != Reset.NONE;
+    if (!dates.printsDocumentDate()) {
+      Period period = resets ? period(recurrence) : null;
+      return resets && (period == null || !matches(period))
+          ? Optional.empty()
+          : Optional.of(printed(period, null));
     }
-    Period period = period(recurrence);
-    if (period == null
-        || fields.entrySet().stream().anyMatch(f -> f.getKey().of(period) != f.getValue())) {
-      return Optional.empty();
+    try {
+      LocalDateTime date = earliestDate(dates);
+      if (date == null) {
+        return Optional.empty();
+      }
+      Period period = resets ? recurrence.periodOf(date.toLocalDate(), date.getHour()) : null;
+      return Optional.of(printed(period, date));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty(); // The hour does not exist, or the year is out of bounds.
     }
-    return Optional.of(new PrintedId(Optional.of(period), number, check, node, epoch));
+  }
+
+  private PrintedId printed(@Nullable Period period, @Nullable LocalDateTime date) {
+    return new PrintedId(
+        Optional.ofNullable(period), number, check, node, epoch, series, Optional.ofNullable(date));
+  }
+
+  private boolean matches(Period period) {
+    for (Map.Entry<DateField, Integer> field : fields.entrySet()) {
+      if (field.getKey().of(period) != field.getValue()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Searches the day, month or period that the fields identify, or else all possible years. */
+  private @Nullable LocalDateTime earliestDate(TemplateDates dates) {
+    Recurrence unit = dates.unit();
+    if (unit != null && unit.reset() != Reset.NONE) {
+      Set<DateField> known = DateField.knownTo(unit);
+      TemplateReading coarse = new TemplateReading(tokens, id);
+      coarse.fields.putAll(fields);
+      coarse.fields.keySet().retainAll(known);
+      Period span = coarse.period(unit);
+      return span == null ? null : search(dates, span.firstDay(), TemplateDates.lastDay(span));
+    }
+    for (DateField whole :
+        List.of(DateField.YEAR, DateField.WEEK_YEAR, DateField.FIRST_YEAR, DateField.LAST_YEAR)) {
+      int year = year(whole);
+      if (year >= 0) {
+        int first = Math.max(Period.YEAR_MIN, whole == DateField.YEAR ? year : year - 1);
+        return search(dates, LocalDate.of(first, 1, 1), LocalDate.of(year + 1, 12, 31));
+      }
+    }
+    LocalDate first = LocalDate.of(Period.YEAR_MIN, 1, 1);
+    return search(dates, first, first.plusYears(CALENDAR_CYCLE_YEARS));
+  }
+
+  private @Nullable LocalDateTime search(TemplateDates dates, LocalDate first, LocalDate last) {
+    int hour = field(DateField.HOUR, 0);
+    for (LocalDate day = first; !day.isAfter(last); day = day.plusDays(1)) {
+      if (matches(dates.hourOf(day, hour))) {
+        return day.atTime(hour, 0);
+      }
+    }
+    return null;
   }
 
   private @Nullable Period period(Recurrence recurrence) {

@@ -98,17 +98,16 @@ sealed interface Token {
     }
   }
 
-  /** A field of the period's date. */
-  record Date(String text, DateField field) implements Token {
+  /**
+   * A field of the period's or the document's date.
+   *
+   * @param widthMin the width that it is padded to
+   */
+  record Date(String text, DateField field, int widthMin) implements Token {
 
     @Override
     public boolean isExtendedSyntax() {
       return field.isExtendedSyntax();
-    }
-
-    @Override
-    public int widthMin() {
-      return field.width();
     }
 
     @Override
@@ -162,6 +161,28 @@ sealed interface Token {
     @Override
     public AsciiSet alphabet() {
       return base.alphabet();
+    }
+  }
+
+  /** The series that the request names. */
+  record Series(String text) implements Token {
+
+    static final AsciiSet ALPHABET =
+        AsciiSet.of("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._-");
+
+    @Override
+    public int widthMin() {
+      return 1;
+    }
+
+    @Override
+    public int widthMax() {
+      return Template.SERIES_LENGTH_MAX;
+    }
+
+    @Override
+    public AsciiSet alphabet() {
+      return ALPHABET;
     }
   }
 

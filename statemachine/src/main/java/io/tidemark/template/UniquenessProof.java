@@ -1,29 +1,27 @@
 package io.tidemark.template;
 
 import io.tidemark.period.Recurrence;
-import io.tidemark.period.Reset;
 import io.tidemark.template.Token.Check;
 import io.tidemark.template.Token.Date;
 import io.tidemark.template.Token.Literal;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
 /**
- * Proves that a template prints different strings for different (period, value) pairs, whatever
- * random symbols, node names and epochs it prints. Rejects the template otherwise.
+ * Proves that a template prints different strings for different (series, period, value), whatever
+ * dates, random symbols, node names and epochs it prints. Rejects the template otherwise.
  *
  * <ol>
  *   <li>The value appears exactly once, in one base, either plain or permuted.
- *   <li>The date fields are constant within a period and differ between periods. Two-digit years
- *       suffice because {@linkplain Template#prints only one century is printed}.
+ *   <li>The date fields identify the period, or a day or month that lies in only one period.
+ *       Two-digit years suffice because {@linkplain Template#prints only one century is printed}.
  *   <li>A string can be split into tokens in only one way. Scanning from the left, a fixed-width
  *       token ends after its width. A variable-width token ends at the first character outside its
  *       alphabet, provided that the next token can't begin with a character inside it. The same
  *       holds from the right. At most one token remains between the two scans, and it gets the
  *       remaining text.
  *   <li>By 3, the string determines what each token printed. By 2, the dates determine the period.
- *       By 1, the digits determine the value.
+ *       By 1, the digits determine the value. The series is printed as it is.
  *   <li>Check digits, if any, cover all variable tokens, and distinguish all symbols of their
  *       alphabets. If their standard prescribes the surrounding format, that is required too.
  * </ol>
@@ -42,6 +40,9 @@ final class UniquenessProof {
    */
   static void require(List<Token> tokens, Recurrence recurrence) throws MalformedTemplateException {
     requireOneValue(tokens);
+    if (tokens.stream().filter(token -> token instanceof Token.Series).count() > 1) {
+      throw new MalformedTemplateException("prints the series twice; leave one of them out");
+    }
     requireDates(tokens, recurrence);
     requireOneDivision(tokens);
     requireStandard(tokens);
@@ -61,25 +62,19 @@ final class UniquenessProof {
 
   private static void requireDates(List<Token> tokens, Recurrence recurrence)
       throws MalformedTemplateException {
-    Set<DateField> known = DateField.knownTo(recurrence);
-    Set<DateField> fields = EnumSet.noneOf(DateField.class);
+    TemplateDates dates = new TemplateDates(tokens, recurrence);
+    if (dates.unit() != null) {
+      return;
+    }
+    String cause = "";
     for (Token token : tokens) {
-      if (token instanceof Date(String text, DateField field)) {
-        if (!known.contains(field)) {
-          throw new MalformedTemplateException(
-              recurrence.reset() == Reset.NONE
-                  ? "prints a date, but the line never resets: only a period has a date; set reset"
-                  : "'%s' is not the same throughout a period of reset %s; write %s"
-                      .formatted(text, recurrence, DateField.example(recurrence)));
-        }
-        fields.add(field);
+      if (cause.isEmpty() && token instanceof Date date && !dates.isConstant(date.field())) {
+        cause = " ('%s' is not the same throughout a period)".formatted(date.text());
       }
     }
-    if (!DateField.determine(recurrence.reset(), fields)) {
-      throw new MalformedTemplateException(
-          "prints the same for two periods of reset %s, whose values start again; write %s"
-              .formatted(recurrence, DateField.example(recurrence)));
-    }
+    throw new MalformedTemplateException(
+        "prints the same for two periods of reset %s, whose values start again%s; write %s"
+            .formatted(recurrence, cause, DateField.example(recurrence)));
   }
 
   private static void requireOneDivision(List<Token> tokens) throws MalformedTemplateException {
@@ -193,6 +188,9 @@ final class UniquenessProof {
     Checksum checksum = check.checksum();
     if (token instanceof Token.Node && checksum == Checksum.MOD97) {
       return; // Hyphens and dots are ignored, but all letters of a node name are distinguished.
+    }
+    if (token instanceof Token.Series && checksum == Checksum.MOD97) {
+      return; // The check covers the letters and digits of a series, but not their case.
     }
     if (!token.alphabet().isWithin(checksum.alphabet())) {
       throw new MalformedTemplateException(

@@ -85,14 +85,13 @@ class TemplateTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "{date:yyyy}-{seq}      | YEARLY    | 04-01 | 'yyyy' is not the same throughout a period of"
-            + " reset yearly from 04-01; write {date:FFFF-ff}",
+        "{date:yyyy}-{seq}      | YEARLY    | 04-01 | write {date:FFFF-ff}",
         "{date:yyyy'Q'Q}-{seq}  | QUARTERLY | 04-01 | 'yyyy' is not the same throughout",
         "{date:FFFF-ff}-{seq}   | QUARTERLY | 04-01 | write {date:FFFF-ff'Q'Q}",
         "{date:Q}-{seq}         | QUARTERLY | 01-01 | prints the same for two periods",
         "{date:FF-ff/MM}-{seq}  | MONTHLY   | 04-06 | 'FF' is not the same throughout",
         "{date:MM}-{seq}        | MONTHLY   | 04-01 | prints the same for two periods",
-        "{date:ffMM}-{seq}      | YEARLY    | 04-01 | 'MM' is not the same throughout"
+        "{date:yyMM}-{seq}      | YEARLY    | 04-06 | 'yy' is not the same throughout"
       })
   void aTemplateThatDoesNotIdentifyThePeriodInTheRulesYearIsRefused(
       String text, Reset reset, String yearStarts, String reason) {
@@ -147,8 +146,19 @@ class TemplateTest {
         "{seq                          | NONE   | at character 1: '{' is not closed",
         "a}{seq}                       | NONE   | at character 2: '}' closes nothing",
         "{sequence}                    | NONE   | at character 1: {sequence} is unknown",
-        "a b{seq}                      | NONE   | at character 2: only printable ASCII",
-        "ü{seq}                        | NONE   | at character 1: only printable ASCII",
+        "a  b{seq}                     | NONE   | leading, trailing or double space",
+        "{seq}{date:' '}               | NONE   | leading, trailing or double space",
+        "a\u00a0b{seq}                 | NONE   | at character 2: U+00A0 is invisible",
+        "a\u200bb{seq}                 | NONE   | U+200B is invisible",
+        "a\u202eb{seq}                 | NONE   | U+202E is invisible",
+        "a\u3164b{seq}                 | NONE   | U+3164 is invisible",
+        "a\ud800b{seq}                 | NONE   | U+D800 is invisible",
+        "u\u0308{seq}                  | NONE   | normalization form C",
+        "{series}\u0308{seq}           | NONE   | follows no letter",
+        "{series}{seq}                 | NONE   | vary in width",
+        "{series}/{series}/{seq}       | NONE   | prints the series twice",
+        "{series:3}/{seq}              | NONE   | takes no options",
+        "Τ{seq:7}{check:gs1}           | NONE   | no GTIN, EAN, GLN or SSCC",
         "{seq:20}                      | NONE   | no value has more than 19 symbols",
         "{seq:base64}                  | NONE   | 'base64' is neither a width",
         "{seq:0}                       | NONE   | '0' is neither a width",
@@ -158,11 +168,10 @@ class TemplateTest {
         "{seq}{rand}                   | NONE   | needs a fixed width from 1 to 32",
         "{seq}{check:crc}              | NONE   | names no check",
         "{node:3}{seq}                 | NONE   | takes no options",
-        "{date:yyyy}-{seq}             | NONE   | the line never resets",
         "{seq}                         | DAILY  | prints the same for two periods of reset daily",
         "{date:yyyyMM}-{seq}           | DAILY  | write {date:yyyyMMdd}",
         "{date:yyyyMMdd}-{seq}         | HOURLY | write {date:yyyyMMddHH}",
-        "{date:yyyyMMdd}-{seq}         | YEARLY | 'MM' is not the same throughout a period",
+        "{date:YYYYww}-{seq}           | YEARLY | 'YYYY' is not the same throughout a period",
         "{date:yyyyww}-{seq}           | WEEKLY | 'yyyy' is not the same throughout a period",
         "{date:yyyMMdd}-{seq}          | DAILY  | at character 7: 'yyy' is neither four digits nor"
             + " two",
@@ -179,8 +188,8 @@ class TemplateTest {
         "EAN-400638{seq:6}{check:gs1}  | NONE   | no GTIN, EAN, GLN or SSCC",
         "400638{check:gs1}{seq:6}      | NONE   | no GTIN, EAN, GLN or SSCC",
         "{date:yyyyMMddhh}-{seq}       | HOURLY | 'hh' is a 12-hour clock",
-        "{date:yyyyMMMdd}-{seq}        | DAILY  | 'MMM' is text or of variable width",
-        "{date:yyyyMd}-{seq}           | DAILY  | 'M' is text or of variable width",
+        "{date:yyyyMMMdd}-{seq}        | DAILY  | 'MMM' is text",
+        "{date:yyyyMd}-{seq}           | DAILY  | M and d vary in width",
         "{date:yyyyMMddE}-{seq}        | DAILY  | depends on a language",
         "{date:yyyyMMddHHmm}-{seq}     | HOURLY | finer than any period",
         "{date:yyyyMMddHHXX}-{seq}     | HOURLY | a zone or an offset",
