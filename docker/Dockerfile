@@ -55,8 +55,9 @@ COPY --from=image /opt/tidemark /opt/tidemark
 COPY --from=image --chown=65532:65532 /pack/volume /var/lib/tidemark
 # The Compose files store their keys here.
 COPY --from=image --chown=65532:65532 /pack/volume /run/tidemark
-# The launcher script, which the image doesn't use, explains MALLOC_ARENA_MAX and ROCKSDB_MUSL_LIBC.
+# The launcher script, which the image doesn't use, explains the locale, MALLOC_ARENA_MAX and ROCKSDB_MUSL_LIBC.
 ENV PATH=/opt/tidemark \
+    LANG=C.UTF-8 \
     MALLOC_ARENA_MAX=2 \
     ROCKSDB_MUSL_LIBC=false \
     TIDEMARK_DATA_DIR=/var/lib/tidemark/node \

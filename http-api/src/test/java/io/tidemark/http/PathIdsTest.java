@@ -53,6 +53,8 @@ final class PathIdsTest {
       assertRead(id, URLEncoder.encode(id, StandardCharsets.UTF_8));
     }
     assertRead("A 1", "A%201");
+    assertRead("FT A/1", "FT%20A/1");
+    assertRead("ΤΠΥ-𠮷1", URLEncoder.encode("ΤΠΥ-𠮷1", StandardCharsets.UTF_8));
     assertRead("A%2B1", "A%252B1");
     assertRead("A\u00a01", "A%C2%A01");
   }

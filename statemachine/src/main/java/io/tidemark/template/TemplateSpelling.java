@@ -1,5 +1,6 @@
 package io.tidemark.template;
 
+import java.text.Normalizer;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -11,14 +12,15 @@ import java.util.function.Function;
  * in a spreadsheet. It tolerates:
  *
  * <ol>
- *   <li>wrong case, and confusion within {@code 0 O o} or {@code 1 I i L l};
- *   <li>missing or extra leading zeros in the value;
+ *   <li>wrong case, and confusion within {@code 0 O o} or {@code 1 I i L l}, or of Greek and
+ *       Cyrillic letters with the Latin ones that they resemble;
+ *   <li>missing or extra leading zeros in the value, and an extra one in an unpadded month or day;
  *   <li>if that finds nothing, different or missing separators.
  * </ol>
  *
- * <p>An ambiguous string yields all candidates. Wrong check digits rule a candidate out, unless it
- * differs from the string only by substituted characters. An instance handles one string and is not
- * thread-safe.
+ * <p>A series is always taken as typed. An ambiguous string yields all candidates. Wrong check
+ * digits rule a candidate out, unless it differs from the string only by substituted characters. An
+ * instance handles one string and is not thread-safe.
  */
 final class TemplateSpelling {
 
@@ -29,6 +31,11 @@ final class TemplateSpelling {
   private static final int STEPS_MAX = 5_000;
 
   private static final List<String> LOOK_ALIKE = List.of("0Oo", "1IiLl");
+
+  /** Greek and Cyrillic capitals, and at the same index the Latin capital that each resembles. */
+  private static final String FOREIGN_CAPITALS = "ΑΒΕΖΗΙΚΜΝΟΡΤΥΧАВЕКМНОРСТХ";
+
+  private static final String LATIN_CAPITALS = "ABEZHIKMNOPTYXABEKMHOPCTX";
 
   private static final String SEPARATORS = " \n-_/:|";
 
@@ -58,7 +65,7 @@ final class TemplateSpelling {
       Leniency leniency) {
     this.tokens = tokens;
     this.reader = reader;
-    this.typed = typed;
+    this.typed = Normalizer.normalize(typed, Normalizer.Form.NFC);
     this.leniency = leniency;
     this.hasCapitals = typed.chars().anyMatch(c -> c >= 'A' && c <= 'Z');
   }
@@ -92,6 +99,7 @@ final class TemplateSpelling {
     int widthMin = tokens.stream().mapToInt(Token::widthMin).sum();
     if (!typed.isEmpty()
         && typed.length() < widthMin
+        && tokens.stream().noneMatch(token -> token instanceof Token.Series)
         && typed.chars().allMatch(c -> c >= '0' && c <= '9')) {
       accept(
           "0".repeat(widthMin - typed.length())
@@ -170,6 +178,10 @@ final class TemplateSpelling {
       String symbols = id.substring(start);
       if (token instanceof Token.Sequence sequence) {
         id.replace(start, length, padded(sequence, symbols));
+      } else if (token instanceof Token.Date
+          && width > token.widthMin()
+          && symbols.startsWith("0")) {
+        id.deleteCharAt(start);
       }
       next(index + 1, from, id);
       id.replace(start, id.length(), symbols);
@@ -179,7 +191,9 @@ final class TemplateSpelling {
     if (at == typed.length() || (width == token.widthMax() && !isValue)) {
       return;
     }
-    String candidates = candidates(token.alphabet(), typed.charAt(at));
+    char c = typed.charAt(at);
+    boolean isLiteral = token instanceof Token.Series && token.alphabet().contains(c);
+    String candidates = isLiteral ? String.valueOf(c) : candidates(token.alphabet(), c);
     for (int i = 0; i < candidates.length(); i++) {
       take(index, at + 1, start, id.append(candidates.charAt(i)));
       id.setLength(length);
@@ -241,6 +255,11 @@ final class TemplateSpelling {
 
   /** Maps case variants and look-alikes to one character, for comparing literals. */
   private static char folded(char c) {
+    if (c > 0x7f) {
+      char capital = Character.toUpperCase(c);
+      int foreign = FOREIGN_CAPITALS.indexOf(capital);
+      return foreign < 0 ? capital : folded(LATIN_CAPITALS.charAt(foreign));
+    }
     for (String alike : LOOK_ALIKE) {
       if (alike.indexOf(c) >= 0) {
         return alike.charAt(0);
@@ -255,6 +274,6 @@ final class TemplateSpelling {
   }
 
   private static boolean isLetterOrDigit(char c) {
-    return (c >= '0' && c <= '9') || otherCase(c) != c;
+    return Character.isLetterOrDigit(c) || Character.isSurrogate(c);
   }
 }

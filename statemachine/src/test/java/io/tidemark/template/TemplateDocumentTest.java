@@ -12,12 +12,13 @@ import io.tidemark.period.YearStart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Checks the tables in {@code docs/reference/templates.md} against the code. */
@@ -53,6 +54,17 @@ class TemplateDocumentTest {
                     }));
   }
 
+  @Test
+  void aChangeIsAllowedAsDocumented() throws IOException, MalformedTemplateException {
+    List<List<String>> rows = table("| from | to | allowed |");
+    assertTrue(rows.size() >= 7, "rows: " + rows.size());
+    for (List<String> row : rows) {
+      Template from = Template.compile(row.get(0), Reset.NONE);
+      Template to = Template.compile(row.get(1), Reset.NONE);
+      assertEquals(row.get(2).startsWith("yes"), to.canFollow(from), row::toString);
+    }
+  }
+
   private static void assertPrints(String text, String reset, List<String> row)
       throws MalformedTemplateException {
     Recurrence recurrence = recurrence(reset);
@@ -61,8 +73,8 @@ class TemplateDocumentTest {
         recurrence.reset() == Reset.NONE
             ? null
             : Period.parse(recurrence, row.get(2)).orElseThrow();
-    FakeTemplateContext context =
-        new FakeTemplateContext("n1", 3, new SplittableRandom(5), template.valueMax());
+    TemplateContext context =
+        new FakeDocumentContext("acme", LocalDateTime.of(2026, 11, 22, 15, 0), template.valueMax());
     String printed = template.print(period, VALUE, context);
     String expected = row.get(3);
     StringBuilder masked = new StringBuilder(printed);

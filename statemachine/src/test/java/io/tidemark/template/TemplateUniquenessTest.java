@@ -92,6 +92,9 @@ class TemplateUniquenessTest {
       Recurrence recurrence = randomRecurrence(random);
       try {
         Template template = Template.compile(text, recurrence);
+        if (template.printsDocumentDate()) {
+          continue; // See DocumentTemplatePropertiesTest.
+        }
         accepted++;
         assertEquals(
             Optional.empty(),
@@ -184,7 +187,7 @@ class TemplateUniquenessTest {
     List<@Nullable Period> periods = periods(template, recurrence, random);
     for (int i = 0; i < IDS_PER_TEMPLATE; i++) {
       Pair pair = pair(template, periods, random);
-      String id = template.print(pair.period(), pair.value(), context(template, random));
+      String id = template.printMasked(pair.period(), pair.value(), context(template, random));
       Pair other = printed.putIfAbsent(id, pair);
       if (other != null && !other.equals(pair)) {
         return Optional.of("%s: %s and %s".formatted(id, other, pair));

@@ -1,6 +1,7 @@
 package io.tidemark.http.generate;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
@@ -20,6 +21,7 @@ import io.tidemark.http.edge.RecentRequests;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.edge.ServerErrorLog;
 import io.tidemark.http.problem.ApiError;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
@@ -37,6 +39,10 @@ record HttpReply(
 
   static final AsciiString JSON = AsciiString.cached(ResponseFactory.JSON);
   static final AsciiString PLAIN = AsciiString.cached(ResponseFactory.PLAIN);
+
+  /** For IDs that are not ASCII: without a charset, many clients assume ISO 8859-1. */
+  static final AsciiString PLAIN_UTF8 =
+      AsciiString.cached(ResponseFactory.PLAIN + "; charset=utf-8");
 
   private static final AsciiString PROBLEM = AsciiString.cached(ApiError.MEDIA_TYPE);
   static final AsciiString REQUEST_ID = AsciiString.cached(ResponseFactory.REQUEST_ID);
@@ -61,7 +67,10 @@ record HttpReply(
 
   /** Returns a successful response with IDs. */
   static HttpReply ids(AsciiString contentType, ByteBuf body) {
-    return new HttpReply(HttpResponseStatus.OK, contentType, body, Map.of());
+    boolean needsCharset =
+        contentType.equals(PLAIN) && !ByteBufUtil.isText(body, StandardCharsets.US_ASCII);
+    return new HttpReply(
+        HttpResponseStatus.OK, needsCharset ? PLAIN_UTF8 : contentType, body, Map.of());
   }
 
   /** Returns whether the response contains IDs. */

@@ -21,6 +21,7 @@ final class ResponseEncoder {
       bytes("HTTP/1.1 200 OK\r\n" + HttpReply.REQUEST_ID + ": ");
   private static final byte[] TO_JSON_LENGTH = toLength(HttpReply.JSON);
   private static final byte[] TO_PLAIN_LENGTH = toLength(HttpReply.PLAIN);
+  private static final byte[] TO_PLAIN_UTF8_LENGTH = toLength(HttpReply.PLAIN_UTF8);
   private static final byte[] TO_DATE =
       bytes(
           "\r\n%s: %s\r\n%s: %s\r\n%s: "
@@ -49,7 +50,8 @@ final class ResponseEncoder {
     out.ensureWritable(HEAD_BYTES_MAX + body.length());
     out.writeBytes(TO_REQUEST_ID);
     ByteBufUtil.writeAscii(out, requestId == null ? requestIds.next() : requestId);
-    out.writeBytes(request.plain() ? TO_PLAIN_LENGTH : TO_JSON_LENGTH);
+    byte[] toPlainLength = body.isAscii() ? TO_PLAIN_LENGTH : TO_PLAIN_UTF8_LENGTH;
+    out.writeBytes(request.plain() ? toPlainLength : TO_JSON_LENGTH);
     ByteBufUtil.writeAscii(out, HttpReply.length(body.length()));
     out.writeBytes(TO_DATE);
     AsciiString date = dates.now();

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A buffer that holds the IDs of one request as the ASCII text of the response. Issuers write
+ * A buffer that holds the IDs of one request as the UTF-8 text of the response. Issuers write
  * directly into it, without creating strings. It is reusable, and not thread-safe.
  */
 public final class IdText {
@@ -28,12 +28,16 @@ public final class IdText {
   /** The most delimiter bytes per ID: two quotation marks and a comma. */
   private static final int DELIMITER_LENGTH_MAX = 3;
 
+  /** The most bytes that one {@code char} takes, escaped or in UTF-8. */
+  private static final int CHARACTER_BYTES_MAX = 3;
+
   private final Result<IdText> success = Result.of(this);
   private byte[] bytes = new byte[INITIAL_BYTES];
   private Shape shape = Shape.LINES;
   private int length;
   private int count;
   private boolean run;
+  private boolean ascii = true;
   private int firstBegin;
   private int firstEnd;
   private int lastBegin;
@@ -48,6 +52,7 @@ public final class IdText {
     length = 0;
     count = 0;
     run = false;
+    ascii = true;
     return this;
   }
 
@@ -95,13 +100,22 @@ public final class IdText {
     length = end + 1;
   }
 
-  /** Adds an ID of printable ASCII characters, escaping it for JSON if necessary. */
+  /** Adds an ID without control characters, escaping it for JSON if necessary. */
   public void add(String id) {
-    int at = open(2 * id.length());
+    int at = open(CHARACTER_BYTES_MAX * id.length());
     for (int i = 0; i < id.length(); i++) {
       char c = id.charAt(i);
-      if (c <= ' ' || c >= 0x7f) {
+      if (Character.isISOControl(c)) {
         throw new IllegalArgumentException("an ID holds the character %d".formatted((int) c));
+      }
+      if (c > 0x7f) {
+        int end = id.offsetByCodePoints(i, 1);
+        byte[] encoded = id.substring(i, end).getBytes(StandardCharsets.UTF_8);
+        System.arraycopy(encoded, 0, bytes, at, encoded.length);
+        at += encoded.length;
+        i = end - 1;
+        ascii = false;
+        continue;
       }
       if (shape == Shape.JSON_STRINGS && (c == '"' || c == '\\')) {
         bytes[at++] = '\\';
@@ -129,11 +143,16 @@ public final class IdText {
     return run;
   }
 
+  /** Returns whether all IDs are ASCII. */
+  public boolean isAscii() {
+    return ascii;
+  }
+
   /** Appends raw bytes that are not an ID. */
-  public void append(byte[] ascii) {
-    ensure(ascii.length);
-    System.arraycopy(ascii, 0, bytes, length, ascii.length);
-    length += ascii.length;
+  public void append(byte[] raw) {
+    ensure(raw.length);
+    System.arraycopy(raw, 0, bytes, length, raw.length);
+    length += raw.length;
   }
 
   /** Appends a copy of the first ID, without delimiters. */
@@ -163,7 +182,7 @@ public final class IdText {
       while (bytes[end] != '\n') {
         end++;
       }
-      ids.add(new String(bytes, begin, end - begin, StandardCharsets.ISO_8859_1));
+      ids.add(new String(bytes, begin, end - begin, StandardCharsets.UTF_8));
       begin = end + 1;
     }
     return run ? new IdRun(ids) : ids;

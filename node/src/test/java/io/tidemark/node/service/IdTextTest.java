@@ -63,14 +63,26 @@ final class IdTextTest {
   }
 
   @Test
-  void charactersOutsidePrintableAsciiAreRejected() {
+  void spacesAndLettersOfAnyScriptAreWrittenAsUtf8() {
+    List<String> ids = List.of("FT A/1", "ΤΠΥ-0001", "請".repeat(300), "𠮷-1");
+    text.begin(Shape.LINES).addAll(ids);
+    assertEquals(ids, text.ids());
+    assertFalse(text.isAscii());
+    assertTrue(text.begin(Shape.JSON_STRINGS).isAscii());
+    text.add("Τ \"1");
+    text.appendLast();
+    assertEquals("\"Τ \\\"1\"Τ \\\"1", written());
+  }
+
+  @Test
+  void controlCharactersAreRejected() {
     text.begin(Shape.LINES);
-    for (String id : List.of("a b", "a\nb", "\u00e4", "\u007f")) {
+    for (String id : List.of("a\tb", "a\nb", "\u0085", "\u007f")) {
       assertThrows(IllegalArgumentException.class, () -> text.add(id));
     }
   }
 
   private String written() {
-    return new String(text.array(), 0, text.length(), StandardCharsets.ISO_8859_1);
+    return new String(text.array(), 0, text.length(), StandardCharsets.UTF_8);
   }
 }
