@@ -1,0 +1,19 @@
+package io.tidemark.tools.document.csv;
+
+/**
+ * One document of a file. A text that the row doesn't give is empty.
+ *
+ * @param row the line of the file on which the row begins, from 1
+ */
+public record DocumentRow(
+    int row, String id, String ref, String date, boolean cancelled, String transaction) {
+
+  /** Returns a problem of this row. */
+  public RowProblem problem(String detail) {
+    return new RowProblem(row, id, detail);
+  }
+
+  DocumentRow withDate(String other) {
+    return new DocumentRow(row, id, ref, other, cancelled, transaction);
+  }
+}

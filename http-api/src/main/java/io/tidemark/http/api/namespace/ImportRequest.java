@@ -1,0 +1,57 @@
+package io.tidemark.http.api.namespace;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.http.json.ApiNames;
+import io.tidemark.node.service.Idempotency;
+import io.tidemark.node.service.Imports;
+import io.tidemark.template.Template;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The request that records documents which another system numbered.
+ *
+ * @param documents imported all or none
+ * @param dryRun whether to only check them
+ */
+public record ImportRequest(
+    @Size(min = 1, max = ImportRequest.ROWS_MAX) List<ImportRow> documents,
+    @Nullable Boolean dryRun) {
+
+  public static final int ROWS_MAX = 500;
+
+  /**
+   * A document to import.
+   *
+   * @param id as printed; leading zeros may be missing
+   * @param ref the caller's reference to the document
+   * @param date such as 2026-11-30, or a time with an offset; must agree with the ID
+   * @param state issued by default
+   * @param transaction the transaction that the document belongs to
+   */
+  public record ImportRow(
+      @Size(min = 1, max = Template.ID_LENGTH_MAX) String id,
+      @Size(min = 1, max = Idempotency.LENGTH_MAX) @Nullable String ref,
+      @Size(min = 1, max = 64) @Nullable String date,
+      @Schema(oneOf = ImportedState.class) @Nullable String state,
+      @Size(min = 1, max = 64) @Nullable String transaction) {
+
+    /** Returns the row for the node. */
+    public Imports.Row toRow() {
+      return new Imports.Row(
+          id,
+          Objects.requireNonNullElse(ref, ""),
+          Objects.requireNonNullElse(date, ""),
+          ApiNames.of(ImportedState.CANCELLED).equals(state),
+          Objects.requireNonNullElse(transaction, ""));
+    }
+  }
+
+  /** The states in which a document can be imported. */
+  public enum ImportedState {
+    ISSUED,
+    CANCELLED
+  }
+}
