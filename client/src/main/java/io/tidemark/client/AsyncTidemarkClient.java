@@ -29,7 +29,7 @@ public final class AsyncTidemarkClient {
     return millisMax;
   }
 
-  private <T> CompletableFuture<T> send(ClientRequest call, RetryingCall.Reader<T> reader) {
+  <T> CompletableFuture<T> send(ClientRequest call, RetryingCall.Reader<T> reader) {
     return RetryingCall.send(transport, nodes, call, millisMax, reader);
   }
 
@@ -45,25 +45,25 @@ public final class AsyncTidemarkClient {
 
   /** Generates the requested IDs; the result has at least one. */
   public CompletableFuture<List<String>> generate(IdRequest request) {
-    return send(
-        request.call(),
-        response -> {
-          List<String> ids = response.texts("ids");
-          return ids.isEmpty() ? List.of(response.requiredText("id")) : ids;
-        });
+    return send(request.call(), response -> Generated.read(response).ids());
+  }
+
+  /** Like {@link #generate(IdRequest)}, and reports whether the ref's document is cancelled. */
+  public CompletableFuture<Generated> generateWithState(IdRequest request) {
+    return send(request.call(), Generated::read);
+  }
+
+  /** Returns the register of a namespace's documents. */
+  public AsyncDocuments documents(String namespace) {
+    return new AsyncDocuments(this, namespace);
   }
 
   /** Looks up the number bound to a document's ref; empty if there is none. */
   public CompletableFuture<Optional<String>> find(String namespace, String ref) {
-    String path =
-        "/v1/namespaces/%s/refs/%s"
-            .formatted(ClientRequest.segment(namespace), ClientRequest.segment(ref));
-    return orNone(
-        send(ClientRequest.get(path), response -> response.requiredText("id")), "ref_not_found");
+    return documents(namespace).find(ref).thenApply(found -> found.map(Document::id));
   }
 
-  private static <T> CompletableFuture<Optional<T>> orNone(
-      CompletableFuture<T> found, String code) {
+  static <T> CompletableFuture<Optional<T>> orNone(CompletableFuture<T> found, String code) {
     return found
         .thenApply(Optional::of)
         .exceptionallyCompose(
@@ -87,6 +87,11 @@ public final class AsyncTidemarkClient {
 
   private CompletableFuture<DecodedId> decode(Map<String, Object> fields) {
     return send(ClientRequest.post("/v1/ids/decode", fields), DecodedId::read);
+  }
+
+  /** Opens a transaction that reserves nothing; see {@link TidemarkClient#begin()}. */
+  public CompletableFuture<Transaction> begin() {
+    return send(ClientRequest.post(Transaction.PATH, Map.of()), Transaction::read);
   }
 
   /** Opens a transaction, or returns the one that the same request already opened. */

@@ -55,6 +55,43 @@ public record DecodedId(String id, List<Reading> readings) {
     public Optional<String> ref() {
       return text("ref");
     }
+
+    /** Returns the namespace that the ID belongs to. */
+    public Optional<String> namespace() {
+      return text("namespace");
+    }
+
+    /** Returns the series that the ID belongs to. */
+    public Optional<String> series() {
+      return text("series");
+    }
+
+    /** Returns the principal that the ID was issued to. */
+    public Optional<String> by() {
+      return text("by");
+    }
+
+    /** Returns the state of the ID's document; empty if the ID doesn't belong to one. */
+    public Optional<Document.State> documentState() {
+      return text("state").map(Document.State::of).filter(state -> state != Document.State.UNKNOWN);
+    }
+
+    /** Returns the id of the transaction that assigned the ID, or whose own id it is. */
+    public Optional<String> transaction() {
+      return transactionField("id");
+    }
+
+    /** Returns the state of that transaction. */
+    public Optional<Transaction.State> transactionState() {
+      return transactionField("state").map(Transaction::stateOf);
+    }
+
+    private Optional<String> transactionField(String name) {
+      return fields.get("transaction") instanceof Map<?, ?> transaction
+              && transaction.get(name) instanceof String text
+          ? Optional.of(text)
+          : Optional.empty();
+    }
   }
 
   static DecodedId read(JsonObject json) throws MalformedResponseException {

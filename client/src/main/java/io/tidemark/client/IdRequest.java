@@ -40,14 +40,21 @@ public final class IdRequest {
     return with("count", (long) count);
   }
 
-  /** Requests numbers from the period that contains this date. Only for sequences that reset. */
+  /** Sets the document date, which selects the period and which the template can print. */
   public IdRequest date(LocalDate date) {
     return with("date", date.toString());
   }
 
   /**
-   * Binds the number to a document. The same ref always gets the same number, from any client. Only
-   * for sequences, and only with a count of one.
+   * Sets the series, such as a customer or branch, that the template prints as {@code {series}}.
+   */
+  public IdRequest series(String series) {
+    return with("series", series);
+  }
+
+  /**
+   * Binds the ID to a document. The same ref always gets the same ID, from any client. Only for a
+   * namespace, which can be of any kind, and only with a count of one.
    */
   public IdRequest ref(String document) {
     return with("ref", document);

@@ -39,6 +39,11 @@ record JsonObject(Map<String, Object> fields) {
     return optional(name, String.class).orElse("");
   }
 
+  /** Returns a string field, unless it is missing or empty. */
+  Optional<String> optionalText(String name) throws MalformedResponseException {
+    return optional(name, String.class).filter(text -> !text.isEmpty());
+  }
+
   String requiredText(String name) throws MalformedResponseException {
     return optional(name, String.class)
         .orElseThrow(

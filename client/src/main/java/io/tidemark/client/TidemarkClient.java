@@ -145,6 +145,16 @@ public final class TidemarkClient implements AutoCloseable {
     return Waiting.await(async.generate(request));
   }
 
+  /** Like {@link #generate(IdRequest)}, and reports whether the ref's document is cancelled. */
+  public Generated generateWithState(IdRequest request) {
+    return Waiting.await(async.generateWithState(request));
+  }
+
+  /** Returns the register of a namespace's documents. */
+  public Documents documents(String namespace) {
+    return new Documents(async.documents(namespace));
+  }
+
   /**
    * Returns the number of a document, assigning one if necessary. The same ref always gets the same
    * number, from any client and after any failure.
@@ -166,6 +176,14 @@ public final class TidemarkClient implements AutoCloseable {
   /** Decodes an ID of the given namespace. */
   public DecodedId decode(String id, String namespace) {
     return Waiting.await(async.decode(id, namespace));
+  }
+
+  /**
+   * Opens a transaction that reserves nothing and has a new UUIDv7 as its id. If a response is
+   * lost, the client opens another transaction, and the first expires.
+   */
+  public Transaction begin() {
+    return Waiting.await(async.begin());
   }
 
   /** Opens a transaction, or returns the one that the same request already opened. */

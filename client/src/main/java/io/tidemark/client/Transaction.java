@@ -18,6 +18,7 @@ public final class Transaction {
   private final String reason;
   private final Optional<Instant> expiresAt;
   private final List<Numbers> numbers;
+  private final List<Item> items;
 
   /** The state of a transaction. An open transaction ends exactly once. */
   public enum State {
@@ -45,27 +46,41 @@ public final class Transaction {
     }
   }
 
+  /**
+   * One item of the request, with its series and date.
+   *
+   * @param date the document date, such as {@code 2026-11-30}
+   * @param period the label of the IDs' period; empty if there is none, or until they are assigned
+   */
+  public record Item(
+      Numbers numbers, Optional<String> series, Optional<String> date, Optional<String> period) {}
+
   private Transaction(JsonObject json) throws MalformedResponseException {
     this.id = json.requiredText("id");
     this.attempt = json.text("attempt");
-    this.state = state(json.requiredText("state"));
+    this.state = stateOf(json.requiredText("state"));
     this.ref = json.text("ref");
     this.reason = json.text("reason");
     this.expiresAt = json.time("expires_at");
-    List<Numbers> reserved = new ArrayList<>();
+    List<Item> reserved = new ArrayList<>();
     for (JsonObject item : json.objects("reserved")) {
       reserved.add(
-          new Numbers(
-              item.requiredText("namespace"), (int) item.number("count"), item.texts("ids")));
+          new Item(
+              new Numbers(
+                  item.requiredText("namespace"), (int) item.number("count"), item.texts("ids")),
+              item.optionalText("series"),
+              item.optionalText("date"),
+              item.optionalText("period")));
     }
-    this.numbers = List.copyOf(reserved);
+    this.items = List.copyOf(reserved);
+    this.numbers = reserved.stream().map(Item::numbers).toList();
   }
 
   static Transaction read(JsonObject json) throws MalformedResponseException {
     return new Transaction(json);
   }
 
-  private static State state(String word) {
+  static State stateOf(String word) {
     return Arrays.stream(State.values())
         .filter(state -> state.name().toLowerCase(Locale.ROOT).equals(word))
         .findFirst()
@@ -111,6 +126,11 @@ public final class Transaction {
   /** Returns the reserved items. */
   public List<Numbers> numbers() {
     return numbers;
+  }
+
+  /** Like {@link #numbers()}, with the series, date and period of each item. */
+  public List<Item> items() {
+    return items;
   }
 
   /** Returns its numbers in a namespace; empty until they are assigned. */

@@ -1,6 +1,7 @@
 package io.tidemark.client;
 
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,50 @@ public final class TransactionRequest {
   private final String idempotencyKey;
   private final List<Object> items;
   private final Map<String, Object> others;
+
+  /**
+   * The IDs to reserve in one namespace, which can be of any kind. Immutable.
+   *
+   * <pre>{@code Item.of("invoices").series("berlin").date(day)}</pre>
+   */
+  public static final class Item {
+    private final Map<String, Object> fields;
+
+    private Item(Map<String, Object> fields) {
+      this.fields = fields;
+    }
+
+    /** Requests one ID, which is assigned at commit. */
+    public static Item of(String namespace) {
+      return new Item(Map.of("namespace", namespace));
+    }
+
+    /** Sets the number of IDs: up to 1,000 of a sequence, or 100 of another kind. */
+    public Item count(int count) {
+      return with("count", (long) count);
+    }
+
+    /** Assigns the IDs immediately, so that you can print them before the commit. */
+    public Item atOnce() {
+      return with("number_at", "reserve");
+    }
+
+    /** Sets the document date, which selects the period and which the template can print. */
+    public Item date(LocalDate date) {
+      return with("date", date.toString());
+    }
+
+    /** Sets the series that the template prints as {@code {series}}. */
+    public Item series(String series) {
+      return with("series", series);
+    }
+
+    private Item with(String name, Object value) {
+      Map<String, Object> more = new LinkedHashMap<>(fields);
+      more.put(name, value);
+      return new Item(more);
+    }
+  }
 
   private TransactionRequest(
       String id, String idempotencyKey, List<Object> items, Map<String, Object> others) {
@@ -45,17 +90,18 @@ public final class TransactionRequest {
 
   /** Adds numbers that are assigned at commit, so an uncommitted transaction leaves no gap. */
   public TransactionRequest numbers(String namespace, int count) {
-    return with(Map.of("namespace", namespace, "count", (long) count));
+    return item(Item.of(namespace).count(count));
   }
 
   /** Adds numbers that are assigned immediately, so that you can print them before the commit. */
   public TransactionRequest numbersAtOnce(String namespace, int count) {
-    return with(Map.of("namespace", namespace, "count", (long) count, "number_at", "reserve"));
+    return item(Item.of(namespace).count(count).atOnce());
   }
 
-  private TransactionRequest with(Map<String, Object> item) {
+  /** Adds IDs with further options, such as a date or series. */
+  public TransactionRequest item(Item item) {
     List<Object> more = new ArrayList<>(items);
-    more.add(item);
+    more.add(item.fields);
     return new TransactionRequest(id, idempotencyKey, more, others);
   }
 

@@ -1,0 +1,58 @@
+package io.tidemark.client;
+
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * A document that another system issued. Immutable: each method returns a new one.
+ *
+ * <pre>{@code ImportedDocument.of("2026-0347").ref("order-8812")}</pre>
+ */
+public final class ImportedDocument {
+  private final Map<String, Object> fields;
+
+  private ImportedDocument(Map<String, Object> fields) {
+    this.fields = fields;
+  }
+
+  /** Describes the document with this ID, as the namespace's template prints it. */
+  public static ImportedDocument of(String id) {
+    return new ImportedDocument(Map.of("id", id));
+  }
+
+  /** Binds the ID to a ref, so that a request with that ref returns it. */
+  public ImportedDocument ref(String ref) {
+    return with("ref", ref);
+  }
+
+  /** Sets the document date. */
+  public ImportedDocument date(LocalDate date) {
+    return with("date", date.toString());
+  }
+
+  /** Records the document as cancelled. */
+  public ImportedDocument cancelled() {
+    return with("state", Document.State.CANCELLED.word());
+  }
+
+  /** Records this transaction as committed with the ID, so that its retry gets no second number. */
+  public ImportedDocument transaction(String id) {
+    return with("transaction", id);
+  }
+
+  private ImportedDocument with(String name, String value) {
+    Map<String, Object> more = new LinkedHashMap<>(fields);
+    more.put(name, value);
+    return new ImportedDocument(more);
+  }
+
+  Map<String, Object> fields() {
+    return fields;
+  }
+
+  @Override
+  public String toString() {
+    return Json.write(fields);
+  }
+}
