@@ -60,6 +60,7 @@ final class LayeringTest {
           "document",
           "compensation",
           "transaction",
+          "registry",
           "lease",
           "tenant",
           "limit",

@@ -243,7 +243,15 @@ public final class Serving implements DrainService.Work {
     this.disk = new DiskWatch(peers, state, limits.diskReserveBytes());
     TransactionService transactions =
         new TransactionService(
-            commands, state, quorumRead, leaderTracker, shares, disk, printing, random::nextLong);
+            commands,
+            state,
+            quorumRead,
+            leaderTracker,
+            shares,
+            disk,
+            printing,
+            random::nextLong,
+            request -> issuing.issue(request, IdIssuing.BlockingRunner.CALLING_THREAD).join());
     this.services =
         new ServiceSet(
             namespaces,

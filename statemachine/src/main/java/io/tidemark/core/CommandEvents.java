@@ -12,9 +12,7 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.compensation.CompensationOutcome;
 import io.tidemark.core.compensation.CompensationState;
-import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.IdempotentOutcome;
-import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.event.EventChain;
 import io.tidemark.core.event.EventChain.Actor;
 import io.tidemark.core.event.EventRules;
@@ -25,24 +23,14 @@ import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.lease.LeaseOutcome;
 import io.tidemark.core.limit.LimitOutcome;
 import io.tidemark.core.line.LineCommand;
-import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineOutcome;
-import io.tidemark.core.line.ReservedKey;
-import io.tidemark.core.line.ReservedRecord;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.Transition;
-import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionOutcome;
-import io.tidemark.core.transaction.TransactionRecord;
-import io.tidemark.core.transaction.TransactionState;
-import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -51,14 +39,6 @@ import java.util.stream.Collectors;
  * applications, not housekeeping such as clock reports.
  */
 final class CommandEvents {
-
-  private static final long MINUTE_MILLIS = 60_000;
-
-  /** How many summaries one reservation may emit, so that deletion outpaces growth. */
-  private static final int MINUTES_BY_COMMAND_MAX = 2;
-
-  /** How many summaries a clock report may emit. */
-  static final int MINUTES_BY_CLOCK_MAX = 100;
 
   private CommandEvents() {}
 
@@ -73,18 +53,20 @@ final class CommandEvents {
       }
       case NamespaceOutcome.NamespaceDeleted o ->
           add(transition, actor, "namespace.deleted", o.tombstone().name(), new EventText());
-      case LineOutcome.HighWaterMarkRaised o -> raised(transition, actor, envelope.command(), o);
+      case LineOutcome.HighWaterMarkRaised o ->
+          IdEvents.raised(transition, actor, envelope.command(), o);
       case LineOutcome.RangeReserved o
           when envelope.command() instanceof LineCommand.ReserveRange c ->
-          reserved(transition, "", envelope.tenant(), c.namespace(), o);
+          IdEvents.reserved(transition, "", envelope.tenant(), c.namespace(), o);
       case IncarnationOutcome.IncarnationRegistered o ->
           EventRules.started(transition, actor, envelope.proposer(), o.number());
       case AccessOutcome o -> access(transition, actor, envelope.command(), o);
       case IdempotentOutcome.Executed o when !o.replayed() ->
-          idempotent(transition, actor, envelope.command(), o.stored().outcome());
-      case IdempotentOutcome.RefBound o when !o.replayed() -> bound(transition, actor, envelope, o);
+          IdEvents.idempotent(transition, actor, envelope.command(), o.stored().outcome());
+      case IdempotentOutcome.RefBound o when !o.replayed() ->
+          IdEvents.bound(transition, actor, envelope, o);
       case TransactionOutcome.TransactionStored o when !o.replayed() ->
-          transaction(transition, actor, o);
+          IdEvents.transaction(transition, actor, o);
       case CompensationOutcome o -> compensation(transition, actor, envelope.command(), o);
       case LimitOutcome.LimitsSet(HistoryLimits limits) -> {
         EventText facts =
@@ -103,137 +85,6 @@ final class CommandEvents {
           lease(transition, actor, "lease.released", c, c.token());
       default -> {}
     }
-  }
-
-  /** Emits one event for each reservation summary whose minute has passed. */
-  static void endMinutes(Transition transition, int countMax) {
-    if (transition.featureLevel() < ReservedRecord.TABLE.featureLevel()) {
-      return;
-    }
-    long minute = transition.replicatedTimeMillis() / MINUTE_MILLIS;
-    List<ReservedKey> over = new ArrayList<>();
-    transition
-        .view()
-        .table(ReservedRecord.TABLE)
-        .scanAll((key, row) -> key.minute() < minute && over.add(key) && over.size() < countMax);
-    for (ReservedKey key : over) {
-      ReservedRecord reserved = transition.view().table(ReservedRecord.TABLE).get(key);
-      if (reserved != null) {
-        transition.delete(ReservedRecord.TABLE, key, reserved);
-        EventChain.add(
-            transition,
-            key.by().isEmpty()
-                ? EventRules.ofCluster(transition, key.line().tenant())
-                : new Actor(key.line().tenant(), key.by(), "", transition.replicatedTimeMillis()),
-            key.by().isEmpty() ? "ids.reserved" : "ids.issued",
-            reserved.namespace().value(),
-            values(key.line().label(), reserved.first(), reserved.last(), reserved.count()));
-      }
-    }
-  }
-
-  /**
-   * Adds a reservation to the summary of the current minute.
-   *
-   * @param by the caller; empty if a node reserved the values to issue them from memory
-   */
-  private static void reserved(
-      Transition transition,
-      String by,
-      TenantId tenant,
-      NamespaceName namespace,
-      LineOutcome.RangeReserved outcome) {
-    if (transition.featureLevel() < ReservedRecord.TABLE.featureLevel()) {
-      return;
-    }
-    endMinutes(transition, MINUTES_BY_COMMAND_MAX);
-    LineKey line = new LineKey(tenant, outcome.namespaceNumber(), outcome.label());
-    long minute = transition.replicatedTimeMillis() / MINUTE_MILLIS;
-    ReservedKey key = new ReservedKey(minute, line, by);
-    ReservedRecord known = transition.view().table(ReservedRecord.TABLE).get(key);
-    IdRange range = outcome.range();
-    long first = known == null ? range.first() : known.first();
-    long count = (known == null ? 0 : known.count()) + range.count();
-    transition.put(
-        ReservedRecord.TABLE,
-        key,
-        new ReservedRecord(namespace, first, range.end() - range.step(), count));
-  }
-
-  private static void raised(
-      Transition transition,
-      Actor actor,
-      Command command,
-      LineOutcome.HighWaterMarkRaised outcome) {
-    if (command instanceof LineCommand.RaiseHighWaterMark raise) {
-      EventText facts =
-          new EventText()
-              .putIfAny("period", raise.label().value())
-              .put("from", outcome.from())
-              .put("to", outcome.to());
-      add(transition, actor, "sequence.raised", raise.namespace(), facts);
-    }
-  }
-
-  private static void idempotent(
-      Transition transition, Actor actor, Command command, Outcome outcome) {
-    if (!(command instanceof IdempotentCommand.Execute execute)) {
-      return;
-    }
-    switch (outcome) {
-      case LineOutcome.HighWaterMarkRaised o -> raised(transition, actor, execute.command(), o);
-      case LineOutcome.RangeReserved o
-          when execute.command() instanceof LineCommand.ReserveRange c ->
-          reserved(transition, actor.principal(), actor.tenant(), c.namespace(), o);
-      default -> {}
-    }
-  }
-
-  private static void bound(
-      Transition transition, Actor actor, Envelope envelope, IdempotentOutcome.RefBound outcome) {
-    if (envelope.command() instanceof IdempotentCommand.BindRef bind) {
-      RefRecord ref = outcome.ref();
-      reserved(
-          transition,
-          actor.principal(),
-          actor.tenant(),
-          bind.reservation().namespace(),
-          new LineOutcome.RangeReserved(
-              outcome.namespaceNumber(),
-              ref.label(),
-              new IdRange(ref.value(), ref.value() + 1, 1),
-              0));
-    } else if (envelope.command() instanceof IdempotentCommand.EraseRef erase) {
-      EventText facts =
-          new EventText()
-              .putIfAny("period", outcome.ref().label().value())
-              .put("number", outcome.ref().value());
-      add(transition, actor, "ref.erased", erase.namespace(), facts);
-    }
-  }
-
-  private static void transaction(
-      Transition transition, Actor actor, TransactionOutcome.TransactionStored outcome) {
-    TransactionRecord transaction = outcome.transaction();
-    List<EventText> numbers =
-        transaction.items().stream()
-            .filter(TransactionItem::isNumbered)
-            .map(
-                item ->
-                    new EventText()
-                        .put("namespace", item.namespace().value())
-                        .putAll(values(item.label(), item.range())))
-            .toList();
-    String action =
-        transaction.state() == TransactionState.OPEN
-            ? "opened"
-            : transaction.state().name().toLowerCase(Locale.ROOT);
-    EventChain.add(
-        transition,
-        actor,
-        "transaction." + action,
-        transaction.id(),
-        numbers.isEmpty() ? none() : new EventText().put("numbers", numbers));
   }
 
   /** Records final states and manual retries. Failed calls are retried and produce no event. */
@@ -316,18 +167,6 @@ final class CommandEvents {
     return grant.role().word()
         + " "
         + grant.namespaces().stream().map(NamePattern::text).collect(Collectors.joining(","));
-  }
-
-  private static EventText values(PeriodLabel label, IdRange range) {
-    return values(label, range.first(), range.end() - range.step(), range.count());
-  }
-
-  private static EventText values(PeriodLabel label, long first, long last, long count) {
-    return new EventText()
-        .putIfAny("period", label.value())
-        .put("first", first)
-        .put("last", last)
-        .put("count", count);
   }
 
   private static String changed(boolean created) {

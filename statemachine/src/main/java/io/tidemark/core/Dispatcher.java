@@ -27,9 +27,15 @@ import io.tidemark.core.limit.LimitCommand;
 import io.tidemark.core.limit.LimitRules;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineRules;
+import io.tidemark.core.line.Promises;
 import io.tidemark.core.line.RangeHistory;
+import io.tidemark.core.line.SkipRules;
 import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRules;
+import io.tidemark.core.registry.RegistryCommand;
+import io.tidemark.core.registry.RegistryRules;
+import io.tidemark.core.registry.RetentionSweep;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.tenant.TenantRules;
 import io.tidemark.core.transaction.CompensationSweep;
@@ -73,8 +79,15 @@ final class Dispatcher {
       case LineCommand c -> line(transition, envelope, c);
       case WindowCommand c -> window(transition, envelope, c);
       case AccessCommand c -> access(transition, envelope, c);
-      case IdempotentCommand c -> IdempotencyRules.decide(transition, envelope, c);
-      case TransactionCommand c -> TransactionRules.decide(transition, envelope, c);
+      case IdempotentCommand c -> {
+        RetentionSweep.occasionally(transition, envelope);
+        yield IdempotencyRules.decide(transition, envelope, c);
+      }
+      case TransactionCommand c -> {
+        RetentionSweep.occasionally(transition, envelope);
+        yield TransactionRules.decide(transition, envelope, c);
+      }
+      case RegistryCommand c -> RegistryRules.decide(transition, envelope, c);
       case LeaseCommand c -> LeaseRules.decide(transition, envelope, c);
       case EventCommand c -> EventRules.decide(transition, envelope, c);
       case CompensationCommand c -> compensation(transition, envelope, c);
@@ -100,7 +113,8 @@ final class Dispatcher {
   private static Outcome cleanUp(Transition transition) {
     TransactionEnds.expireOverdue(transition, TransactionEnds.COUNT_BY_CLOCK_MAX);
     CompensationSweep.run(transition, TransactionEnds.COUNT_BY_CLOCK_MAX);
-    CommandEvents.endMinutes(transition, CommandEvents.MINUTES_BY_CLOCK_MAX);
+    RetentionSweep.run(transition);
+    IdEvents.endMinutes(transition, IdEvents.MINUTES_BY_CLOCK_MAX);
     EventChain.trim(transition, EventChain.DELETED_BY_CLOCK_MAX);
     transition.idempotencyRecords().scheduleExpiry(IdempotencyRules.DELETED_BY_CLOCK_MIN);
     return new IncarnationOutcome.ClockReported();
@@ -109,8 +123,13 @@ final class Dispatcher {
   private static Outcome namespace(
       Transition transition, Envelope envelope, NamespaceCommand command) {
     return switch (command) {
-      case NamespaceCommand.PutNamespace c ->
-          NamespaceRules.put(transition, envelope, c, LineRules::leftUnder);
+      case NamespaceCommand.PutNamespace c -> {
+        Outcome outcome = NamespaceRules.put(transition, envelope, c, Promises::leftUnder);
+        if (outcome instanceof NamespaceOutcome.NamespacePut put) {
+          RetentionSweep.ruleChanged(transition, put.namespace());
+        }
+        yield outcome;
+      }
       case NamespaceCommand.DeleteNamespace c -> NamespaceRules.delete(transition, envelope, c);
     };
   }
@@ -119,7 +138,8 @@ final class Dispatcher {
     return switch (command) {
       case LineCommand.ReserveRange c -> LineRules.reserve(transition, envelope, c);
       case LineCommand.SealRange c -> RangeHistory.seal(transition, envelope, c);
-      case LineCommand.RaiseHighWaterMark c -> LineRules.raise(transition, envelope, c);
+      case LineCommand.RaiseHighWaterMark c -> SkipRules.raise(transition, envelope, c);
+      case LineCommand.SkipValues c -> SkipRules.skip(transition, envelope, c);
     };
   }
 

@@ -10,8 +10,10 @@ import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.limit.LimitCommand;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.registry.RegistryCommand;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.window.WindowCommand;
@@ -34,7 +36,7 @@ final class CommandEncoding {
       case IncarnationCommand.ReportClock ignored -> out.array(1).text("clock");
       case IncarnationCommand.FinishUpgrade c -> out.array(2).text("upgrade").number(c.level());
       case LineCommand.ReserveRange c ->
-          out.array(6 + (c.late() ? 2 : ValueEncoding.periodItems(c.period())))
+          out.array(6 + (hasDetails(c) ? 3 : c.late() ? 2 : ValueEncoding.periodItems(c.period())))
               .text("reserve")
               .text(c.namespace().value())
               .number(c.generation())
@@ -87,6 +89,18 @@ final class CommandEncoding {
               .text(c.label().value())
               .number(c.to())
               .item(c.period(), ValueEncoding::writePeriod);
+      case LineCommand.SkipValues c ->
+          out.array(9)
+              .text("skip")
+              .text(c.namespace().value())
+              .number(c.generation())
+              .text(c.series())
+              .text(c.label().value())
+              .item(c.period(), ValueEncoding::writeWindow)
+              .number(c.to())
+              .item(c.cause(), EnumEncoding.GAP::write)
+              .text(c.reason());
+      case RegistryCommand c -> RegistryEncoding.writeCommand(out, c);
       case AccessCommand c -> AccessEncoding.writeCommand(out, c);
       case IdempotentCommand c -> IdempotencyEncoding.writeCommand(out, c);
       case TransactionCommand c -> TransactionEncoding.writeCommand(out, c);
@@ -103,14 +117,21 @@ final class CommandEncoding {
     out.end();
   }
 
-  /** Appends a flag after the period only for a late reservation, so others keep their encoding. */
+  /** Appends only the items that a reservation needs, so that older ones keep their encoding. */
   private static void writePeriod(CborWriter out, LineCommand.ReserveRange command) {
-    if (command.late()) {
+    if (command.late() || hasDetails(command)) {
       ValueEncoding.writeWindow(out, command.period());
-      out.flag(true);
+      out.flag(command.late());
     } else {
       ValueEncoding.writePeriod(out, command.period());
     }
+    if (hasDetails(command)) {
+      ValueEncoding.writeDetails(out, command.details());
+    }
+  }
+
+  private static boolean hasDetails(LineCommand.ReserveRange command) {
+    return !command.details().equals(DocumentDetails.NONE);
   }
 
   static Command read(CborReader in) {
@@ -133,7 +154,8 @@ final class CommandEncoding {
                   in.number(),
                   in.number(),
                   ValueEncoding.readPeriod(in),
-                  in.hasMore() && in.flag());
+                  in.hasMore() && in.flag(),
+                  ValueEncoding.readDetails(in));
           case "extend" ->
               new WindowCommand.ExtendWindow(ValueEncoding.readOwner(in), in.number(), in.number());
           case "claim" ->
@@ -154,7 +176,18 @@ final class CommandEncoding {
           case "raise" ->
               new LineCommand.RaiseHighWaterMark(
                   readNamespace(in), readLabel(in), in.number(), ValueEncoding.readPeriod(in));
-          case "once", "keep_ids", "bind_ref", "erase_ref" ->
+          case "skip" ->
+              new LineCommand.SkipValues(
+                  readNamespace(in),
+                  in.number(),
+                  in.text(),
+                  readLabel(in),
+                  ValueEncoding.readWindow(in),
+                  in.number(),
+                  EnumEncoding.GAP.read(in),
+                  in.text());
+          case "import", "resume" -> RegistryEncoding.readCommand(type, in);
+          case "once", "keep_ids", "bind_ref", "bind_id", "cancel_ref", "erase_ref" ->
               IdempotencyEncoding.readCommand(type, in);
           case "tx_reserve", "tx_commit", "tx_void", "tx_cancel" ->
               TransactionEncoding.readCommand(type, in);

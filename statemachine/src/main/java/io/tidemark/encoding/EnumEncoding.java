@@ -7,6 +7,8 @@ import io.tidemark.core.compensation.CompensationState;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.registry.ImportRow;
+import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.layout.SnowflakeLayout.FieldOrder;
 import io.tidemark.layout.UuidRendering;
@@ -113,6 +115,30 @@ final class EnumEncoding<E extends Enum<E>> {
                 case CANCELLED -> "cancelled";
                 case RAISED -> "raised";
                 case RESTORED -> "restored";
+                case EXTERNAL -> "external";
+                case NOT_IMPORTED -> "not_imported";
+              });
+
+  static final EnumEncoding<TransactionRecord.Origin> ORIGIN =
+      new EnumEncoding<>(
+          "origin of a transaction",
+          TransactionRecord.Origin.values(),
+          origin ->
+              switch (origin) {
+                case OPENED -> "opened";
+                case EARLY_VOID -> "early_void";
+                case IMPORTED -> "imported";
+              });
+
+  static final EnumEncoding<ImportRow.State> IMPORT_STATE =
+      new EnumEncoding<>(
+          "state of an imported document",
+          ImportRow.State.values(),
+          state ->
+              switch (state) {
+                case UNSTATED -> "unstated";
+                case ISSUED -> "issued";
+                case CANCELLED -> "cancelled";
               });
 
   static final EnumEncoding<Reset> RESET =
@@ -165,6 +191,12 @@ final class EnumEncoding<E extends Enum<E>> {
           reason ->
               switch (reason) {
                 case UNKNOWN_FEATURE -> "unknown_feature";
+                case NAMESPACE_HELD -> "namespace_held";
+                case SERIES_INVALID -> "series_invalid";
+                case DATE_OUT_OF_ORDER -> "date_out_of_order";
+                case REF_NOT_FOUND -> "ref_not_found";
+                case REF_CONFLICT -> "ref_conflict";
+                case IMPORT_CONFLICT -> "import_conflict";
                 case SUPERSEDED_INCARNATION -> "superseded_incarnation";
                 case NOT_A_MEMBER -> "not_a_member";
                 case BAD_COMMAND -> "bad_command";

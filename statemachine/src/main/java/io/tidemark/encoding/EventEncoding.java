@@ -73,19 +73,27 @@ final class EventEncoding {
           in ->
               new ReservedKey(
                   in.cluster().number(Integer.BYTES), TableEncoding.readLineKey(in), in.text()),
-          (out, reserved) ->
-              out.array(5)
-                  .number(VERSION)
-                  .text(reserved.namespace().value())
-                  .number(reserved.first())
-                  .number(reserved.last())
-                  .number(reserved.count())
-                  .end(),
+          (out, reserved) -> {
+            out.array(reserved.series().isEmpty() ? 5 : 6)
+                .number(VERSION)
+                .text(reserved.namespace().value())
+                .number(reserved.first())
+                .number(reserved.last())
+                .number(reserved.count());
+            if (!reserved.series().isEmpty()) {
+              out.text(reserved.series());
+            }
+            out.end();
+          },
           in -> {
             in.open().version(VERSION);
             ReservedRecord reserved =
                 new ReservedRecord(
-                    new NamespaceName(in.text()), in.number(), in.number(), in.number());
+                    new NamespaceName(in.text()),
+                    in.number(),
+                    in.number(),
+                    in.number(),
+                    in.hasMore() ? in.text() : "");
             in.close();
             return reserved;
           });

@@ -7,6 +7,7 @@ import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefOfValue;
 import io.tidemark.core.document.RefRecord;
+import io.tidemark.core.document.RegisterEntry;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.state.AgeRecord;
@@ -17,6 +18,7 @@ import io.tidemark.core.state.IdempotencyRecord;
 import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.TableId;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
@@ -146,6 +148,14 @@ final class IdempotencyEncoding {
       }
       case IdempotentCommand.BindRef c ->
           out.array(3).text("bind_ref").text(c.ref()).item(c.reservation(), CommandEncoding::write);
+      case IdempotentCommand.BindId c ->
+          out.array(4).text("bind_id").text(c.ref()).text(c.namespace().value()).text(c.id());
+      case IdempotentCommand.CancelRef c ->
+          out.array(4)
+              .text("cancel_ref")
+              .text(c.namespace().value())
+              .text(c.ref().hex())
+              .text(c.reason());
       case IdempotentCommand.EraseRef c ->
           out.array(3).text("erase_ref").text(c.namespace().value()).text(c.ref().hex());
     }
@@ -168,6 +178,10 @@ final class IdempotencyEncoding {
         }
         yield new IdempotentCommand.BindRef(ref, reservation);
       }
+      case "bind_id" ->
+          new IdempotentCommand.BindId(in.text(), new NamespaceName(in.text()), in.text());
+      case "cancel_ref" ->
+          new IdempotentCommand.CancelRef(new NamespaceName(in.text()), readHash(in), in.text());
       case "erase_ref" ->
           new IdempotentCommand.EraseRef(new NamespaceName(in.text()), readHash(in));
       default -> new Command.Unrecognized(type);
@@ -224,15 +238,21 @@ final class IdempotencyEncoding {
   }
 
   static void writeRef(CborWriter out, RefRecord ref) {
-    out.array(7)
+    boolean extended =
+        !ref.entry().equals(RegisterEntry.NONE) || !ref.details().equals(DocumentDetails.NONE);
+    out.array(extended ? 9 : 7)
         .number(VERSION)
         .text(ref.ref())
         .text(ref.label().value())
         .item(ref.period(), ValueEncoding::writeWindow)
         .number(ref.value())
         .number(ref.boundMillis())
-        .number(ref.epoch())
-        .end();
+        .number(ref.epoch());
+    if (extended) {
+      out.item(ref.details(), ValueEncoding::writeDetails)
+          .item(ref.entry(), RegistryEncoding::writeEntry);
+    }
+    out.end();
   }
 
   static RefRecord readRef(CborReader in) {
@@ -244,7 +264,9 @@ final class IdempotencyEncoding {
             ValueEncoding.readWindow(in),
             in.number(),
             in.number(),
-            in.number());
+            in.number(),
+            ValueEncoding.readDetails(in),
+            in.hasMore() ? RegistryEncoding.readEntry(in) : RegisterEntry.NONE);
     in.close();
     return ref;
   }

@@ -10,7 +10,9 @@ import io.tidemark.core.lease.LeaseOutcome;
 import io.tidemark.core.limit.LimitOutcome;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.NamespaceOutcome;
+import io.tidemark.core.registry.RegistryOutcome;
 import io.tidemark.core.transaction.TransactionOutcome;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.window.WindowOutcome;
 
 /** Encodes an outcome as an array of its type name and its fields, in fixed order. */
@@ -25,14 +27,8 @@ final class OutcomeEncoding {
       case IncarnationOutcome.ClockReported ignored -> out.array(1).text("clock");
       case IncarnationOutcome.UpgradeFinished o ->
           out.array(3).text("upgraded").number(o.from()).number(o.to());
-      case LineOutcome.RangeReserved o ->
-          out.array(5 + ValueEncoding.periodItems(o.period()))
-              .text("reserved")
-              .number(o.namespaceNumber())
-              .text(o.label().value())
-              .item(o.range(), ValueEncoding::writeRange)
-              .number(o.generation())
-              .item(o.period(), ValueEncoding::writePeriod);
+      case LineOutcome.RangeReserved o -> writeReserved(out, o);
+      case RegistryOutcome o -> RegistryEncoding.writeOutcome(out, o);
       case WindowOutcome.WindowExtended o ->
           out.array(2).text("extended").item(o.window(), ValueEncoding::writeWindow);
       case WindowOutcome.WorkerClaimed o ->
@@ -70,6 +66,22 @@ final class OutcomeEncoding {
     out.end();
   }
 
+  private static void writeReserved(CborWriter out, LineOutcome.RangeReserved reserved) {
+    boolean detailed = !reserved.details().equals(DocumentDetails.NONE);
+    out.array(5 + (detailed ? 2 : ValueEncoding.periodItems(reserved.period())))
+        .text("reserved")
+        .number(reserved.namespaceNumber())
+        .text(reserved.label().value())
+        .item(reserved.range(), ValueEncoding::writeRange)
+        .number(reserved.generation());
+    if (detailed) {
+      out.item(reserved.period(), ValueEncoding::writeWindow)
+          .item(reserved.details(), ValueEncoding::writeDetails);
+    } else {
+      out.item(reserved.period(), ValueEncoding::writePeriod);
+    }
+  }
+
   static Outcome read(CborReader in) {
     in.open();
     String type = in.text();
@@ -87,7 +99,9 @@ final class OutcomeEncoding {
                   CommandEncoding.readLabel(in),
                   ValueEncoding.readRange(in),
                   in.number(),
-                  ValueEncoding.readPeriod(in));
+                  ValueEncoding.readPeriod(in),
+                  ValueEncoding.readDetails(in));
+          case "imported", "resumed" -> RegistryEncoding.readOutcome(type, in);
           case "extended" -> new WindowOutcome.WindowExtended(ValueEncoding.readWindow(in));
           case "claimed" ->
               new WindowOutcome.WorkerClaimed(

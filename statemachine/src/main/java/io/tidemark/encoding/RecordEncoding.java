@@ -14,6 +14,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.window.WorkerRecord;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -173,9 +174,10 @@ public final class RecordEncoding {
   }
 
   static void writeNamespace(CborWriter out, NamespaceRecord namespace) {
-    boolean neverIssued = namespace.neverIssued();
-    boolean closed = neverIssued || namespace.closedMillis() != 0;
-    out.array(11 + (closed ? 1 : 0) + (neverIssued ? 1 : 0))
+    boolean reprinted = !namespace.formerTemplates().isEmpty();
+    boolean flagged = reprinted || namespace.neverIssued();
+    boolean closed = flagged || namespace.closedMillis() != 0;
+    out.array(11 + (closed ? 1 : 0) + (flagged ? 1 : 0) + (reprinted ? 1 : 0))
         .number(NAMESPACE_VERSION)
         .text(namespace.tenant().value())
         .text(namespace.name().value())
@@ -190,8 +192,11 @@ public final class RecordEncoding {
     if (closed) {
       out.number(namespace.closedMillis());
     }
-    if (neverIssued) {
-      out.flag(true);
+    if (flagged) {
+      out.flag(namespace.neverIssued());
+    }
+    if (reprinted) {
+      out.list(namespace.formerTemplates(), CborWriter::text);
     }
     out.end();
   }
@@ -211,21 +216,27 @@ public final class RecordEncoding {
             ValueEncoding.readIncarnation(in),
             in.number(),
             in.hasMore() ? in.number() : 0,
-            in.hasMore() && in.flag());
+            in.hasMore() && in.flag(),
+            in.hasMore() ? in.list(CborReader::text) : List.of());
     in.close();
     return namespace;
   }
 
   static void writeLine(CborWriter out, LineRecord line) {
-    out.array(6 + ValueEncoding.periodItems(line.period()))
+    boolean dated = !line.lastDay().isEmpty();
+    out.array(6 + (dated ? 2 : ValueEncoding.periodItems(line.period())))
         .number(LINE_VERSION)
         .number(line.highWaterMark())
         .number(line.reservedTotal())
         .number(line.rangesKept())
         .number(line.raiseNonce())
-        .number(line.raiseIncarnation().value())
-        .item(line.period(), ValueEncoding::writePeriod)
-        .end();
+        .number(line.raiseIncarnation().value());
+    if (dated) {
+      out.item(line.period(), ValueEncoding::writeWindow).text(line.lastDay());
+    } else {
+      out.item(line.period(), ValueEncoding::writePeriod);
+    }
+    out.end();
   }
 
   static LineRecord readLine(CborReader in) {
@@ -237,7 +248,8 @@ public final class RecordEncoding {
             in.smallNumber(),
             in.number(),
             ValueEncoding.readIncarnation(in),
-            ValueEncoding.readPeriod(in));
+            ValueEncoding.readPeriod(in),
+            in.hasMore() ? in.text() : "");
     in.close();
     return line;
   }

@@ -50,7 +50,16 @@ public final class Schema {
               CompensationEncoding.DEAD,
               CompensationEncoding.DESTINATIONS,
               LimitEncoding.LIMITS,
-              CompensationEncoding.SWEEP));
+              CompensationEncoding.SWEEP,
+              RegistryEncoding.SERIES,
+              RegistryEncoding.RESTORES,
+              RegistryEncoding.RESUMES,
+              RegistryEncoding.IN_ORDER,
+              RegistryEncoding.BY_ID,
+              RegistryEncoding.SERIALS,
+              RegistryEncoding.SWEEPS,
+              RegistryEncoding.SERIES_PROMISED,
+              RegistryEncoding.SWEPT));
 
   private static final int ABSENT = -1;
 

@@ -3,6 +3,7 @@ package io.tidemark.encoding;
 import io.tidemark.access.NamePattern;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
+import io.tidemark.core.document.DocumentIndex;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.namespace.PromisedRecord;
@@ -16,6 +17,8 @@ import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionOfValues;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
@@ -59,16 +62,21 @@ final class TransactionEncoding {
           GapRecord.TABLE,
           TableEncoding::writeRangeKey,
           TableEncoding::readRangeKey,
-          (out, gap) ->
-              out.array(7)
-                  .number(VERSION)
-                  .number(gap.end())
-                  .item(gap.cause(), EnumEncoding.GAP::write)
-                  .text(gap.reason())
-                  .number(gap.timeMillis())
-                  .text(gap.by())
-                  .text(gap.transaction())
-                  .end(),
+          (out, gap) -> {
+            boolean detailed = !gap.details().equals(DocumentDetails.NONE);
+            out.array(detailed ? 8 : 7)
+                .number(VERSION)
+                .number(gap.end())
+                .item(gap.cause(), EnumEncoding.GAP::write)
+                .text(gap.reason())
+                .number(gap.timeMillis())
+                .text(gap.by())
+                .text(gap.transaction());
+            if (detailed) {
+              ValueEncoding.writeDetails(out, gap.details());
+            }
+            out.end();
+          },
           in -> {
             in.open().version(VERSION);
             GapRecord gap =
@@ -78,7 +86,8 @@ final class TransactionEncoding {
                     in.text(),
                     in.number(),
                     in.text(),
-                    in.text());
+                    in.text(),
+                    ValueEncoding.readDetails(in));
             in.close();
             return gap;
           });
@@ -223,21 +232,43 @@ final class TransactionEncoding {
   }
 
   private static void writePlace(CborWriter out, TransactionCommand.Place place) {
-    out.array(2).text(place.label().value()).item(place.window(), ValueEncoding::writeWindow).end();
+    out.array(place.isExtended() ? 5 : 2)
+        .text(place.label().value())
+        .item(place.window(), ValueEncoding::writeWindow);
+    if (place.isExtended()) {
+      out.item(place.details(), ValueEncoding::writeDetails)
+          .flag(place.dated())
+          .list(place.ids(), CborWriter::text);
+    }
+    out.end();
   }
 
   private static TransactionCommand.Place readPlace(CborReader in) {
     in.open();
     TransactionCommand.Place place =
-        new TransactionCommand.Place(CommandEncoding.readLabel(in), ValueEncoding.readWindow(in));
+        new TransactionCommand.Place(
+            CommandEncoding.readLabel(in),
+            ValueEncoding.readWindow(in),
+            ValueEncoding.readDetails(in),
+            in.hasMore() && in.flag(),
+            in.hasMore() ? in.list(CborReader::text) : List.of());
     in.close();
     return place;
   }
 
   private static void writeTransaction(CborWriter out, TransactionRecord transaction) {
-    boolean hasScopes = !transaction.voidScopes().isEmpty();
+    TransactionRecord.Commit commit = transaction.commit();
+    boolean hasOrigin =
+        commit != null
+            || transaction.origin() != TransactionRecord.Origin.impliedBy(transaction.items());
+    boolean hasScopes = hasOrigin || !transaction.voidScopes().isEmpty();
     boolean hasSaga = hasScopes || !transaction.saga().isEmpty();
-    out.array(10 + (hasSaga ? 1 : 0) + (hasScopes ? 1 : 0))
+    out.array(
+            10
+                + (hasSaga ? 1 : 0)
+                + (hasScopes ? 1 : 0)
+                + (hasOrigin ? 1 : 0)
+                + (commit != null ? 2 : 0))
         .number(VERSION)
         .text(transaction.id())
         .item(transaction.state(), EnumEncoding.TRANSACTION::write)
@@ -254,16 +285,25 @@ final class TransactionEncoding {
     if (hasScopes) {
       out.list(transaction.voidScopes(), TransactionEncoding::writeScope);
     }
+    if (hasOrigin) {
+      out.item(transaction.origin(), EnumEncoding.ORIGIN::write);
+    }
+    if (commit != null) {
+      out.number(commit.millis()).text(commit.by());
+    }
     out.end();
   }
 
   private static TransactionRecord readTransaction(CborReader in) {
     in.open().version(VERSION);
+    String id = in.text();
+    TransactionState state = EnumEncoding.TRANSACTION.read(in);
+    List<TransactionItem> items = in.list(TransactionEncoding::readItem);
     TransactionRecord transaction =
         new TransactionRecord(
-            in.text(),
-            EnumEncoding.TRANSACTION.read(in),
-            in.list(TransactionEncoding::readItem),
+            id,
+            state,
+            items,
             in.text(),
             in.number(),
             in.number(),
@@ -271,13 +311,19 @@ final class TransactionEncoding {
             in.text(),
             in.text(),
             in.hasMore() ? in.text() : "",
-            in.hasMore() ? in.list(TransactionEncoding::readScope) : List.of());
+            in.hasMore() ? in.list(TransactionEncoding::readScope) : List.of(),
+            in.hasMore() ? EnumEncoding.ORIGIN.read(in) : TransactionRecord.Origin.impliedBy(items),
+            in.hasMore() ? new TransactionRecord.Commit(in.number(), in.text()) : null);
     in.close();
     return transaction;
   }
 
   private static void writeItem(CborWriter out, TransactionItem item) {
-    out.array(8)
+    boolean extended =
+        !item.details().equals(DocumentDetails.NONE)
+            || !item.ids().isEmpty()
+            || item.serial() != DocumentIndex.NO_SERIAL;
+    out.array(extended ? 11 : 8)
         .text(item.namespace().value())
         .number(item.namespaceNumber())
         .number(item.count())
@@ -285,8 +331,13 @@ final class TransactionEncoding {
         .text(item.label().value())
         .item(item.period(), ValueEncoding::writeWindow)
         .item(item.range(), ValueEncoding::writeRange)
-        .number(item.epoch())
-        .end();
+        .number(item.epoch());
+    if (extended) {
+      out.item(item.details(), ValueEncoding::writeDetails)
+          .list(item.ids(), CborWriter::text)
+          .number(item.serial());
+    }
+    out.end();
   }
 
   private static TransactionItem readItem(CborReader in) {
@@ -300,7 +351,10 @@ final class TransactionEncoding {
             CommandEncoding.readLabel(in),
             ValueEncoding.readWindow(in),
             ValueEncoding.readRange(in),
-            in.number());
+            in.number(),
+            ValueEncoding.readDetails(in),
+            in.hasMore() ? in.list(CborReader::text) : List.of(),
+            in.hasMore() ? in.number() : DocumentIndex.NO_SERIAL);
     in.close();
     return item;
   }

@@ -3,9 +3,11 @@ package io.tidemark.encoding;
 import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SnowflakeRule;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
@@ -64,6 +66,25 @@ final class ValueEncoding {
   /** Reads the appended period, if any. */
   static TimeWindow readPeriod(CborReader in) {
     return in.hasMore() ? readWindow(in) : TimeWindow.EMPTY;
+  }
+
+  static void writeDetails(CborWriter out, DocumentDetails details) {
+    out.array(3)
+        .text(details.series())
+        .text(details.date())
+        .number(details.templateVersion())
+        .end();
+  }
+
+  /** Reads the details that may follow a value's other items. */
+  static DocumentDetails readDetails(CborReader in) {
+    if (!in.hasMore()) {
+      return DocumentDetails.NONE;
+    }
+    in.open();
+    DocumentDetails details = new DocumentDetails(in.text(), in.text(), in.smallNumber());
+    in.closeExactly();
+    return details;
   }
 
   static void writeRange(CborWriter out, IdRange range) {
@@ -151,8 +172,9 @@ final class ValueEncoding {
 
   static void writeRule(CborWriter out, NamespaceRule rule) {
     // The default form is omitted, so a rule that older versions support keeps its encoding.
-    boolean formed = !rule.form().equals(Form.standardOf(rule.kind()));
-    out.array(formed ? 5 : 4).item(rule.kind(), EnumEncoding.KIND::write);
+    boolean expiring = rule.retentionMillis() != 0;
+    boolean formed = expiring || !rule.form().equals(Form.standardOf(rule.kind()));
+    out.array(expiring ? 6 : formed ? 5 : 4).item(rule.kind(), EnumEncoding.KIND::write);
     SequenceRule sequence = rule.sequence();
     if (sequence == null) {
       out.nullValue();
@@ -162,6 +184,9 @@ final class ValueEncoding {
     out.text(rule.description()).item(rule.labels(), ValueEncoding::writeLabels);
     if (formed) {
       writeForm(out, rule.form());
+    }
+    if (expiring) {
+      out.number(rule.retentionMillis());
     }
     out.end();
   }
@@ -173,8 +198,9 @@ final class ValueEncoding {
     String description = in.text();
     SortedMap<String, String> labels = readLabels(in);
     Form form = in.hasMore() ? readForm(in) : Form.standardOf(kind);
+    long retentionMillis = in.hasMore() ? in.number() : 0;
     in.close();
-    return new NamespaceRule(kind, sequence, description, labels, form);
+    return new NamespaceRule(kind, sequence, description, labels, form, retentionMillis);
   }
 
   private static void writeForm(CborWriter out, Form form) {
@@ -220,10 +246,12 @@ final class ValueEncoding {
   }
 
   private static void writeSequence(CborWriter out, SequenceRule sequence) {
-    boolean late = sequence.lateMillis() != 0;
+    Numbering numbering = sequence.numbering();
+    boolean numbered = !numbering.equals(Numbering.DEFAULT);
+    boolean late = numbered || sequence.lateMillis() != 0;
     boolean fiscal = late || !sequence.yearStart().isJanuary1();
     boolean templated = fiscal || hasTemplateFields(sequence);
-    out.array(late ? 11 : fiscal ? 10 : templated ? 9 : 6)
+    out.array(numbered ? 14 : late ? 11 : fiscal ? 10 : templated ? 9 : 6)
         .item(sequence.mode(), EnumEncoding.MODE::write)
         .number(sequence.start())
         .number(sequence.step())
@@ -238,6 +266,11 @@ final class ValueEncoding {
     }
     if (late) {
       out.number(sequence.lateMillis());
+    }
+    if (numbered) {
+      out.number(numbering.earlyMillis())
+          .flag(numbering.chronological())
+          .flag(numbering.sharedCounter());
     }
     out.end();
   }
@@ -283,6 +316,11 @@ final class ValueEncoding {
           }
           if (sequence.hasMore()) {
             rule = rule.withLate(sequence.number());
+          }
+          if (sequence.hasMore()) {
+            rule =
+                rule.withNumbering(
+                    new Numbering(sequence.number(), sequence.flag(), sequence.flag()));
           }
           sequence.close();
           return rule;

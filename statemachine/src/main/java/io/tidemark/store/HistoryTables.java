@@ -1,9 +1,11 @@
 package io.tidemark.store;
 
+import io.tidemark.core.document.DocumentIndex;
 import io.tidemark.core.document.RefOfValue;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.event.EventRecord;
 import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.line.SeriesRecord;
 import io.tidemark.core.state.IdempotencyBatch;
 import io.tidemark.core.state.IdempotencyIndex;
 import io.tidemark.core.state.TableId;
@@ -30,6 +32,9 @@ final class HistoryTables {
           TransactionDeadline.TABLE,
           TransactionOfValues.TABLE,
           GapRecord.TABLE,
+          SeriesRecord.TABLE,
+          DocumentIndex.IN_ORDER,
+          DocumentIndex.BY_ID,
           EventRecord.TABLE,
           IdempotencyBatch.TABLE,
           IdempotencyIndex.REQUESTS,

@@ -159,7 +159,8 @@ public final class RandomTraffic {
               PeriodLabel label,
               IdRange range,
               long generation,
-              TimeWindow period) ->
+              TimeWindow period,
+              _) ->
           ranges.add(new LineCommand.SealRange(number, label, range.first(), range.valueAt(1)));
       case WindowOutcome.WindowExtended(TimeWindow window) ->
           windowEnds.put(envelope.incarnation(), window.endMillis());

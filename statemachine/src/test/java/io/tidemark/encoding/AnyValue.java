@@ -21,6 +21,7 @@ import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
@@ -168,7 +169,8 @@ final class AnyValue {
         incarnation(),
         number(),
         number(),
-        random.nextBoolean());
+        random.nextBoolean(),
+        List.of());
   }
 
   LineRecord lineRecord() {
@@ -266,7 +268,8 @@ final class AnyValue {
                 random.nextBoolean()
                     ? YearStart.JANUARY_1
                     : new YearStart(1 + random.nextInt(12), 1 + random.nextInt(28)),
-                random.nextBoolean() ? 0 : number()),
+                random.nextBoolean() ? 0 : number(),
+                Numbering.DEFAULT),
         text(),
         labels,
         form());

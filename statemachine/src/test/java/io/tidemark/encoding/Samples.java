@@ -202,7 +202,19 @@ final class Samples {
   /** A new namespace in a restored cluster that an operator declared never issued. */
   static final NamespaceRecord VOUCHED =
       new NamespaceRecord(
-          TENANT, ORDERS, 12, 1, RULE, false, false, -55, INCARNATION, 1_800_000_000_123L, 0, true);
+          TENANT,
+          ORDERS,
+          12,
+          1,
+          RULE,
+          false,
+          false,
+          -55,
+          INCARNATION,
+          1_800_000_000_123L,
+          0,
+          true,
+          List.of());
 
   private Samples() {}
 
@@ -342,7 +354,8 @@ final class Samples {
           INCARNATION,
           1_800_000_000_123L,
           1_799_568_000_123L,
-          false);
+          false,
+          List.of());
 
   static Reply reply(Outcome outcome) {
     return new Reply(INCARNATION, -1_234_567_890_123L, 1_800_000_000_002L, outcome);

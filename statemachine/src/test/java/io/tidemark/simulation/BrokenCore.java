@@ -390,7 +390,8 @@ final class BrokenCore {
         namespace.changeIncarnation(),
         namespace.changedMillis(),
         namespace.closedMillis(),
-        namespace.neverIssued());
+        namespace.neverIssued(),
+        List.of());
   }
 
   private static @Nullable LineKey lineOf(
@@ -508,7 +509,8 @@ final class BrokenCore {
                 namespace.changeIncarnation(),
                 namespace.changedMillis(),
                 namespace.closedMillis(),
-                namespace.neverIssued()));
+                namespace.neverIssued(),
+                List.of()));
   }
 
   private static void endWindowsNow(Tables tables, IncarnationNumber claimant) {

@@ -52,6 +52,11 @@ public record ProblemType(String code, int status, String title) {
       case TRANSACTION_NOT_FOUND -> named(code.name(), 404, "Transaction not found");
       case TRANSACTION_FORGOTTEN -> named(code.name(), 410, "Transaction forgotten");
       case TRANSACTION_ENDED -> named(code.name(), 409, "Transaction ended");
+      case NAMESPACE_HELD -> named(code.name(), 409, "Namespace on hold");
+      case SERIES_INVALID -> named(code.name(), 422, "Invalid series");
+      case DATE_OUT_OF_ORDER -> named(code.name(), 409, "Date out of order");
+      case REF_CONFLICT -> named(code.name(), 409, "Reference in another series");
+      case IMPORT_CONFLICT -> named(code.name(), 409, "Import conflict");
       case TRANSACTIONS_OPEN -> named(code.name(), 409, "Transactions open");
       case LEASE_HELD -> named(code.name(), 409, "Lease held");
       case LEASE_NOT_FOUND -> named(code.name(), 404, "Lease not found");

@@ -1,6 +1,5 @@
 package io.tidemark.node.decode;
 
-import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.incarnation.IncarnationRecord;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
@@ -8,6 +7,8 @@ import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.line.RangeRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.registry.Document;
+import io.tidemark.core.registry.Register;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionOfValues;
@@ -69,8 +70,8 @@ final class Provenance {
         value,
         originOf(namespace, label, value),
         printed,
-        Optional.ofNullable(RefRecord.ofValue(view, line, value))
-            .map(RefRecord::ref)
+        Optional.ofNullable(Register.byValue(view, namespace, line, value))
+            .map(Document::ref)
             .filter(ref -> !ref.isEmpty()),
         Optional.ofNullable(TransactionOfValues.of(view, line, value))
             .map(row -> new OfTransaction(row.id(), row.stateAt(AgeRecord.servedMillis(view)))));

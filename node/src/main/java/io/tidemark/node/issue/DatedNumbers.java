@@ -3,22 +3,21 @@ package io.tidemark.node.issue;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
-import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.DetailRules;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceKey;
-import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
+import io.tidemark.node.issue.period.Placement;
 import io.tidemark.node.issue.support.IssuingContext;
-import io.tidemark.node.issue.support.RangePool;
 import io.tidemark.node.issue.support.ReservationResult;
+import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.service.DocumentDate;
-import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
@@ -33,11 +32,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues numbers for documents with a given date.
+ * Issues numbers for requests with a date or a series, unless they are idempotent.
  *
  * <ol>
- *   <li>A date in the current period is served like a request without a date. If the period has
- *       just ended and the numbers belong to the next one, they are burned.
+ *   <li>A date in the current period is served like a request without a date, unless the rule needs
+ *       the date itself. If the period has just ended and the numbers belong to the next one, they
+ *       are burned.
  *   <li>Numbers of any other period are reserved for that one request, after it arrived, and so
  *       under the current rule. Nothing of a past period is ever held.
  *   <li>The state machine decides whether a past period is still open.
@@ -65,46 +65,68 @@ public final class DatedNumbers {
   /**
    * Issues numbers of the period that contains the date. Blocks.
    *
+   * @param date null for the current period
    * @param undated issues as if no date was given
    * @return null if this node doesn't know the namespace or its latest rule
    */
   public @Nullable Result<List<String>> issue(
-      NamespaceKey key, DocumentDate date, int count, Supplier<Result<List<String>>> undated) {
+      NamespaceKey key,
+      @Nullable DocumentDate date,
+      String series,
+      int count,
+      Supplier<Result<List<String>>> undated) {
     NamespaceRecord namespace = rules.apply(key);
     if (namespace == null) {
       return null;
     }
     SequenceRule rule = namespace.rule().sequence();
-    if (rule == null || rule.reset() == Reset.NONE) {
-      return Result.failure(withoutPeriods(namespace.name()));
+    if (rule == null) {
+      return Result.failure(notASequence(namespace, series));
     }
-    if (rule.reset() == Reset.HOURLY && date.hour().isEmpty()) {
+    if (date != null && rule.reset() == Reset.HOURLY && date.hour().isEmpty()) {
       return Result.failure(
           Problem.refused(
               Problem.Code.WRONG_KIND,
               "the periods of namespace %s are hours; write the date as %sT15"
                   .formatted(namespace.name(), date)));
     }
-    Optional<PeriodCalendar> calendar = PeriodCalendar.of(rule);
-    if (calendar.isEmpty()) {
-      return undated.get(); // That path fails with the reason.
-    }
-    Period period = rule.recurrence().periodOf(date.day(), date.hour().orElse(0));
-    if (period.equals(calendar.get().at(presentMillis(rule)).period())) {
+    return switch (Placement.of(
+        namespace, date, series, context.periodClock().replicatedMillis(), false)) {
+      case Result.Failure<Placement>(Problem problem) -> Result.failure(problem);
+      case Result.Success<Placement>(Placement placement) ->
+          issue(namespace, rule, placement, count, undated);
+    };
+  }
+
+  private @Nullable Result<List<String>> issue(
+      NamespaceRecord namespace,
+      SequenceRule rule,
+      Placement placement,
+      int count,
+      Supplier<Result<List<String>>> undated) {
+    Period period = placement.span().period();
+    if (period != null
+        && !needsOwnReservation(rule)
+        && !rule.printsDocumentDate()
+        && period.equals(PeriodCalendar.of(rule).orElseThrow().at(presentMillis(rule)).period())) {
       Result<List<String>> present = undated.get();
       if (!(present instanceof Result.Success<List<String>>(List<String> ids))
           || isOf(period, rule, ids.getFirst())) {
         return present;
       }
     }
-    return reserve(namespace, rule, calendar.get().spanOf(period), count);
+    return reserve(namespace, rule, placement, count);
   }
 
-  /** Returns the problem for a date on a namespace that never resets. */
-  static Problem withoutPeriods(NamespaceName name) {
-    return Problem.refused(
-        Problem.Code.WRONG_KIND,
-        "namespace %s has no periods, so a date has no meaning; leave it out".formatted(name));
+  /** Returns whether even a request without a date needs a reservation of its own. */
+  static boolean needsOwnReservation(SequenceRule rule) {
+    return rule.hasSeries() || rule.numbering().chronological();
+  }
+
+  /** Returns the problem for a series or a date in a namespace of another kind. */
+  public static Problem notASequence(NamespaceRecord namespace, String series) {
+    Outcome.Rejected badSeries = DetailRules.seriesRefusal(namespace, series);
+    return badSeries == null ? Placement.withoutPeriods(namespace.name()) : Problem.of(badSeries);
   }
 
   /** Returns the current time as the issuers of the rule's mode see it. */
@@ -124,7 +146,8 @@ public final class DatedNumbers {
   }
 
   private @Nullable Result<List<String>> reserve(
-      NamespaceRecord namespace, SequenceRule rule, PeriodSpan span, int count) {
+      NamespaceRecord namespace, SequenceRule rule, Placement placement, int count) {
+    PeriodSpan span = placement.span();
     long now = context.periodClock().replicatedMillis();
     boolean skipped = span.window().startMillis() == span.window().endMillis();
     if (!skipped && rule.lateMillis() == 0 && span.window().endMillis() <= now) {
@@ -137,30 +160,28 @@ public final class DatedNumbers {
                       namespace.name(),
                       Instant.ofEpochMilli(span.window().endMillis()))));
     }
-    Command command =
-        new LineCommand.ReserveRange(
-            namespace.name(),
-            namespace.generation(),
-            span.label(),
-            count,
-            count,
-            span.proposed(),
-            rule.lateMillis() > 0);
+    Command command = placement.reservation(namespace, count);
     Proposal proposal =
         context.proposer().propose(command, RequestContext.ofNode(namespace.tenant())).join();
     if (issuers.isDropped()) {
       return Result.failure(ReservationResult.dropped());
     }
     if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, _)) {
-      IdText text = new IdText();
-      context
-          .printing()
-          .of(namespace.tenant(), namespace.name(), rule)
-          .print(span.period(), List.of(new RangePool.Block(reserved.range(), 0, count)), text);
       context.metrics().issued(Kind.SEQUENCE, count);
-      return Result.of(text.ids());
+      SequencePrinting printing = context.printing();
+      return Result.of(
+          printing.ids(
+              namespace,
+              reserved.label(),
+              reserved.range(),
+              printing.epoch().getAsLong(),
+              reserved.details()));
     }
-    return ReservationResult.isStale(proposal) ? null : Result.failure(refusal(proposal, span));
+    boolean periodEnded =
+        !placement.dated() && ReservationResult.isUntimely(proposal, context.periodClock());
+    return periodEnded || ReservationResult.isStale(proposal)
+        ? null
+        : Result.failure(refusal(proposal, span));
   }
 
   static Problem refusal(Proposal proposal, PeriodSpan span) {

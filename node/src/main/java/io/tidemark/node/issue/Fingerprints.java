@@ -18,7 +18,7 @@ final class Fingerprints {
   /** Caches the last hash, because most requests have the same parameters as the previous one. */
   private volatile @Nullable Hashed last;
 
-  private record Parameters(Source source, int count, @Nullable DocumentDate date) {}
+  private record Parameters(Source source, int count, @Nullable DocumentDate date, String series) {}
 
   private record Hashed(Parameters parameters, RequestHash hash) {}
 
@@ -29,7 +29,8 @@ final class Fingerprints {
 
   /** Hashes the parameters of a request. */
   RequestHash ofParameters(IssueRequest request) {
-    Parameters parameters = new Parameters(request.source(), request.count(), request.date());
+    Parameters parameters =
+        new Parameters(request.source(), request.count(), request.date(), request.series());
     Hashed known = last;
     if (known == null || !known.parameters().equals(parameters)) {
       known = new Hashed(parameters, hash(parameters));
@@ -44,7 +45,11 @@ final class Fingerprints {
           case Source.OfNamespace(NamespaceName name) -> "OfNamespace[name=" + name.value() + "]";
           case Source.OfKind(Kind kind) -> "OfKind[kind=" + kind.name() + "]";
         };
+    String count = Integer.toString(parameters.count());
+    String date = String.valueOf(parameters.date());
     return RequestHash.of(
-        List.of(source, Integer.toString(parameters.count()), String.valueOf(parameters.date())));
+        parameters.series().isEmpty()
+            ? List.of(source, count, date)
+            : List.of(source, count, date, parameters.series()));
   }
 }

@@ -14,24 +14,22 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.IdempotencyRecord;
 import io.tidemark.core.state.IdempotencyRecordKey;
-import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
+import io.tidemark.node.issue.period.Placement;
 import io.tidemark.node.issue.support.IssuingContext;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.TenantShares;
-import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.period.Reset;
 import io.tidemark.template.Template;
 import java.time.Instant;
 import java.util.List;
@@ -73,6 +71,10 @@ public final class IdempotentIssuer {
 
   private final Fingerprints fingerprints = new Fingerprints();
   private final IssuingContext context;
+
+  /** Caches that the cluster has reached feature level 6, which it never leaves. */
+  private volatile boolean registry;
+
   private final Function<NamespaceKey, @Nullable NamespaceRecord> rules;
 
   IdempotentIssuer(
@@ -133,18 +135,28 @@ public final class IdempotentIssuer {
   }
 
   /**
-   * Prepares a request that needs no thread of its own: a few numbers of the current period, which
-   * the threads that deliver the log's results can format. Returns null for any other request.
+   * Prepares a request that needs no thread of its own: an ID from memory for a ref, or a few
+   * numbers of the current period, which the threads that deliver the log's results can format.
+   * Returns null for any other request.
    */
-  @Nullable Submission prepareWithoutBlocking(IssueRequest request) {
+  @Nullable Submission prepareWithoutBlocking(
+      IssueRequest request, Supplier<@Nullable List<String>> fromMemory) {
     NamespaceRecord namespace =
         request.date() == null && request.count() <= ASYNC_COUNT_MAX ? namespaceOf(request) : null;
-    SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
-    return namespace != null
-            && rule != null
-            && !isSlowlyPrinted(rule)
-            && ofSequence(request, namespace, rule)
-                instanceof Result.Success<Submission>(Submission submission)
+    if (namespace == null) {
+      return null;
+    }
+    SequenceRule rule = namespace.rule().sequence();
+    Result<Submission> prepared = null;
+    if (rule != null && !isSlowlyPrinted(rule)) {
+      prepared = ofSequence(request, namespace);
+    } else if (rule == null
+        && request.idempotency() instanceof Idempotency.ByRef(String ref)
+        && request.series().isEmpty()) {
+      List<String> ids = fromMemory.get();
+      prepared = ids == null ? null : ofGeneratedRef(request, namespace, ref, () -> Result.of(ids));
+    }
+    return prepared instanceof Result.Success<Submission>(Submission submission)
             && lackOfRoom(submission) == null
         ? submission
         : null;
@@ -163,13 +175,18 @@ public final class IdempotentIssuer {
     }
     SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
     if (namespace != null && rule != null) {
-      return ofSequence(request, namespace, rule);
+      return ofSequence(request, namespace);
     }
-    if (request.idempotency() instanceof Idempotency.ByRef || request.date() != null) {
+    if (request.date() != null || !request.series().isEmpty()) {
       return Result.failure(
-          Problem.refused(
-              Problem.Code.WRONG_KIND,
-              "only the numbers of a sequence belong to a document; use an Idempotency-Key"));
+          namespace == null
+              ? needsNamespace("a date or a series")
+              : DatedNumbers.notASequence(namespace, request.series()));
+    }
+    if (request.idempotency() instanceof Idempotency.ByRef(String ref)) {
+      return namespace == null
+          ? Result.failure(needsNamespace("a ref"))
+          : ofGeneratedRef(request, namespace, ref, plain);
     }
     boolean stored = namespace != null && !IssuingRules.isImplicit(namespace);
     return ofGenerated(request, stored ? namespace : null, plain);
@@ -181,61 +198,100 @@ public final class IdempotentIssuer {
         : null;
   }
 
-  private Result<Submission> ofSequence(
-      IssueRequest request, NamespaceRecord namespace, SequenceRule rule) {
-    Optional<PeriodCalendar> calendar = PeriodCalendar.of(rule);
-    if (calendar.isEmpty()) {
-      return Result.failure(PeriodCalendar.unknownZone(namespace.name(), rule));
+  /**
+   * Returns the problem for a request by format that has something which only a namespace can keep.
+   */
+  static Problem needsNamespace(String what) {
+    return Problem.refused(
+        Problem.Code.WRONG_KIND,
+        "%s needs a namespace instead of a format; create one with PUT /v1/namespaces/{name}"
+            .formatted(what));
+  }
+
+  private Result<Submission> ofSequence(IssueRequest request, NamespaceRecord namespace) {
+    boolean isDocument =
+        request.idempotency() instanceof Idempotency.ByRef || namespace.isGapless();
+    boolean storesDate = request.date() != null && isDocument && hasRegistry();
+    return switch (Placement.of(
+        namespace,
+        request.date(),
+        request.series(),
+        context.periodClock().replicatedMillis(),
+        storesDate)) {
+      case Result.Failure<Placement>(Problem problem) -> Result.failure(problem);
+      case Result.Success<Placement>(Placement placement) -> {
+        LineCommand.ReserveRange reservation = placement.reservation(namespace, request.count());
+        Command command =
+            request.idempotency() instanceof Idempotency.ByRef(String ref)
+                ? new IdempotentCommand.BindRef(ref, reservation)
+                : keyed(request, reservation);
+        yield Result.of(
+            new Submission(
+                request,
+                command,
+                placement.span(),
+                outcome ->
+                    isPrintable(outcome, namespace)
+                        ? Result.of(idsOf(outcome, namespace))
+                        : UNPRINTABLE));
+      }
+    };
+  }
+
+  private Result<Submission> ofGeneratedRef(
+      IssueRequest request,
+      NamespaceRecord namespace,
+      String ref,
+      Supplier<Result<List<String>>> plain) {
+    if (!hasRegistry()) {
+      return Result.failure(
+          Problem.refused(
+              Problem.Code.UNKNOWN_FEATURE,
+              "below feature level 6 only sequences have refs; use an Idempotency-Key, or upgrade"
+                  + " every member and finish the upgrade first"));
     }
-    PeriodSpan span;
-    DocumentDate date = request.date();
-    if (date == null) {
-      span = calendar.get().at(context.periodClock().replicatedMillis());
-    } else if (rule.reset() == Reset.NONE) {
-      return Result.failure(DatedNumbers.withoutPeriods(namespace.name()));
-    } else {
-      span = calendar.get().spanOf(rule.recurrence().periodOf(date.day(), date.hour().orElse(0)));
+    if (IssuingRules.isImplicit(namespace)) {
+      return Result.failure(
+          Problem.refused(
+              Problem.Code.NAMESPACE_NOT_FOUND,
+              "a ref needs a stored namespace; create this one with PUT /v1/namespaces/default and"
+                  + " {\"kind\":\"uuid7\"}"));
     }
-    return Result.of(
-        new Submission(
-            request,
-            command(request, namespace, rule, span),
-            span,
-            outcome ->
-                isPrintable(outcome, namespace)
-                    ? Result.of(idsOf(outcome, namespace, rule))
-                    : UNPRINTABLE));
+    return switch (plain.get()) {
+      case Result.Failure<List<String>>(Problem problem) -> Result.failure(problem);
+      case Result.Success<List<String>>(List<String> ids) ->
+          Result.of(
+              new Submission(
+                  request,
+                  new IdempotentCommand.BindId(ref, namespace.name(), ids.getFirst()),
+                  PeriodSpan.ENDLESS,
+                  outcome -> Result.of(idsOf(outcome, namespace))));
+    };
+  }
+
+  private boolean hasRegistry() {
+    if (!registry) {
+      registry = context.applied().featureLevel() >= FeatureLevel.REGISTRY;
+    }
+    return registry;
   }
 
   /**
    * Returns whether this node has the rule that the numbers were issued under. A replay succeeds
-   * regardless of the rule, but once a rule has issued numbers, its format never changes.
+   * regardless of the rule, but a namespace that has issued numbers keeps all its templates.
    */
   private static boolean isPrintable(IdempotentOutcome outcome, NamespaceRecord namespace) {
-    boolean isReplay =
+    DocumentDetails replayed =
         switch (outcome) {
-          case IdempotentOutcome.Executed(IdempotencyRecord stored, boolean replayed, _) ->
-              replayed && !(stored.outcome() instanceof IdempotentOutcome.IdsKept);
-          case IdempotentOutcome.RefBound bound -> bound.replayed();
-          case IdempotentOutcome.IdsKept _ -> false;
+          case IdempotentOutcome.Executed o
+              when o.replayed()
+                  && o.stored().outcome() instanceof LineOutcome.RangeReserved reserved ->
+              reserved.details();
+          case IdempotentOutcome.RefBound o when o.replayed() -> o.ref().details();
+          default -> null;
         };
-    return !isReplay || namespace.isFrozen();
-  }
-
-  private Command command(
-      IssueRequest request, NamespaceRecord namespace, SequenceRule rule, PeriodSpan span) {
-    LineCommand.ReserveRange reservation =
-        new LineCommand.ReserveRange(
-            namespace.name(),
-            namespace.generation(),
-            span.label(),
-            request.count(),
-            request.count(),
-            span.proposed(),
-            request.date() != null && rule.lateMillis() > 0);
-    return request.idempotency() instanceof Idempotency.ByRef(String ref)
-        ? new IdempotentCommand.BindRef(ref, reservation)
-        : keyed(request, reservation);
+    return replayed == null
+        || (namespace.isFrozen() && replayed.templateVersion() <= namespace.templateVersion());
   }
 
   private Result<Submission> ofGenerated(
@@ -298,7 +354,7 @@ public final class IdempotentIssuer {
     }
     NamespaceRecord namespace = namespaceOf(submission.request());
     if (namespace == null
-        || !(submission.command() instanceof IdempotentCommand.BindRef(String ref, _))) {
+        || !(submission.request().idempotency() instanceof Idempotency.ByRef(String ref))) {
       return null;
     }
     RefKey key = RefKey.of(namespace, ref);
@@ -321,42 +377,47 @@ public final class IdempotentIssuer {
             .formatted(tenant, context.shares().advice()));
   }
 
-  private IssuedIds idsOf(IdempotentOutcome outcome, NamespaceRecord namespace, SequenceRule rule) {
+  private IssuedIds idsOf(IdempotentOutcome outcome, NamespaceRecord namespace) {
     return switch (outcome) {
       case IdempotentOutcome.Executed(IdempotencyRecord stored, boolean isReplay, long kept)
-          when stored.outcome() instanceof LineOutcome.RangeReserved reserved ->
-          IssuedIds.of(
-              printed(namespace, rule, reserved.label(), reserved.range(), stored.epoch()),
-              isReplay,
-              until(kept));
+          when stored.outcome() instanceof LineOutcome.RangeReserved reserved -> {
+        context.metrics().issued(Kind.SEQUENCE, (int) reserved.range().count());
+        yield IssuedIds.of(
+            context
+                .printing()
+                .ids(
+                    namespace,
+                    reserved.label(),
+                    reserved.range(),
+                    stored.epoch(),
+                    reserved.details()),
+            isReplay,
+            until(kept));
+      }
       // Issued by a tenant's implicit default, which this sequence has replaced since.
       case IdempotentOutcome.Executed(IdempotencyRecord stored, boolean isReplay, long kept)
           when stored.outcome() instanceof IdempotentOutcome.IdsKept(List<String> ids) ->
           IssuedIds.of(ids, isReplay, until(kept));
-      case IdempotentOutcome.RefBound(long number, RefRecord ref, boolean isReplay) ->
-          IssuedIds.of(ofRef(context.printing(), namespace, rule, ref), isReplay, Optional.empty());
-      default -> throw new IllegalStateException("unexpected outcome for a sequence: " + outcome);
+      case IdempotentOutcome.RefBound(_, RefRecord ref, boolean isReplay) -> {
+        SequenceRule rule = namespace.rule().sequence();
+        List<String> ids =
+            rule == null
+                ? List.of(ref.entry().id())
+                : ofRef(context.printing(), namespace, rule, ref);
+        yield new IssuedIds(
+            text -> text.addAll(ids), isReplay, Optional.empty(), ref.isCancelled());
+      }
+      default -> throw new IllegalStateException("unexpected outcome: " + outcome);
     };
   }
 
   /** Returns a document's ID as a singleton list. */
   public static List<String> ofRef(
       SequencePrinting printing, NamespaceRecord namespace, SequenceRule rule, RefRecord ref) {
-    return printing.ids(
-        namespace,
-        rule,
-        ref.label(),
-        new IdRange(ref.value(), ref.value() + rule.step(), rule.step()),
-        ref.epoch());
+    return printing.ids(namespace, ref.label(), ref.range(rule), ref.epoch(), ref.details());
   }
 
   private Optional<Instant> until(long keptMillis) {
     return Optional.of(context.wall().instant().plusMillis(keptMillis));
-  }
-
-  private List<String> printed(
-      NamespaceRecord namespace, SequenceRule rule, PeriodLabel label, IdRange range, long epoch) {
-    context.metrics().issued(Kind.SEQUENCE, (int) range.count());
-    return context.printing().ids(namespace, rule, label, range, epoch);
   }
 }

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * command and interprets its outcome.
  *
  * @param plain issues as if the request were not idempotent; blocks
+ * @param fromMemory the same without blocking; returns null if that is not possible
  * @param unresolved the problem to report if the rule is missing or stale even after catching up
  */
 record IdempotentRequest(
@@ -28,6 +29,7 @@ record IdempotentRequest(
     IdempotentIssuer issuer,
     QuorumRead quorumRead,
     Supplier<Result<List<String>>> plain,
+    Supplier<@Nullable List<String>> fromMemory,
     Supplier<Problem> unresolved) {
 
   private static final long RETRY_NANOS = 20_000_000;
@@ -36,7 +38,7 @@ record IdempotentRequest(
   CompletableFuture<Result<IssuedIds>> start(BlockingRunner blocking) {
     IssuingContext context = issuer.context();
     long deadline = context.sight().changeDeadlineNanos();
-    Submission submission = issuer.prepareWithoutBlocking(request);
+    Submission submission = issuer.prepareWithoutBlocking(request, fromMemory);
     if (submission == null) {
       return blocking.run(() -> complete(deadline, false));
     }

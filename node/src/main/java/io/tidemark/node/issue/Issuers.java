@@ -329,7 +329,10 @@ public final class Issuers {
     }
     return switch (rule.mode()) {
       case RANGE -> new RangeIssuer(namespace, rule, calendar.get(), context);
-      case MONOTONIC -> new MonotonicIssuer(namespace, rule, calendar.get(), context);
+      case MONOTONIC ->
+          DatedNumbers.needsOwnReservation(rule)
+              ? new PerRequestIssuer(namespace.key(), dated)
+              : new MonotonicIssuer(namespace, rule, calendar.get(), context);
       case GAPLESS ->
           new RefusingIssuer(
               Problem.refused(

@@ -8,7 +8,6 @@ import io.tidemark.node.issue.support.Issuer;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog;
-import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
@@ -121,13 +120,17 @@ public final class IssuingService implements IdIssuing {
               quorumRead,
               () ->
                   issueBlocking(open, request.withIdempotency(null), leaderTracker.deadlineNanos()),
+              () -> fromMemory(open, request),
               () -> unresolved(open, request))
           .start(blocking);
     }
-    DocumentDate date = request.date();
-    if (date != null && request.source() instanceof Source.OfNamespace(NamespaceName name)) {
+    if (!isPlain(request) && request.source() instanceof Source.OfNamespace(NamespaceName name)) {
       NamespaceKey key = new NamespaceKey(request.tenant(), name);
-      return blocking.run(() -> IssuedIds.from(issueDated(open, request, key, date)));
+      return blocking.run(() -> IssuedIds.from(issueDated(open, request, key)));
+    }
+    if (!request.series().isEmpty()) {
+      return CompletableFuture.completedFuture(
+          Result.failure(IdempotentIssuer.needsNamespace("a series")));
     }
     long deadline = leaderTracker.deadlineNanos();
     Supplier<Result<IssuedIds>> onThread =
@@ -146,6 +149,18 @@ public final class IssuingService implements IdIssuing {
             writer != null
                 ? CompletableFuture.completedFuture(Result.of(IssuedIds.of(writer)))
                 : CompletableFuture.supplyAsync(onThread, Thread::startVirtualThread));
+  }
+
+  /**
+   * Returns the request's IDs if they are in memory, as if it were not idempotent; or else null.
+   */
+  private static @Nullable List<String> fromMemory(Issuers open, IssueRequest request) {
+    Issuer issuer = issuerOf(open, request);
+    return issuer != null
+            && issuer.tryIssue(request.count(), new IdText())
+                instanceof Result.Success<IdText>(IdText text)
+        ? text.ids()
+        : null;
   }
 
   /**
@@ -201,15 +216,15 @@ public final class IssuingService implements IdIssuing {
     }
   }
 
-  /** Issues for a document date. A failure is retried once this node has the latest rule. */
-  private Result<List<String>> issueDated(
-      Issuers open, IssueRequest request, NamespaceKey key, DocumentDate date) {
+  /** Issues for a date or a series. A failure is retried once this node has the latest rule. */
+  private Result<List<String>> issueDated(Issuers open, IssueRequest request, NamespaceKey key) {
     long deadline = leaderTracker.deadlineNanos();
     DatedNumbers dated = open.dated();
     Result<List<String>> result =
         dated.issue(
             key,
-            date,
+            request.date(),
+            request.series(),
             request.count(),
             () -> issueBlocking(open, request, leaderTracker.deadlineNanos()));
     if (result instanceof Result.Success
@@ -223,7 +238,8 @@ public final class IssuingService implements IdIssuing {
     result =
         dated.issue(
             key,
-            date,
+            request.date(),
+            request.series(),
             request.count(),
             () -> issueBlocking(open, request, leaderTracker.deadlineNanos()));
     return result != null ? result : Result.failure(unresolved(open, request));
@@ -237,9 +253,9 @@ public final class IssuingService implements IdIssuing {
             Problem.Code.NO_QUORUM, "the namespace's rule was changed twice; retry the request");
   }
 
-  /** Returns whether the request has neither a date nor an idempotency key or ref. */
+  /** Returns whether the request has no date, series, idempotency key or ref. */
   private static boolean isPlain(IssueRequest request) {
-    return request.date() == null && request.idempotency() == null;
+    return request.date() == null && request.idempotency() == null && request.series().isEmpty();
   }
 
   private static @Nullable Issuer issuerOf(Issuers open, IssueRequest request) {

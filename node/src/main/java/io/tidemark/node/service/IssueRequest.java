@@ -14,13 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param count 1 to {@link #COUNT_MAX}
  * @param date the date of the document that the IDs are for; null for the current period
  * @param idempotency what identifies a retry of the request; null if it gets new IDs every time
+ * @param series the series that the IDs print; empty if there is none
  */
 public record IssueRequest(
     RequestContext context,
     Source source,
     int count,
     @Nullable DocumentDate date,
-    @Nullable Idempotency idempotency) {
+    @Nullable Idempotency idempotency,
+    String series) {
 
   /** The maximum number of IDs per request. */
   public static final int COUNT_MAX = 10_000;
@@ -30,6 +32,16 @@ public record IssueRequest(
       throw new IllegalArgumentException(
           "count %d is not within 1..%d".formatted(count, COUNT_MAX));
     }
+  }
+
+  /** Creates a request without a series. */
+  public IssueRequest(
+      RequestContext context,
+      Source source,
+      int count,
+      @Nullable DocumentDate date,
+      @Nullable Idempotency idempotency) {
+    this(context, source, count, date, idempotency, "");
   }
 
   /** Creates a request for IDs of the current period. */
@@ -45,7 +57,12 @@ public record IssueRequest(
 
   /** Returns a copy with the given idempotency key or ref. */
   public IssueRequest withIdempotency(@Nullable Idempotency name) {
-    return new IssueRequest(context, source, count, date, name);
+    return new IssueRequest(context, source, count, date, name, series);
+  }
+
+  /** Returns a copy for a series. */
+  public IssueRequest withSeries(String other) {
+    return new IssueRequest(context, source, count, date, idempotency, other);
   }
 
   /** Returns the tenant that the request acts in. */
@@ -56,12 +73,12 @@ public record IssueRequest(
   /** Returns a copy with the authenticated caller. */
   public IssueRequest by(Caller caller) {
     return new IssueRequest(
-        new RequestContext(caller, context.requestId()), source, count, date, idempotency);
+        new RequestContext(caller, context.requestId()), source, count, date, idempotency, series);
   }
 
   /** Returns a copy with a request id. */
   public IssueRequest named(String requestId) {
-    return new IssueRequest(context.named(requestId), source, count, date, idempotency);
+    return new IssueRequest(context.named(requestId), source, count, date, idempotency, series);
   }
 
   /** Selects the rule that generates the IDs. */

@@ -12,8 +12,22 @@ import java.util.function.Consumer;
  * @param writer appends the IDs to a buffer
  * @param replayed whether they are replayed from an earlier request
  * @param until when the request's idempotency key expires; empty if it has none
+ * @param cancelled whether the document of the request's ref was cancelled
  */
-public record IssuedIds(Consumer<IdText> writer, boolean replayed, Optional<Instant> until) {
+public record IssuedIds(
+    Consumer<IdText> writer, boolean replayed, Optional<Instant> until, boolean cancelled) {
+
+  /** Creates the IDs of anything but a cancelled document. */
+  public IssuedIds(Consumer<IdText> writer, boolean replayed, Optional<Instant> until) {
+    this(writer, replayed, until, false);
+  }
+
+  /** Returns the IDs as strings. */
+  public List<String> ids() {
+    IdText text = new IdText();
+    writer.accept(text);
+    return text.ids();
+  }
 
   /** Returns the IDs of a request that is not idempotent. */
   public static IssuedIds of(Consumer<IdText> writer) {

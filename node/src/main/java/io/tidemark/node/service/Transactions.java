@@ -13,9 +13,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ties sequence numbers to the outcome of a caller's transaction. Every method can block until the
- * request deadline, so call it from a virtual thread. Every method is idempotent and can be retried
- * on any node.
+ * Ties IDs to the outcome of a caller's transaction. Every method can block until the request
+ * deadline, so call it from a virtual thread. Every method is idempotent and can be retried on any
+ * node.
  */
 public interface Transactions {
 
@@ -117,8 +117,21 @@ public interface Transactions {
    * The numbers requested from one namespace.
    *
    * @param early whether they are assigned when the transaction opens rather than when it commits
+   * @param date the date of the document; null for the day on which the numbers are assigned
+   * @param series empty if there is none
    */
-  record Item(NamespaceName namespace, int count, boolean early) {}
+  record Item(
+      NamespaceName namespace,
+      int count,
+      boolean early,
+      @Nullable DocumentDate date,
+      String series) {
+
+    /** Creates an item of the current period, without a series. */
+    public Item(NamespaceName namespace, int count, boolean early) {
+      this(namespace, count, early, null, "");
+    }
+  }
 
   /**
    * The status of a transaction.
@@ -154,7 +167,20 @@ public interface Transactions {
       int count,
       boolean early,
       Optional<String> period,
-      List<String> ids) {}
+      List<String> ids,
+      Optional<String> series,
+      Optional<String> date) {
+
+    /** Creates numbers without a series or a date. */
+    public Numbers(
+        NamespaceName namespace,
+        int count,
+        boolean early,
+        Optional<String> period,
+        List<String> ids) {
+      this(namespace, count, early, period, ids, Optional.empty(), Optional.empty());
+    }
+  }
 
   /**
    * A page of transactions, ordered by id.

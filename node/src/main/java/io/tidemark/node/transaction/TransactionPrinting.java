@@ -2,20 +2,17 @@ package io.tidemark.node.transaction;
 
 import io.tidemark.core.event.PersonRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceKey;
-import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.service.Transactions.Numbers;
 import io.tidemark.node.service.Transactions.TransactionStatus;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /** Builds the status of transactions, with their numbers formatted as IDs. */
@@ -34,10 +31,14 @@ final class TransactionPrinting {
   static boolean isKnownTo(View view, TenantId tenant, TransactionRecord row) {
     return row.items().stream()
         .filter(TransactionItem::isNumbered)
-        .map(
-            item ->
-                view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, item.namespace())))
-        .allMatch(namespace -> namespace != null && namespace.isFrozen());
+        .allMatch(
+            item -> {
+              NamespaceRecord namespace =
+                  view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, item.namespace()));
+              return namespace != null
+                  && namespace.isFrozen()
+                  && item.details().templateVersion() <= namespace.templateVersion();
+            });
   }
 
   TransactionStatus status(View view, TenantId tenant, TransactionRecord row, boolean replayed) {
@@ -65,17 +66,16 @@ final class TransactionPrinting {
   private Numbers numbers(View view, TenantId tenant, TransactionItem item) {
     NamespaceRecord namespace =
         view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, item.namespace()));
-    SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
-    if (!item.isNumbered() || namespace == null || rule == null) {
-      return new Numbers(item.namespace(), item.count(), item.early(), Optional.empty(), List.of());
-    }
+    boolean printed = item.isNumbered() && namespace != null;
     return new Numbers(
         item.namespace(),
         item.count(),
         item.early(),
-        Optional.of(item.label())
-            .filter(label -> !label.equals(PeriodLabel.NONE))
-            .map(PeriodLabel::value),
-        printing.ids(namespace, rule, item.label(), item.range(), item.epoch()));
+        Optional.of(item.label().value()).filter(label -> printed && !label.isEmpty()),
+        item.isNumbered() && namespace != null
+            ? printing.ids(namespace, item.label(), item.range(), item.epoch(), item.details())
+            : item.ids(),
+        Optional.of(item.details().series()).filter(series -> !series.isEmpty()),
+        Optional.of(item.details().date()).filter(date -> !date.isEmpty()));
   }
 }

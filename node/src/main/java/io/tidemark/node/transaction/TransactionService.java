@@ -1,8 +1,6 @@
 package io.tidemark.node.transaction;
 
 import io.tidemark.core.command.Command;
-import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.IssueScope;
@@ -15,12 +13,8 @@ import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionOutcome.TransactionStored;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
-import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.issue.IssuingService;
-import io.tidemark.node.issue.period.PeriodCalendar;
-import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.support.RandomBits;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClientCommands;
@@ -29,6 +23,9 @@ import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TenantShares;
+import io.tidemark.node.service.Idempotency;
+import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.Transactions;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
@@ -37,6 +34,7 @@ import io.tidemark.node.service.request.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +58,7 @@ public final class TransactionService implements Transactions {
   private final DiskGuard disk;
   private final TransactionIds ids;
   private final AttemptCheck attempts;
+  private final ItemPlaces places;
   private final TransactionPrinting printing;
 
   public TransactionService(
@@ -71,6 +70,32 @@ public final class TransactionService implements Transactions {
       DiskGuard disk,
       SequencePrinting printing,
       RandomBits random) {
+    this(
+        commands,
+        state,
+        quorumRead,
+        leaderTracker,
+        shares,
+        disk,
+        printing,
+        random,
+        _ -> Result.failure(Problem.unavailable(Problem.Code.NOT_READY, "no generator")));
+  }
+
+  /**
+   * @param generator issues IDs without checking permissions or quotas; blocks
+   */
+  public TransactionService(
+      ClientCommands commands,
+      StateReader state,
+      QuorumRead quorumRead,
+      LeaderTracker leaderTracker,
+      TenantShares shares,
+      DiskGuard disk,
+      SequencePrinting printing,
+      RandomBits random,
+      Function<IssueRequest, Result<IssuedIds>> generator) {
+    this.places = new ItemPlaces(state, generator);
     this.commands = commands;
     this.state = state;
     this.quorumRead = quorumRead;
@@ -84,8 +109,35 @@ public final class TransactionService implements Transactions {
 
   @Override
   public Result<TransactionStatus> reserve(RequestContext context, OpenRequest opening) {
-    long now = state.read(view -> view.cluster().replicatedTimeMillis());
-    String id = ids.idOf(opening.name(), context, now);
+    return switch (idOf(context, opening)) {
+      case Result.Failure<String>(Problem problem) -> Result.failure(problem);
+      case Result.Success<String>(String id) -> admitAndReserve(context, id, opening);
+    };
+  }
+
+  private Result<String> idOf(RequestContext context, OpenRequest opening) {
+    if (opening.items().isEmpty()) {
+      Problem tooNew = places.refusalBelowRegistry("reserving nothing");
+      if (tooNew != null) {
+        return Result.failure(tooNew);
+      }
+      if (!(opening.name() instanceof Name.Given)) {
+        // No key from a client has a line break, so this one can't collide with a key for
+        // /generate.
+        return places.ownId(
+            context,
+            opening.name() instanceof Name.ByKey(String key)
+                ? new Idempotency.ByKey("transactions\n" + key)
+                : null);
+      }
+    }
+    return Result.of(
+        ids.idOf(
+            opening.name(), context, state.read(view -> view.cluster().replicatedTimeMillis())));
+  }
+
+  private Result<TransactionStatus> admitAndReserve(
+      RequestContext context, String id, OpenRequest opening) {
     if (state.read(view -> isKnown(view, new TransactionKey(context.tenant(), id)))) {
       return retryingOnPeriodEnd(
           () -> reserve(context, id, opening)); // A replay is not charged again.
@@ -102,7 +154,7 @@ public final class TransactionService implements Transactions {
       }
       return Result.failure(noRoom);
     }
-    int count = opening.items().stream().mapToInt(Item::count).sum();
+    int count = Math.max(1, opening.items().stream().mapToInt(Item::count).sum());
     return switch (context.caller().quota().take(count)) {
       case Result.Failure<Long>(Problem problem) -> Result.failure(problem);
       case Result.Success<Long>(Long day) -> {
@@ -123,7 +175,7 @@ public final class TransactionService implements Transactions {
       return diskFull;
     }
     return Problem.limited(
-        "tenant %s has used up its share of the cluster's capacity for transactions; voided ones are deleted after a day if space is needed, committed ones after a week; %s"
+        "tenant %s has used up its share of the cluster's capacity for transactions; voided ones are deleted after a day if space is needed, committed ones with their documents; %s"
             .formatted(tenant, shares.advice()),
         RETRY_AFTER_SECONDS);
   }
@@ -137,15 +189,12 @@ public final class TransactionService implements Transactions {
       RequestContext context, String id, OpenRequest opening) {
     List<Wanted> wanted = new ArrayList<>();
     for (Item item : opening.items()) {
-      Result<Place> place = state.read(view -> place(view, context, item.namespace()));
+      Result<Place> place = places.toOpen(context, item);
       if (place instanceof Result.Failure<Place>(Problem problem)
           && problem.code() == Problem.Code.NAMESPACE_NOT_FOUND) {
         // It may have just been created through another node.
         Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-        place =
-            readFailure == null
-                ? state.read(view -> place(view, context, item.namespace()))
-                : Result.failure(readFailure);
+        place = readFailure == null ? places.toOpen(context, item) : Result.failure(readFailure);
       }
       switch (place) {
         case Result.Failure<Place>(Problem problem) -> {
@@ -155,10 +204,12 @@ public final class TransactionService implements Transactions {
             wanted.add(new Wanted(item.namespace(), item.count(), item.early(), found));
       }
     }
-    return decided(
-        context,
-        new TransactionCommand.Reserve(
-            id, wanted, opening.ref(), opening.life().toMillis(), opening.compensations()));
+    return explained(
+        decided(
+            context,
+            new TransactionCommand.Reserve(
+                id, wanted, opening.ref(), opening.life().toMillis(), opening.compensations())),
+        opening.items().stream().anyMatch(item -> item.date() != null));
   }
 
   @Override
@@ -185,9 +236,7 @@ public final class TransactionService implements Transactions {
               case Result.Success<TransactionRecord>(TransactionRecord known) ->
                   known.state() == TransactionState.UNKNOWN && !afterRestore
                       ? Result.failure(undecided(id))
-                      : decided(
-                          context,
-                          new TransactionCommand.Commit(id, places(context, known), attempt));
+                      : commit(context, known, attempt);
             });
   }
 
@@ -198,19 +247,29 @@ public final class TransactionService implements Transactions {
             .formatted(id));
   }
 
-  /** Returns the current periods of the transaction's namespaces. */
-  private List<Place> places(RequestContext context, TransactionRecord known) {
-    return state.read(
-        view ->
-            known.items().stream()
-                .map(
-                    item ->
-                        place(view, context, item.namespace())
-                                instanceof Result.Success<Place>(Place place)
-                            ? place
-                            // The namespace was deleted, but its numbers may already be reserved.
-                            : new Place(item.label(), item.period()))
-                .toList());
+  private Result<TransactionStatus> commit(
+      RequestContext context, TransactionRecord known, long attempt) {
+    return switch (places.toCommit(context, known)) {
+      case Result.Failure<List<Place>>(Problem problem) -> Result.failure(problem);
+      case Result.Success<List<Place>>(List<Place> found) ->
+          explained(
+              decided(context, new TransactionCommand.Commit(known.id(), found, attempt)),
+              known.items().stream()
+                  .anyMatch(item -> !item.isAssigned() && !item.details().date().isEmpty()));
+    };
+  }
+
+  /**
+   * If the caller chose the date, a period that is not open is no matter of clocks, and a retry
+   * won't help.
+   */
+  private static Result<TransactionStatus> explained(
+      Result<TransactionStatus> result, boolean dated) {
+    return dated
+            && isUntimely(result)
+            && result instanceof Result.Failure<TransactionStatus>(Problem problem)
+        ? Result.failure(Problem.refused(Problem.Code.PERIOD_NOT_OPEN, problem.detail()))
+        : result;
   }
 
   @Override
@@ -319,29 +378,6 @@ public final class TransactionService implements Transactions {
 
   private Optional<TransactionRecord> readLocal(TransactionKey key) {
     return state.read(view -> Optional.ofNullable(view.table(TransactionRecord.TABLE).get(key)));
-  }
-
-  /** Returns the current period of a namespace. */
-  private static Result<Place> place(View view, RequestContext context, NamespaceName name) {
-    NamespaceRecord namespace =
-        view.table(NamespaceRecord.TABLE).get(new NamespaceKey(context.tenant(), name));
-    if (namespace == null || namespace.deleted()) {
-      return Result.failure(IssuingService.unknown(context.tenant(), name));
-    }
-    SequenceRule rule = namespace.rule().sequence();
-    if (rule == null) {
-      return Result.failure(
-          Problem.refused(
-              Problem.Code.WRONG_KIND,
-              "only the numbers of a sequence belong to a transaction, and namespace %s is not a sequence"
-                  .formatted(name)));
-    }
-    Optional<PeriodCalendar> calendar = PeriodCalendar.of(rule);
-    if (calendar.isEmpty()) {
-      return Result.failure(PeriodCalendar.unknownZone(name, rule));
-    }
-    PeriodSpan span = calendar.get().at(view.cluster().replicatedTimeMillis());
-    return Result.of(new Place(span.label(), span.proposed()));
   }
 
   /** Retries if a period ended between the lookup and the commit. */

@@ -60,7 +60,8 @@ class DatedNumbersTest {
     Issuers target = issuers.get(node - 1);
     DocumentDate day = DocumentDate.parse(date).orElseThrow();
     return TestingNode.get(
-        TestingNode.later(() -> target.dated().issue(INVOICES, day, 1, () -> issueUndated(node))));
+        TestingNode.later(
+            () -> target.dated().issue(INVOICES, day, "", 1, () -> issueUndated(node))));
   }
 
   private Result<List<String>> issueUndated(int node) {
@@ -208,10 +209,13 @@ class DatedNumbersTest {
                 issuers
                     .getFirst()
                     .dated()
-                    .issue(TestingNode.key("plain"), day, 1, () -> issueUndated(1)))
+                    .issue(TestingNode.key("plain"), day, "", 1, () -> issueUndated(1)))
             .code());
     assertNull(
-        issuers.getFirst().dated().issue(TestingNode.key("nobody"), day, 1, () -> issueUndated(1)));
+        issuers
+            .getFirst()
+            .dated()
+            .issue(TestingNode.key("nobody"), day, "", 1, () -> issueUndated(1)));
   }
 
   @Test

@@ -70,5 +70,16 @@ public enum RejectionReason {
   COMPENSATION_CONFLICT,
   /** No destination allows calls to this URL. */
   DESTINATION_NOT_ALLOWED,
-  DESTINATION_NOT_FOUND
+  DESTINATION_NOT_FOUND,
+  /** The namespace issues nothing until an administrator resumes it after a restore. */
+  NAMESPACE_HELD,
+  /** The series is missing, malformed, or not printed by the template. */
+  SERIES_INVALID,
+  /** The date is before that of the line's last document. */
+  DATE_OUT_OF_ORDER,
+  REF_NOT_FOUND,
+  /** The ref belongs to a document of another series. */
+  REF_CONFLICT,
+  /** An imported row contradicts what the cluster has or may issue. */
+  IMPORT_CONFLICT
 }

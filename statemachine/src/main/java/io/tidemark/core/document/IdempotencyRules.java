@@ -7,10 +7,7 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.line.LineCommand;
-import io.tidemark.core.line.LineKey;
-import io.tidemark.core.line.LineOutcome;
-import io.tidemark.core.line.LineRules;
-import io.tidemark.core.line.RangeKey;
+import io.tidemark.core.line.SkipRules;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.state.EntryIdempotencyRecords;
@@ -19,7 +16,6 @@ import io.tidemark.core.state.IdempotencyRecord;
 import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.state.View;
-import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +32,6 @@ import org.jspecify.annotations.Nullable;
  *       delete a few at a time. They are never evicted early: when the table is full, new requests
  *       are rejected. With several tenants, a tenant is also rejected once it has as many records
  *       as there is room left.
- *   <li>The number of a document is permanent. The text of its ref can be erased, but not the hash
- *       by which it is found.
  * </ol>
  */
 public final class IdempotencyRules {
@@ -57,8 +51,10 @@ public final class IdempotencyRules {
     return switch (command) {
       case IdempotentCommand.Execute c -> execute(transition, envelope, c);
       case IdempotentCommand.KeepIds c -> keep(transition, envelope, c);
-      case IdempotentCommand.BindRef c -> bind(transition, envelope, c);
-      case IdempotentCommand.EraseRef c -> erase(transition, envelope, c);
+      case IdempotentCommand.BindRef c -> RefRules.bind(transition, envelope, c);
+      case IdempotentCommand.BindId c -> RefRules.bindId(transition, envelope, c);
+      case IdempotentCommand.CancelRef c -> RefRules.cancel(transition, envelope, c);
+      case IdempotentCommand.EraseRef c -> RefRules.erase(transition, envelope, c);
     };
   }
 
@@ -117,8 +113,9 @@ public final class IdempotencyRules {
 
   private static Outcome execute(Transition transition, Envelope envelope, Command command) {
     return switch (command) {
-      case LineCommand.ReserveRange c -> LineRules.reserveForOne(transition, envelope, c);
-      case LineCommand.RaiseHighWaterMark c -> LineRules.raise(transition, envelope, c);
+      case LineCommand.ReserveRange c -> RefRules.reserveByKey(transition, envelope, c);
+      case LineCommand.RaiseHighWaterMark c -> SkipRules.raise(transition, envelope, c);
+      case LineCommand.SkipValues c -> SkipRules.skip(transition, envelope, c);
       case IdempotentCommand.KeepIds c -> keep(transition, envelope, c);
       default ->
           Rejected.of(
@@ -148,78 +145,5 @@ public final class IdempotencyRules {
       }
     }
     return new IdempotentOutcome.IdsKept(command.ids());
-  }
-
-  private static Outcome bind(
-      Transition transition, Envelope envelope, IdempotentCommand.BindRef command) {
-    LineCommand.ReserveRange reservation = command.reservation();
-    NamespaceRecord namespace =
-        NamespaceRules.live(transition, envelope.tenant(), reservation.namespace());
-    if (namespace == null) {
-      return NamespaceRules.notFound(reservation.namespace());
-    }
-    RefKey key = RefKey.of(namespace, command.ref());
-    RefRecord known = transition.view().table(RefRecord.TABLE).get(key);
-    if (known != null) {
-      return new IdempotentOutcome.RefBound(namespace.number(), known, true);
-    }
-    if (command.ref().isEmpty()
-        || command.ref().length() > IdempotentCommand.BindRef.REF_LENGTH_MAX
-        || reservation.countMin() != 1
-        || reservation.countWanted() != 1) {
-      return Rejected.of(
-          RejectionReason.BAD_COMMAND,
-          "a document has one number, and a name of 1..255 characters");
-    }
-    if (transition.view().table(RefRecord.TABLE).rows() >= transition.limits().documents()) {
-      return Rejected.of(
-          RejectionReason.LIMIT_REACHED,
-          "the cluster has reached its limit of documents; "
-              + HistoryLimits.advice(transition.view()));
-    }
-    Outcome outcome = LineRules.reserveForOne(transition, envelope, reservation);
-    if (!(outcome instanceof LineOutcome.RangeReserved reserved)) {
-      return outcome;
-    }
-    RefRecord bound =
-        new RefRecord(
-            command.ref(),
-            reserved.label(),
-            reserved.period(),
-            reserved.range().first(),
-            transition.replicatedTimeMillis(),
-            transition.cluster().epoch());
-    transition.put(RefRecord.TABLE, key, bound);
-    transition.put(RefOfValue.TABLE, valueKey(namespace, bound), new RefOfValue(key.ref()));
-    return new IdempotentOutcome.RefBound(namespace.number(), bound, false);
-  }
-
-  /** Erases a ref. This also works in a deleted namespace, whose documents keep their numbers. */
-  private static Outcome erase(
-      Transition transition, Envelope envelope, IdempotentCommand.EraseRef command) {
-    NamespaceRecord namespace =
-        transition
-            .view()
-            .table(NamespaceRecord.TABLE)
-            .get(new NamespaceKey(envelope.tenant(), command.namespace()));
-    if (namespace == null) {
-      return NamespaceRules.notFound(command.namespace());
-    }
-    RefKey key = new RefKey(namespace.tenant(), namespace.number(), command.ref());
-    RefRecord known = transition.view().table(RefRecord.TABLE).get(key);
-    if (known == null) {
-      return Rejected.of(RejectionReason.BAD_COMMAND, "no document of that name has a number");
-    }
-    boolean erased = known.ref().isEmpty();
-    RefRecord nameless = known.withoutName();
-    if (!erased) {
-      transition.put(RefRecord.TABLE, key, nameless);
-    }
-    return new IdempotentOutcome.RefBound(namespace.number(), nameless, erased);
-  }
-
-  private static RangeKey valueKey(NamespaceRecord namespace, RefRecord ref) {
-    return new RangeKey(
-        new LineKey(namespace.tenant(), namespace.number(), ref.label()), ref.value());
   }
 }

@@ -8,7 +8,7 @@ import io.tidemark.core.value.RequestHash;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Idempotent commands, decided by {@link IdempotencyRules}. */
+/** Idempotent commands, decided by {@link IdempotencyRules} and {@link RefRules}. */
 public sealed interface IdempotentCommand extends Command {
 
   @Override
@@ -22,8 +22,8 @@ public sealed interface IdempotentCommand extends Command {
    * @param request the hash of the caller and the idempotency key
    * @param fingerprint the hash of the request's parameters, to detect reuse of the key for another
    *     request
-   * @param command {@link LineCommand.ReserveRange}, {@link LineCommand.RaiseHighWaterMark} or
-   *     {@link KeepIds}
+   * @param command {@link LineCommand.ReserveRange}, {@link LineCommand.RaiseHighWaterMark}, {@link
+   *     LineCommand.SkipValues} or {@link KeepIds}
    */
   record Execute(RequestHash request, RequestHash fingerprint, Command command)
       implements IdempotentCommand {
@@ -66,6 +66,35 @@ public sealed interface IdempotentCommand extends Command {
     @Override
     public int featureLevel() {
       return Math.max(FeatureLevel.ACCESS, reservation.featureLevel());
+    }
+  }
+
+  /**
+   * Gives a document an ID that the proposer generated, or returns the ID that it already has.
+   *
+   * @param ref as in {@link BindRef}
+   */
+  record BindId(String ref, NamespaceName namespace, String id) implements IdempotentCommand {
+    @Override
+    public int featureLevel() {
+      return FeatureLevel.REGISTRY;
+    }
+  }
+
+  /**
+   * Cancels a document. It keeps its ref and its ID.
+   *
+   * @param ref the ref's hash, as in {@link RefKey}
+   */
+  record CancelRef(NamespaceName namespace, RequestHash ref, String reason)
+      implements IdempotentCommand {
+
+    /** The maximum length of a reason. */
+    public static final int REASON_LENGTH_MAX = 255;
+
+    @Override
+    public int featureLevel() {
+      return FeatureLevel.REGISTRY;
     }
   }
 

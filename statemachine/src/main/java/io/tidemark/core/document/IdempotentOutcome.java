@@ -27,7 +27,7 @@ public sealed interface IdempotentOutcome extends Outcome {
   /**
    * The document's number.
    *
-   * @param replayed whether nothing changed, because the ref was already bound or already erased
+   * @param replayed whether nothing changed, because the ref was already bound, cancelled or erased
    */
   record RefBound(long namespaceNumber, RefRecord ref, boolean replayed)
       implements IdempotentOutcome {}

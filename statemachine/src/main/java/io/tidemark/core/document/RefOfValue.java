@@ -6,7 +6,7 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.RequestHash;
 
 /**
- * The reverse index from a number to its document. The key is the line and the value.
+ * The reverse index from a number to its document. The key is the line and its last value.
  *
  * @param document the hash in the document's {@link RefKey}
  */

@@ -1,41 +1,58 @@
 package io.tidemark.core.document;
 
-import io.tidemark.core.line.LineKey;
-import io.tidemark.core.line.RangeKey;
+import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.TableId;
-import io.tidemark.core.state.View;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The number of a document.
+ * A document that has a ref, was numbered with an idempotency key, or was imported.
  *
- * @param ref the caller's name for the document; empty after erasure
+ * @param ref the caller's name for the document; empty if it has none, or after erasure
  * @param label the period of the number
  * @param period the start and end of that period; {@link TimeWindow#EMPTY} without reset
+ * @param value the first value; 0 unless the namespace is a sequence
  * @param boundMillis the replicated time at which the number was assigned
  * @param epoch the cluster's epoch at that time; some templates print it
  */
 public record RefRecord(
-    String ref, PeriodLabel label, TimeWindow period, long value, long boundMillis, long epoch) {
+    String ref,
+    PeriodLabel label,
+    TimeWindow period,
+    long value,
+    long boundMillis,
+    long epoch,
+    DocumentDetails details,
+    RegisterEntry entry) {
 
   /** Where these records are stored. */
   public static final TableId<RefKey, RefRecord> TABLE =
       new TableId<>("refs", 22, FeatureLevel.ACCESS, 20_000_000);
 
-  /** Returns a copy with the ref erased. */
-  RefRecord withoutName() {
-    return new RefRecord("", label, period, value, boundMillis, epoch);
+  /** Creates a record as it is stored below feature level 6. */
+  public RefRecord(
+      String ref, PeriodLabel label, TimeWindow period, long value, long boundMillis, long epoch) {
+    this(ref, label, period, value, boundMillis, epoch, DocumentDetails.NONE, RegisterEntry.NONE);
   }
 
-  /** Returns the document that has this number, or null. */
-  public static @Nullable RefRecord ofValue(View view, LineKey line, long value) {
-    RefOfValue found = view.table(RefOfValue.TABLE).get(new RangeKey(line, value));
-    return found == null
-        ? null
-        : view.table(TABLE)
-            .get(new RefKey(line.tenant(), line.namespaceNumber(), found.document()));
+  public boolean isCancelled() {
+    return entry.cancelReason() != null;
+  }
+
+  /** Returns the values of a sequence's document. */
+  public IdRange range(SequenceRule rule) {
+    return new IdRange(value, value + entry.count() * rule.step(), rule.step());
+  }
+
+  /** Returns a copy with the ref erased. */
+  RefRecord withoutName() {
+    return new RefRecord("", label, period, value, boundMillis, epoch, details, entry);
+  }
+
+  RefRecord withEntry(RegisterEntry other) {
+    return new RefRecord(ref, label, period, value, boundMillis, epoch, details, other);
   }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.core.line;
 
 import io.tidemark.core.state.TableId;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
 
 /**
@@ -11,9 +12,27 @@ import io.tidemark.core.value.FeatureLevel;
  * @param timeMillis replicated time
  * @param by the principal that caused the gap; empty for the cluster itself
  * @param transaction the transaction that reserved the values; empty if there was none
+ * @param details what its IDs print, as far as that is known
  */
 public record GapRecord(
-    long end, Cause cause, String reason, long timeMillis, String by, String transaction) {
+    long end,
+    Cause cause,
+    String reason,
+    long timeMillis,
+    String by,
+    String transaction,
+    DocumentDetails details) {
+
+  /** A gap whose IDs print only their period and value. */
+  public GapRecord(
+      long end, Cause cause, String reason, long timeMillis, String by, String transaction) {
+    this(end, cause, reason, timeMillis, by, transaction, DocumentDetails.NONE);
+  }
+
+  /** Returns a copy that ends elsewhere. */
+  GapRecord withEnd(long other) {
+    return new GapRecord(other, cause, reason, timeMillis, by, transaction, details);
+  }
 
   /** Where these records are stored. */
   public static final TableId<RangeKey, GapRecord> TABLE =
@@ -29,6 +48,17 @@ public record GapRecord(
     /** An operator raised the mark. */
     RAISED,
     /** The cluster was restored from a backup, after which the old one may have issued them. */
-    RESTORED
+    RESTORED,
+    /** Another system issued them. */
+    EXTERNAL,
+    /** An import had a higher number, but not these. */
+    NOT_IMPORTED;
+
+    /**
+     * Returns whether this cluster never gave the values to anyone, so that they can be imported.
+     */
+    boolean isSkip() {
+      return this == RAISED || this == RESTORED || this == EXTERNAL || this == NOT_IMPORTED;
+    }
   }
 }

@@ -3,11 +3,16 @@ package io.tidemark.core.line;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
 
-/** Commands on number lines, decided by {@link LineRules} and {@link RangeHistory}. */
+/**
+ * Commands on number lines, decided by {@link LineRules}, {@link SkipRules} and {@link
+ * RangeHistory}.
+ */
 public sealed interface LineCommand extends Command {
 
   /** How long before a period starts its values may be reserved. */
@@ -22,9 +27,9 @@ public sealed interface LineCommand extends Command {
    * @param countWanted the preferred number of values, at most {@link SequenceRule#RANGE_SIZE_MAX}
    * @param period the start and end of the label's period according to the proposer's time zone
    *     data; {@link TimeWindow#EMPTY} if the sequence never resets
-   * @param late whether a period that has ended is acceptable while the rule keeps it open. Set
-   *     only if the caller named the period, so that a node with a wrong clock can't continue an
-   *     old one
+   * @param late whether a period that has ended or not begun is acceptable while the rule keeps it
+   *     open. Set only if the caller named the period, so that a node with a wrong clock can't
+   *     continue an old one
    */
   record ReserveRange(
       NamespaceName namespace,
@@ -33,8 +38,21 @@ public sealed interface LineCommand extends Command {
       long countMin,
       long countWanted,
       TimeWindow period,
-      boolean late)
+      boolean late,
+      DocumentDetails details)
       implements LineCommand {
+
+    /** Reserves without a series or a date. */
+    public ReserveRange(
+        NamespaceName namespace,
+        long generation,
+        PeriodLabel label,
+        long countMin,
+        long countWanted,
+        TimeWindow period,
+        boolean late) {
+      this(namespace, generation, label, countMin, countWanted, period, late, DocumentDetails.NONE);
+    }
 
     /** Reserves from the line of a period that has not ended. */
     public ReserveRange(
@@ -59,6 +77,9 @@ public sealed interface LineCommand extends Command {
 
     @Override
     public int featureLevel() {
+      if (!details.equals(DocumentDetails.NONE)) {
+        return FeatureLevel.REGISTRY;
+      }
       return late ? NamespaceRule.STATUTORY_LEVEL : period.equals(TimeWindow.EMPTY) ? 1 : 2;
     }
   }
@@ -90,6 +111,35 @@ public sealed interface LineCommand extends Command {
     @Override
     public int featureLevel() {
       return period.equals(TimeWindow.EMPTY) ? 1 : 2;
+    }
+  }
+
+  /**
+   * Raises a line's high-water mark, and says why.
+   *
+   * @param series required if series have their own lines; otherwise ignored
+   * @param to as in {@link RaiseHighWaterMark}
+   * @param cause {@code RAISED}, or {@code EXTERNAL} to continue after another system, which can be
+   *     repeated while the mark stands at {@code to}
+   * @param reason free text; may be empty
+   */
+  record SkipValues(
+      NamespaceName namespace,
+      long generation,
+      String series,
+      PeriodLabel label,
+      TimeWindow period,
+      long to,
+      GapRecord.Cause cause,
+      String reason)
+      implements LineCommand {
+
+    /** The maximum length of a reason. */
+    public static final int REASON_LENGTH_MAX = 255;
+
+    @Override
+    public int featureLevel() {
+      return FeatureLevel.REGISTRY;
     }
   }
 }

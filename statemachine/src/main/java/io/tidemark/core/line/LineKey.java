@@ -7,7 +7,7 @@ import java.util.Comparator;
 /**
  * Key of a number line: tenant, the namespace's never-reused number, period label.
  *
- * @param namespaceNumber at least 1
+ * @param namespaceNumber at least 1; for a series with its own lines, {@link SeriesRecord#number}
  */
 public record LineKey(TenantId tenant, long namespaceNumber, PeriodLabel label)
     implements Comparable<LineKey> {

@@ -1,6 +1,7 @@
 package io.tidemark.core.line;
 
 import io.tidemark.core.command.Outcome;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
@@ -11,13 +12,29 @@ public sealed interface LineOutcome extends Outcome {
   /**
    * The values belong exclusively and permanently to the proposer.
    *
+   * @param namespaceNumber as in the line's {@link LineKey}
    * @param generation the namespace's generation at the time of the reservation
    * @param period when IDs with this label may be issued, which overrides the proposer's time zone
    *     data; {@link TimeWindow#EMPTY} if the sequence never resets
    */
   record RangeReserved(
-      long namespaceNumber, PeriodLabel label, IdRange range, long generation, TimeWindow period)
+      long namespaceNumber,
+      PeriodLabel label,
+      IdRange range,
+      long generation,
+      TimeWindow period,
+      DocumentDetails details)
       implements LineOutcome {
+
+    /** A range whose IDs print only their period and value. */
+    public RangeReserved(
+        long namespaceNumber,
+        PeriodLabel label,
+        IdRange range,
+        long generation,
+        TimeWindow period) {
+      this(namespaceNumber, label, range, generation, period, DocumentDetails.NONE);
+    }
 
     /** A range of a line that never resets. */
     public RangeReserved(long namespaceNumber, PeriodLabel label, IdRange range, long generation) {

@@ -15,6 +15,7 @@ import io.tidemark.core.value.TimeWindow;
  *     per incarnation; {@link IncarnationNumber#NONE} if there was none
  * @param period when values may be reserved, as stated by the line's first proposer; {@link
  *     TimeWindow#EMPTY} for a line that never resets
+ * @param lastDay the latest date of its documents while the rule is chronological; else empty
  */
 public record LineRecord(
     long highWaterMark,
@@ -22,10 +23,22 @@ public record LineRecord(
     int rangesKept,
     long raiseNonce,
     IncarnationNumber raiseIncarnation,
-    TimeWindow period) {
+    TimeWindow period,
+    String lastDay) {
 
   /** Where these records are stored. */
   public static final TableId<LineKey, LineRecord> TABLE = new TableId<>("lines", 2);
+
+  /** A line without a last date. */
+  public LineRecord(
+      long highWaterMark,
+      long reservedTotal,
+      int rangesKept,
+      long raiseNonce,
+      IncarnationNumber raiseIncarnation,
+      TimeWindow period) {
+    this(highWaterMark, reservedTotal, rangesKept, raiseNonce, raiseIncarnation, period, "");
+  }
 
   /** A line that never resets. */
   public LineRecord(
@@ -39,6 +52,12 @@ public record LineRecord(
 
   LineRecord withRangesKept(int count) {
     return new LineRecord(
-        highWaterMark, reservedTotal, count, raiseNonce, raiseIncarnation, period);
+        highWaterMark, reservedTotal, count, raiseNonce, raiseIncarnation, period, lastDay);
+  }
+
+  /** Returns a copy whose mark has skipped values. */
+  public LineRecord withMark(long mark) {
+    return new LineRecord(
+        mark, reservedTotal, rangesKept, raiseNonce, raiseIncarnation, period, lastDay);
   }
 }

@@ -6,13 +6,10 @@ import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.NamespaceRules;
-import io.tidemark.core.namespace.PromisedRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.Transition;
-import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceName;
@@ -20,10 +17,9 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.period.Reset;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Decides every reservation. No other rule moves a high-water mark. */
+/** Decides every reservation. Only {@link #raiseMark} moves a high-water mark. */
 public final class LineRules {
 
   /** What values are reserved for. */
@@ -71,52 +67,6 @@ public final class LineRules {
                 .formatted(name));
   }
 
-  /**
-   * Returns how many values can still be promised. The commit may fall in a later period, from
-   * which nodes may already be reserving, so this is the minimum over this line and all later ones.
-   */
-  public static long promisable(
-      Transition transition, NamespaceRecord namespace, PeriodLabel label, TimeWindow period) {
-    long[] least = {left(transition, namespace, label, period)};
-    SequenceRule rule = namespace.rule().sequence();
-    if (rule == null || label.equals(PeriodLabel.NONE)) {
-      return least[0];
-    }
-    long promised = PromisedRecord.count(transition.view(), namespace.key());
-    LineKey present = new LineKey(namespace.tenant(), namespace.number(), label);
-    transition
-        .view()
-        .table(LineRecord.TABLE)
-        .scanGroup(
-            present,
-            key ->
-                key.tenant().equals(present.tenant())
-                    && key.namespaceNumber() == present.namespaceNumber(),
-            (key, line) -> {
-              long left = rule.bounded().remainingFrom(line.highWaterMark()) - promised;
-              least[0] = Math.min(least[0], left);
-              return true;
-            });
-    return least[0];
-  }
-
-  /** Returns how many values of a period can still be reserved or promised. */
-  private static long left(
-      Transition transition, NamespaceRecord namespace, PeriodLabel label, TimeWindow period) {
-    SequenceRule rule = namespace.rule().sequence();
-    if (rule == null) {
-      return 0;
-    }
-    LineRecord line =
-        stored(transition, new LineKey(namespace.tenant(), namespace.number(), label), namespace);
-    long mark =
-        line == null
-            ? namespace.firstValueOf(transition.cluster().floor(), rule, label, period)
-            : line.highWaterMark();
-    return rule.bounded().remainingFrom(mark)
-        - PromisedRecord.count(transition.view(), namespace.key());
-  }
-
   private static Outcome reserve(
       Transition transition, Envelope envelope, LineCommand.ReserveRange command, Purpose purpose) {
     NamespaceRecord namespace =
@@ -148,19 +98,34 @@ public final class LineRules {
           "counts %d to %d are not within 1..%d"
               .formatted(command.countMin(), command.countWanted(), SequenceRule.RANGE_SIZE_MAX));
     }
-    LineKey key = new LineKey(namespace.tenant(), namespace.number(), command.label());
+    // A node that issues from memory prints the date by its own clock.
+    boolean needsDate =
+        purpose == Purpose.HOLDING ? rule.numbering().chronological() : rule.needsDate();
+    String series = command.details().series();
+    Rejected refusal = inadmissible(transition, namespace, rule, command, needsDate);
+    if (refusal == null && purpose != Purpose.PROMISE) {
+      refusal = Lines.noRoomForSeries(transition, namespace, series);
+    }
+    if (refusal != null) {
+      return refusal;
+    }
+    LineKey key = Lines.open(transition, namespace, series, command.label());
     LineRecord stored = stored(transition, key, namespace);
-    Rejected untimely =
-        PeriodRules.refusal(transition, key, namespace, command.period(), command.late(), stored);
-    if (untimely != null) {
-      return untimely;
+    refusal =
+        PeriodRules.refusal(
+            transition, key.label(), namespace, command.period(), command.late(), stored);
+    if (refusal == null) {
+      refusal = DetailRules.outOfOrder(namespace, rule, stored, command.details());
+    }
+    if (refusal != null) {
+      return refusal;
     }
     LineRecord line =
         stored == null && purpose == Purpose.PROMISE
-            ? fresh(transition, key, namespace, rule, command.period())
+            ? fresh(transition, key, namespace, command.period())
             : orFresh(transition, key, stored, namespace, rule, command.period());
     return line == null
-        ? full()
+        ? NamespaceRules.full()
         : reserve(transition, envelope, command, purpose, key, line, namespace, rule.bounded());
   }
 
@@ -174,7 +139,7 @@ public final class LineRules {
       NamespaceRecord namespace,
       SequenceRule rule) {
     long first = line.highWaterMark();
-    long promised = PromisedRecord.count(transition.view(), namespace.key());
+    long promised = Lines.promised(transition.view(), namespace, command.details().series());
     long remaining = Math.max(0, rule.remainingFrom(first) - promised);
     if (remaining < command.countMin()) {
       return Rejected.of(
@@ -182,11 +147,15 @@ public final class LineRules {
           rule.shortage(namespace.name(), remaining, promised, command.countMin()));
     }
     long count = Math.min(remaining, command.countWanted());
-    RangeHistory.requireNothingFrom(transition.view(), key, first);
+    // There can be millions of series, so their lines have no history of ranges.
+    boolean hasRanges = key.namespaceNumber() == namespace.number();
+    if (hasRanges) {
+      RangeHistory.requireNothingFrom(transition.view(), key, first);
+    }
     IdRange range = new IdRange(first, first + count * rule.step(), rule.step());
     // The first range of a line is always recorded, as evidence that the line was started.
     int kept =
-        purpose == Purpose.HOLDING || line.reservedTotal() == 0
+        hasRanges && (purpose == Purpose.HOLDING || line.reservedTotal() == 0)
             ? RangeHistory.record(transition, envelope, key, line, range)
             : line.rangesKept();
     LineRecord raised =
@@ -196,99 +165,69 @@ public final class LineRules {
             kept,
             line.raiseNonce(),
             line.raiseIncarnation(),
-            line.period());
+            line.period(),
+            DetailRules.lastDay(rule, line, command.details()));
     raiseMark(transition, key, line, raised, rule);
     NamespaceRules.markReserved(transition, namespace);
-    PeriodRules.shrinkClosedBefore(transition, key, rule);
+    if (hasRanges) {
+      PeriodRules.shrinkClosedBefore(transition, key, rule);
+    }
     return new LineOutcome.RangeReserved(
-        namespace.number(), command.label(), range, namespace.generation(), line.period());
+        key.namespaceNumber(),
+        command.label(),
+        range,
+        namespace.generation(),
+        line.period(),
+        command.details().withTemplateVersion(namespace.templateVersion()));
   }
 
-  public static Outcome raise(
-      Transition transition, Envelope envelope, LineCommand.RaiseHighWaterMark command) {
-    NamespaceRecord namespace =
-        NamespaceRules.live(transition, envelope.tenant(), command.namespace());
-    if (namespace == null) {
-      return NamespaceRules.notFound(command.namespace());
+  /** Returns a rejection if the namespace is held, or the series or the date doesn't fit it. */
+  static @Nullable Rejected inadmissible(
+      Transition transition,
+      NamespaceRecord namespace,
+      SequenceRule rule,
+      LineCommand.ReserveRange command,
+      boolean needsDate) {
+    Rejected refusal = DetailRules.held(transition.view(), namespace);
+    if (refusal == null) {
+      refusal = DetailRules.seriesRefusal(namespace, command.details().series());
     }
-    SequenceRule unbounded = namespace.rule().sequence();
-    if (unbounded == null) {
-      return wrongKind(namespace);
-    }
-    LineKey key = new LineKey(namespace.tenant(), namespace.number(), command.label());
-    LineRecord stored = stored(transition, key, namespace);
-    Rejected untimely =
-        PeriodRules.refusal(transition, key, namespace, command.period(), true, stored);
-    if (untimely != null) {
-      return new Rejected(
-          RejectionReason.RULE_INVALID,
-          untimely.detail(),
-          List.of(new FieldFault("period", untimely.detail())));
-    }
-    SequenceRule rule = unbounded.bounded();
-    if (command.to() < 0 || command.to() > rule.max()) {
-      return new Rejected(
-          RejectionReason.RULE_INVALID,
-          "a mark can't be raised to %d; it must be within 0..%d, the namespace's max"
-              .formatted(command.to(), rule.max()),
-          List.of(
-              new FieldFault("to", "%d is not within 0..%d".formatted(command.to(), rule.max()))));
-    }
-    LineRecord line = orFresh(transition, key, stored, namespace, rule, command.period());
-    if (line == null) {
-      return full();
-    }
-    long to = rule.alignUp(command.to());
-    if (line.raiseNonce() == envelope.nonce()
-        && line.raiseIncarnation().equals(envelope.incarnation())) {
-      return new LineOutcome.HighWaterMarkRaised(line.highWaterMark(), line.highWaterMark());
-    }
-    if (to <= line.highWaterMark()) {
-      return Rejected.of(
-          RejectionReason.MARK_NOT_RAISED,
-          "the high-water mark of %s stands at %d and only moves forward, not to %d"
-              .formatted(namespace.name(), line.highWaterMark(), command.to()));
-    }
-    long promised = PromisedRecord.count(transition.view(), namespace.key());
-    if (rule.remainingFrom(to) < promised) {
-      return Rejected.of(
-          RejectionReason.NUMBERS_PROMISED,
-          "a mark at %d would leave %d values, and open transactions need %d; commit or void them first"
-              .formatted(command.to(), rule.remainingFrom(to), promised));
-    }
-    passOver(
-        transition, key, line.highWaterMark(), to, GapRecord.Cause.RAISED, envelope.principal());
-    raiseMark(
-        transition,
-        key,
-        line,
-        new LineRecord(
-            to,
-            line.reservedTotal(),
-            line.rangesKept(),
-            envelope.nonce(),
-            envelope.incarnation(),
-            line.period()),
-        rule);
-    NamespaceRules.markReserved(transition, namespace);
-    return new LineOutcome.HighWaterMarkRaised(line.highWaterMark(), to);
+    return refusal != null
+        ? refusal
+        : DetailRules.dateRefusal(rule, command.label(), command.details(), needsDate);
   }
 
   /** Stores a higher mark. Every command that moves a mark goes through this method. */
-  private static void raiseMark(
+  static void raiseMark(
       Transition transition, LineKey key, LineRecord from, LineRecord to, SequenceRule rule) {
     if (to.highWaterMark() <= from.highWaterMark()) {
       throw new BrokenInvariantException(
           "the high-water mark of %s would not rise: %d to %d"
               .formatted(key, from.highWaterMark(), to.highWaterMark()));
     }
+    begin(transition, key, from, rule);
+    transition.put(LineRecord.TABLE, key, to);
+  }
+
+  /** Stores a line unless it is stored already, and explains the values that a restore skipped. */
+  static void begin(Transition transition, LineKey key, LineRecord line, SequenceRule rule) {
     if (transition.view().table(LineRecord.TABLE).get(key) == null) {
-      passOver(transition, key, rule.start(), from.highWaterMark(), GapRecord.Cause.RESTORED, "");
+      passOver(
+          transition,
+          key,
+          rule.start(),
+          new GapRecord(
+              line.highWaterMark(),
+              GapRecord.Cause.RESTORED,
+              "",
+              transition.replicatedTimeMillis(),
+              "",
+              ""));
       if (transition.isNearlyFull()) {
         PeriodRules.deleteOldest(transition, key, rule);
       }
+      transition.put(LineRecord.TABLE, key, line);
     }
-    transition.put(LineRecord.TABLE, key, to);
   }
 
   /**
@@ -299,7 +238,10 @@ public final class LineRules {
       Transition transition, LineKey key, NamespaceRecord namespace) {
     LineRecord line = transition.view().table(LineRecord.TABLE).get(key);
     boolean begun =
-        namespace.reserved() && key.label().equals(PeriodLabel.NONE) && !hasPeriods(namespace);
+        namespace.reserved()
+            && key.label().equals(PeriodLabel.NONE)
+            && !hasPeriods(namespace)
+            && !Lines.areBySeries(namespace);
     if (line == null && (begun || RangeHistory.isKept(transition.view(), key))) {
       throw new BrokenInvariantException(
           "%s has issued values, but its high-water mark is missing".formatted(key));
@@ -313,7 +255,7 @@ public final class LineRules {
   }
 
   /** Returns the stored line or a new one, or null if there is no room for a new one. */
-  private static @Nullable LineRecord orFresh(
+  static @Nullable LineRecord orFresh(
       Transition transition,
       LineKey key,
       @Nullable LineRecord stored,
@@ -326,17 +268,13 @@ public final class LineRules {
     // When the state is nearly full, a new period's line must replace one that can be deleted.
     return transition.isNearlyFull() && PeriodRules.deletable(transition, key, rule) == null
         ? null
-        : fresh(transition, key, namespace, rule, period);
+        : fresh(transition, key, namespace, period);
   }
 
   private static LineRecord fresh(
-      Transition transition,
-      LineKey key,
-      NamespaceRecord namespace,
-      SequenceRule rule,
-      TimeWindow period) {
+      Transition transition, LineKey key, NamespaceRecord namespace, TimeWindow period) {
     return new LineRecord(
-        namespace.firstValueOf(transition.cluster().floor(), rule, key.label(), period),
+        Lines.firstValue(transition.view(), namespace, key.label(), period),
         0,
         0,
         0,
@@ -351,54 +289,10 @@ public final class LineRules {
             .formatted(namespace.name(), NamespaceRules.textOf(namespace.rule().kind())));
   }
 
-  private static Rejected full() {
-    return NamespaceRules.full();
-  }
-
-  /** Returns how many values the fullest open line would have left under a new rule. */
-  public static long leftUnder(Transition transition, NamespaceRecord stored, NamespaceRule next) {
-    SequenceRule rule = next.sequence();
-    if (rule == null) {
-      return 0;
-    }
-    SequenceRule bounded = rule.bounded();
-    if (rule.reset() == Reset.NONE) {
-      LineKey only = new LineKey(stored.tenant(), stored.number(), PeriodLabel.NONE);
-      LineRecord line = stored(transition, only, stored);
-      return bounded.remainingFrom(
-          line == null
-              ? stored.firstValueOf(
-                  transition.cluster().floor(), rule, PeriodLabel.NONE, TimeWindow.EMPTY)
-              : line.highWaterMark());
-    }
-    long[] least = {bounded.remainingFrom(rule.start())};
-    transition
-        .view()
-        .table(LineRecord.TABLE)
-        .scanGroup(
-            new LineKey(stored.tenant(), stored.number(), PeriodLabel.NONE),
-            key -> key.tenant().equals(stored.tenant()) && key.namespaceNumber() == stored.number(),
-            (key, line) -> {
-              if (line.period().endMillis() > transition.replicatedTimeMillis()) {
-                least[0] = Math.min(least[0], bounded.remainingFrom(line.highWaterMark()));
-              }
-              return true;
-            });
-    return least[0];
-  }
-
-  /**
-   * Records a gap for the values that a high-water mark skips, if any.
-   *
-   * @param by the principal that caused it; empty for the cluster itself
-   */
-  private static void passOver(
-      Transition transition, LineKey line, long from, long to, GapRecord.Cause cause, String by) {
-    if (from < to && transition.featureLevel() >= GapRecord.TABLE.featureLevel()) {
-      transition.put(
-          GapRecord.TABLE,
-          new RangeKey(line, from),
-          new GapRecord(to, cause, "", transition.replicatedTimeMillis(), by, ""));
+  /** Records a gap for the values that a high-water mark skips, if any. */
+  static void passOver(Transition transition, LineKey line, long from, GapRecord gap) {
+    if (from < gap.end() && transition.featureLevel() >= GapRecord.TABLE.featureLevel()) {
+      transition.put(GapRecord.TABLE, new RangeKey(line, from), gap);
     }
   }
 }

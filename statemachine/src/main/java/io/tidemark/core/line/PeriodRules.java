@@ -26,12 +26,13 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>A period's line is open from shortly before the period starts until it ends, in replicated
  *       time. So an ID has the right date if the clocks of a majority are right. For requests that
- *       name the period, it stays open after its end for the rule's current {@code late} duration.
+ *       name the period, it stays open after its end for the rule's current {@code late} duration,
+ *       and opens its {@code early} duration before its start.
  *   <li>The first proposer sets the start and end, which must be possible in some time zone. Later
  *       proposers get the stored ones, because their time zone data may differ.
- *   <li>Only a line in mode {@code range} opens before its period starts. Periods are consecutive
- *       and replicated time never decreases, so in the other modes periods increase in log order,
- *       as values do.
+ *   <li>For other requests, only a line in mode {@code range} opens before its period starts.
+ *       Periods are consecutive and replicated time never decreases, so in the other modes periods
+ *       increase in log order, as values do.
  *   <li>Uniqueness depends only on the line's high-water mark, not on these rules.
  *   <li>When the state is nearly full, a mark is deleted only if its period is closed for every end
  *       time that a proposer could claim. Increasing {@code late} never reopens a period whose mark
@@ -53,13 +54,42 @@ final class PeriodRules {
    */
   static @Nullable Rejected refusal(
       Transition transition,
-      LineKey key,
+      PeriodLabel label,
       NamespaceRecord namespace,
       TimeWindow proposed,
       boolean late,
       @Nullable LineRecord stored) {
     SequenceRule rule = Objects.requireNonNull(namespace.rule().sequence());
-    PeriodLabel label = key.label();
+    Rejected invalid = invalid(rule, label, proposed);
+    if (invalid != null || rule.reset() == Reset.NONE) {
+      return invalid;
+    }
+    long time = transition.replicatedTimeMillis();
+    TimeWindow window = stored == null ? proposed : stored.period();
+    if (late && window.endMillis() <= time) {
+      return overdue(label, window.endMillis(), rule, time, stored == null ? namespace : null);
+    }
+    long aheadMillisMax =
+        rule.mode() == SequenceMode.RANGE ? LineCommand.PERIOD_AHEAD_MILLIS_MAX : 0;
+    return untimely(
+        time, label, window, Math.max(aheadMillisMax, late ? rule.numbering().earlyMillis() : 0));
+  }
+
+  /**
+   * Like {@link #refusal}, but accepts every period of the past. That is safe for gapless
+   * sequences, whose marks are never deleted.
+   */
+  static @Nullable Rejected refusalOfGapless(
+      SequenceRule rule, PeriodLabel label, TimeWindow period, long time) {
+    Rejected invalid = invalid(rule, label, period);
+    return invalid != null || period.endMillis() <= time
+        ? invalid
+        : untimely(time, label, period, rule.numbering().earlyMillis());
+  }
+
+  /** Returns a rejection if the rule has no such period, or null. */
+  private static @Nullable Rejected invalid(
+      SequenceRule rule, PeriodLabel label, TimeWindow proposed) {
     if (rule.reset() == Reset.NONE) {
       return label.equals(PeriodLabel.NONE) && proposed.equals(TimeWindow.EMPTY)
           ? null
@@ -73,7 +103,7 @@ final class PeriodRules {
     if (!rule.prints(period.get())) {
       return Rejected.of(
           RejectionReason.SEQUENCE_EXHAUSTED,
-          "the template can't print period %s: its years have two digits, which stand for 2000 to 2099; make a new namespace"
+          "the template can't print period %s: its years have two digits, which stand for 2000 to 2099; print the year with four digits"
               .formatted(label));
     }
     if (proposed.startMillis() == proposed.endMillis()
@@ -89,14 +119,7 @@ final class PeriodRules {
           "period %s lasts from %s to %s in no time zone"
               .formatted(label, at(proposed.startMillis()), at(proposed.endMillis())));
     }
-    long time = transition.replicatedTimeMillis();
-    TimeWindow window = stored == null ? proposed : stored.period();
-    if (late && window.endMillis() <= time) {
-      return overdue(label, window.endMillis(), rule, time, stored == null ? namespace : null);
-    }
-    long aheadMillisMax =
-        rule.mode() == SequenceMode.RANGE ? LineCommand.PERIOD_AHEAD_MILLIS_MAX : 0;
-    return untimely(time, label, window, aheadMillisMax);
+    return null;
   }
 
   /**

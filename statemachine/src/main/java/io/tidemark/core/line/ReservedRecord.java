@@ -11,8 +11,17 @@ import io.tidemark.core.value.NamespaceName;
  * @param first the first value
  * @param last the last value
  * @param count how many values; other callers may have some of those in between
+ * @param series the series that the line belongs to; may be empty
  */
-public record ReservedRecord(NamespaceName namespace, long first, long last, long count) {
+public record ReservedRecord(
+    NamespaceName namespace, long first, long last, long count, String series) {
+
+  /** The first and last value of IDs that are not from a sequence. */
+  public static final long NO_VALUE = -1;
+
+  public ReservedRecord(NamespaceName namespace, long first, long last, long count) {
+    this(namespace, first, last, count, "");
+  }
 
   /** Where these records are stored. */
   public static final TableId<ReservedKey, ReservedRecord> TABLE =

@@ -27,9 +27,17 @@ public final class LineStarts {
    */
   public static long firstValueOf(
       EpochFloor floor, SequenceRule rule, PeriodLabel label, TimeWindow period) {
-    return floor.values() == 0 || isClear(floor, rule, label, period)
-        ? rule.start()
-        : rule.skip(rule.start(), floor.values());
+    return rule.skip(rule.start(), skipped(floor, rule, label, period));
+  }
+
+  /** Returns how many values such a line skips. */
+  static long skipped(EpochFloor floor, SequenceRule rule, PeriodLabel label, TimeWindow period) {
+    // The old cluster could open a period this long before its start.
+    long openedMillis = floor.timeMillis() + rule.numbering().earlyMillis();
+    return floor.values() == 0
+            || isClear(new EpochFloor(0, openedMillis, floor.exact()), rule, label, period)
+        ? 0
+        : floor.values();
   }
 
   private static boolean isClear(

@@ -8,6 +8,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
+import java.util.List;
 
 /**
  * The stored state of a namespace.
@@ -23,6 +24,7 @@ import io.tidemark.core.value.TimeWindow;
  *     line may have been deleted
  * @param neverIssued whether an operator asserted that the cluster before a restore never issued
  *     IDs under this name, so that its lines skip no values
+ * @param formerTemplates the templates that printed its older IDs, oldest first
  */
 public record NamespaceRecord(
     TenantId tenant,
@@ -36,10 +38,15 @@ public record NamespaceRecord(
     IncarnationNumber changeIncarnation,
     long changedMillis,
     long closedMillis,
-    boolean neverIssued) {
+    boolean neverIssued,
+    List<String> formerTemplates) {
 
   /** Where these records are stored. */
   public static final TableId<NamespaceKey, NamespaceRecord> TABLE = new TableId<>("namespaces", 1);
+
+  public NamespaceRecord {
+    formerTemplates = List.copyOf(formerTemplates);
+  }
 
   /** Creates a record without closed periods and without the {@code neverIssued} assertion. */
   public NamespaceRecord(
@@ -65,7 +72,8 @@ public record NamespaceRecord(
         changeIncarnation,
         changedMillis,
         0,
-        false);
+        false,
+        List.of());
   }
 
   /**
@@ -74,6 +82,33 @@ public record NamespaceRecord(
    */
   public boolean isFrozen() {
     return reserved || rule.kind() != Kind.SEQUENCE;
+  }
+
+  /** Returns the version of the current template. */
+  public int templateVersion() {
+    return formerTemplates.size();
+  }
+
+  /**
+   * Returns the rule that prints the IDs of a template version.
+   *
+   * @throws IllegalArgumentException if this is not a sequence, or has no such version
+   */
+  public SequenceRule sequenceAt(int version) {
+    SequenceRule sequence = rule.sequence();
+    if (sequence == null || version < 0 || version > templateVersion()) {
+      throw new IllegalArgumentException(
+          "namespace %s has no template of version %d".formatted(name, version));
+    }
+    return version == templateVersion()
+        ? sequence
+        : sequence.withTemplate(formerTemplates.get(version), sequence.reset(), sequence.zone());
+  }
+
+  /** Returns whether this is a sequence in mode {@code gapless}. */
+  public boolean isGapless() {
+    SequenceRule sequence = rule.sequence();
+    return sequence != null && sequence.mode() == SequenceMode.GAPLESS;
   }
 
   public NamespaceKey key() {
@@ -104,14 +139,13 @@ public record NamespaceRecord(
         changeIncarnation,
         changedMillis,
         closedMillis,
-        vouched);
+        vouched,
+        formerTemplates);
   }
 
   /**
-   * Returns the first value of a line that has no high-water mark yet.
-   *
-   * @param floor the cluster's floor
-   * @param period the period's start and end according to the proposer's time zone data
+   * Returns the first value of a line that has no high-water mark yet, without bounds per
+   * namespace.
    */
   public long firstValueOf(
       EpochFloor floor, SequenceRule sequence, PeriodLabel label, TimeWindow period) {

@@ -1,5 +1,6 @@
 package io.tidemark.core.namespace;
 
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.layout.KsuidLayout;
 import io.tidemark.layout.ObjectIdLayout;
@@ -22,13 +23,18 @@ import org.jspecify.annotations.Nullable;
  * @param description free text
  * @param labels arbitrary key-value pairs
  * @param form the format options of the kind; frozen
+ * @param retentionMillis how long documents are kept; 0 for ever
  */
 public record NamespaceRule(
     Kind kind,
     @Nullable SequenceRule sequence,
     String description,
     SortedMap<String, String> labels,
-    Form form) {
+    Form form,
+    long retentionMillis) {
+
+  /** The longest retention short of for ever: a thousand years. */
+  public static final long RETENTION_MILLIS_MAX = 365_250 * 86_400_000L;
 
   /** The maximum length of a description, label name or label value. */
   public static final int TEXT_LENGTH_MAX = 256;
@@ -55,6 +61,16 @@ public record NamespaceRule(
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
   }
 
+  /** Creates a rule that keeps documents for ever. */
+  public NamespaceRule(
+      Kind kind,
+      @Nullable SequenceRule sequence,
+      String description,
+      SortedMap<String, String> labels,
+      Form form) {
+    this(kind, sequence, description, labels, form, 0);
+  }
+
   /** Creates a rule with the kind's default form. */
   public NamespaceRule(
       Kind kind,
@@ -79,6 +95,16 @@ public record NamespaceRule(
     return new NamespaceRule(kind, null, "", Collections.emptySortedMap(), form);
   }
 
+  /** Returns a copy that keeps documents for this long, or for ever with 0. */
+  public NamespaceRule withRetention(long millis) {
+    return new NamespaceRule(kind, sequence, description, labels, form, millis);
+  }
+
+  /** Returns whether a document of this age is past the retention. */
+  public boolean hasExpired(long issuedMillis, long nowMillis) {
+    return retentionMillis > 0 && nowMillis - issuedMillis >= retentionMillis;
+  }
+
   /** Validates the rule. Returns an empty list if it can be stored. */
   public List<FieldFault> faults() {
     List<FieldFault> faults = new ArrayList<>(form.faults(kind));
@@ -94,6 +120,11 @@ public record NamespaceRule(
     }
     if (sequence != null) {
       faults.addAll(sequence.faults());
+    }
+    if (retentionMillis < 0 || retentionMillis > RETENTION_MILLIS_MAX) {
+      faults.add(
+          new FieldFault(
+              "retention", "is longer than 1000 years; leave it out to keep documents for ever"));
     }
     if (description.length() > TEXT_LENGTH_MAX) {
       faults.add(
@@ -152,6 +183,9 @@ public record NamespaceRule(
    * Returns the lowest feature level that supports this rule. Older versions could not decode it.
    */
   public int featureLevel() {
+    if (retentionMillis != 0) {
+      return FeatureLevel.REGISTRY;
+    }
     return switch (kind) {
       case UUID7, UUID4, ULID, SNOWFLAKE -> form.equals(Form.standardOf(kind)) ? 1 : levelOfForm();
       case SEQUENCE -> sequence == null ? 1 : sequence.featureLevel();
@@ -200,6 +234,12 @@ public record NamespaceRule(
     }
     if (!mine.yearStart().equals(theirs.yearStart())) {
       changed.add("year_starts");
+    }
+    if (mine.numbering().earlyMillis() != theirs.numbering().earlyMillis()) {
+      changed.add("early");
+    }
+    if (mine.numbering().sharedCounter() != theirs.numbering().sharedCounter()) {
+      changed.add("series_counter");
     }
     return List.copyOf(changed);
   }

@@ -90,9 +90,14 @@ public final class NamespaceRules {
       return unmet;
     }
     long promised = stored == null ? 0 : PromisedRecord.count(transition.view(), stored.key());
+    List<String> formerTemplates = stored == null ? List.of() : stored.formerTemplates();
     if (stored != null && (stored.isFrozen() || promised > 0)) {
       List<String> changed = stored.rule().frozenFieldsChangedBy(command.rule());
-      if (!changed.isEmpty()) {
+      if (changed.equals(List.of("template"))
+          && transition.featureLevel() >= FeatureLevel.REGISTRY
+          && TemplateChanges.isSafe(stored, command.rule())) {
+        formerTemplates = TemplateChanges.withCurrent(stored);
+      } else if (!changed.isEmpty()) {
         return frozen(command.namespace(), changed);
       }
     }
@@ -148,7 +153,8 @@ public final class NamespaceRules {
             stored == null
                 ? 0
                 : closedMillis(stored, command.rule(), transition.replicatedTimeMillis()),
-            known || declaredNeverIssued);
+            known || declaredNeverIssued,
+            formerTemplates);
     transition.put(NamespaceRecord.TABLE, changed.key(), changed);
     return new NamespaceOutcome.NamespacePut(changed, live == null);
   }
@@ -196,7 +202,8 @@ public final class NamespaceRules {
             live.reserved(),
             true,
             live.closedMillis(),
-            live.neverIssued());
+            live.neverIssued(),
+            live.formerTemplates());
     transition.put(NamespaceRecord.TABLE, tombstone.key(), tombstone);
     return new NamespaceOutcome.NamespaceDeleted(tombstone);
   }
@@ -235,6 +242,20 @@ public final class NamespaceRules {
     }
   }
 
+  /** Returns a rejection if the namespace is missing or not at the expected generation, or null. */
+  public static @Nullable Rejected outdated(
+      @Nullable NamespaceRecord live, NamespaceName name, long generation) {
+    if (live == null) {
+      return notFound(name);
+    }
+    return live.generation() == generation
+        ? null
+        : Rejected.of(
+            RejectionReason.STALE_GENERATION,
+            "namespace %s is at generation %d, not %d"
+                .formatted(name, live.generation(), generation));
+  }
+
   public static Rejected notFound(NamespaceName name) {
     return Rejected.of(
         RejectionReason.NAMESPACE_NOT_FOUND, "namespace %s does not exist".formatted(name));
@@ -268,7 +289,8 @@ public final class NamespaceRules {
       boolean reserved,
       boolean deleted,
       long closedMillis,
-      boolean neverIssued) {
+      boolean neverIssued,
+      List<String> formerTemplates) {
     return new NamespaceRecord(
         envelope.tenant(),
         name,
@@ -281,7 +303,8 @@ public final class NamespaceRules {
         envelope.incarnation(),
         transition.replicatedTimeMillis(),
         closedMillis,
-        neverIssued);
+        neverIssued,
+        formerTemplates);
   }
 
   private static @Nullable Rejected unmet(
@@ -329,7 +352,7 @@ public final class NamespaceRules {
             .toList();
     return new Rejected(
         RejectionReason.RULE_FROZEN,
-        "%s of namespace %s can't change once IDs may have been issued, because an old ID could be printed again; make a new namespace"
+        "%s of namespace %s can't change once IDs may have been issued, because an old ID could be printed again; a template can be widened, and any other change needs a new namespace that prints different IDs, or that first continues after this one's last ID (POST /v1/namespaces/{name}/continue)"
             .formatted(String.join(", ", fields), name),
         faults);
   }

@@ -23,16 +23,18 @@ public record PromisedRecord(long count) {
   }
 
   /** Adjusts the promised count by a positive or negative amount. */
-  public static void add(Transition transition, NamespaceKey namespace, long added) {
-    long count = count(transition.view(), namespace) + added;
+  public static <K extends Comparable<? super K>> void add(
+      Transition transition, TableId<K, PromisedRecord> table, K key, long added) {
+    PromisedRecord stored = transition.view().table(table).get(key);
+    long count = (stored == null ? 0 : stored.count()) + added;
     if (count < 0) {
       throw new BrokenInvariantException(
-          "fewer numbers of %s are promised than transactions wait for".formatted(namespace));
+          "fewer numbers of %s are promised than transactions wait for".formatted(key));
     }
     if (count == 0) {
-      transition.delete(TABLE, namespace);
+      transition.delete(table, key);
     } else {
-      transition.put(TABLE, namespace, new PromisedRecord(count));
+      transition.put(table, key, new PromisedRecord(count));
     }
   }
 }

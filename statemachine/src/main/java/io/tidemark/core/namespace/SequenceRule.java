@@ -10,8 +10,8 @@ import io.tidemark.period.YearStart;
 import io.tidemark.template.MalformedTemplateException;
 import io.tidemark.template.RecentTemplates;
 import io.tidemark.template.Template;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  *     its syntax is checked here, because time zone data differs between machines
  * @param yearStart the day on which years start, which also aligns quarters; frozen
  * @param lateMillis how long after its end a period stays open for requests that name it
+ * @param numbering the options for documents
  */
 public record SequenceRule(
     SequenceMode mode,
@@ -42,12 +43,11 @@ public record SequenceRule(
     Reset reset,
     String zone,
     YearStart yearStart,
-    long lateMillis) {
+    long lateMillis,
+    Numbering numbering) {
 
   /** The zone of a rule that names none. */
   public static final String ZONE_DEFAULT = "UTC";
-
-  private static final int ZONE_LENGTH_MAX = 64;
 
   /** The longest that a period can stay open after its end: about 13 months. */
   public static final long LATE_MILLIS_MAX = 400 * 86_400_000L;
@@ -69,6 +69,34 @@ public record SequenceRule(
       new SequenceRule(SequenceMode.RANGE, 1, 1, VALUE_MAX, 100, 10_000_000);
 
   private static final RecentTemplates TEMPLATES = new RecentTemplates();
+
+  /** Creates a rule without options for documents. */
+  public SequenceRule(
+      SequenceMode mode,
+      long start,
+      long step,
+      long max,
+      long rangeSizeMin,
+      long rangeSizeMax,
+      @Nullable String template,
+      Reset reset,
+      String zone,
+      YearStart yearStart,
+      long lateMillis) {
+    this(
+        mode,
+        start,
+        step,
+        max,
+        rangeSizeMin,
+        rangeSizeMax,
+        template,
+        reset,
+        zone,
+        yearStart,
+        lateMillis,
+        Numbering.DEFAULT);
+  }
 
   /** Creates a rule that uses calendar years. */
   public SequenceRule(
@@ -92,7 +120,8 @@ public record SequenceRule(
         reset,
         zone,
         YearStart.JANUARY_1,
-        0);
+        0,
+        Numbering.DEFAULT);
   }
 
   /** Creates a rule that prints plain decimal numbers and never resets. */
@@ -114,7 +143,8 @@ public record SequenceRule(
         reset,
         zone,
         yearStart,
-        lateMillis);
+        lateMillis,
+        numbering);
   }
 
   /** Returns a copy with another template, reset and zone. */
@@ -130,7 +160,8 @@ public record SequenceRule(
         otherReset,
         otherZone,
         yearStart,
-        lateMillis);
+        lateMillis,
+        numbering);
   }
 
   /** Returns a copy whose years start on another day. */
@@ -146,7 +177,8 @@ public record SequenceRule(
         reset,
         zone,
         other,
-        lateMillis);
+        lateMillis,
+        numbering);
   }
 
   /** Returns a copy with another {@code late} duration. */
@@ -162,7 +194,47 @@ public record SequenceRule(
         reset,
         zone,
         yearStart,
-        millis);
+        millis,
+        numbering);
+  }
+
+  /** Returns a copy with other options for documents. */
+  public SequenceRule withNumbering(Numbering other) {
+    return new SequenceRule(
+        mode,
+        start,
+        step,
+        max,
+        rangeSizeMin,
+        rangeSizeMax,
+        template,
+        reset,
+        zone,
+        yearStart,
+        lateMillis,
+        other);
+  }
+
+  /** Returns whether requests name a series. */
+  public boolean hasSeries() {
+    Template compiled = compiled();
+    return compiled != null && compiled.hasSeries();
+  }
+
+  /** Returns whether each series has its own number lines. */
+  public boolean hasSeriesLines() {
+    return !numbering.sharedCounter() && hasSeries();
+  }
+
+  /** Returns whether IDs print more of their date than the period determines. */
+  public boolean printsDocumentDate() {
+    Template compiled = compiled();
+    return compiled != null && compiled.printsDocumentDate();
+  }
+
+  /** Returns whether the command for a document must carry its date. */
+  public boolean needsDate() {
+    return numbering.chronological() || printsDocumentDate();
   }
 
   /** Returns the reset interval together with the start of the year. */
@@ -172,22 +244,25 @@ public record SequenceRule(
 
   /** Returns the lowest feature level that supports this rule. */
   int featureLevel() {
+    if (!numbering.equals(Numbering.DEFAULT) || templateUses(Template::usesRegistrySyntax)) {
+      return FeatureLevel.REGISTRY;
+    }
     if (mode == SequenceMode.GAPLESS) {
       return FeatureLevel.ACCESS;
     }
     if (reset == Reset.QUARTERLY
         || !yearStart.isJanuary1()
         || lateMillis != 0
-        || hasLaterTemplate()) {
+        || templateUses(Template::usesExtendedSyntax)) {
       return NamespaceRule.STATUTORY_LEVEL;
     }
     boolean plain = template == null && reset == Reset.NONE && zone.equals(ZONE_DEFAULT);
     return plain ? 1 : NamespaceRule.TEMPLATES_LEVEL;
   }
 
-  private boolean hasLaterTemplate() {
+  private boolean templateUses(Predicate<Template> syntax) {
     try {
-      return template != null && Template.compile(template, recurrence()).usesExtendedSyntax();
+      return template != null && syntax.test(Template.compile(template, recurrence()));
     } catch (MalformedTemplateException e) {
       return false; // Every version rejects it.
     }
@@ -243,7 +318,8 @@ public record SequenceRule(
             reset,
             zone,
             yearStart,
-            lateMillis);
+            lateMillis,
+            numbering);
   }
 
   /** Explains that too few values are left, and whether the template or {@code max} limits them. */
@@ -265,104 +341,14 @@ public record SequenceRule(
             !byWidth
                 ? ""
                 : reset == Reset.NONE
-                    ? "; create a namespace with a wider template"
-                    : "; wait for the next period, or create a namespace with a wider template");
+                    ? "; widen the template, for example with {seq:N+}"
+                    : "; wait for the next period, or widen the template, for example with"
+                        + " {seq:N+}");
   }
 
   /** Validates the rule. Returns an empty list if it can be stored. */
   public List<FieldFault> faults() {
-    List<FieldFault> faults = new ArrayList<>();
-    if (start < 0 || start > VALUE_MAX) {
-      faults.add(new FieldFault("start", "%d is not within 0..%d".formatted(start, VALUE_MAX)));
-    }
-    if (step < 1 || step > STEP_MAX) {
-      faults.add(new FieldFault("step", "%d is not within 1..%d".formatted(step, STEP_MAX)));
-    }
-    if (max < start || max > VALUE_MAX) {
-      faults.add(
-          new FieldFault(
-              "max", "%d is not within start (%d)..%d".formatted(max, start, VALUE_MAX)));
-    }
-    if (rangeSizeMin < 1 || rangeSizeMin > RANGE_SIZE_MAX) {
-      faults.add(
-          new FieldFault(
-              "range_size_min", "%d is not within 1..%d".formatted(rangeSizeMin, RANGE_SIZE_MAX)));
-    }
-    if (rangeSizeMax < rangeSizeMin || rangeSizeMax > RANGE_SIZE_MAX) {
-      faults.add(
-          new FieldFault(
-              "range_size_max",
-              "%d is not within range_size_min (%d)..%d"
-                  .formatted(rangeSizeMax, rangeSizeMin, RANGE_SIZE_MAX)));
-    }
-    faults.addAll(formatFaults());
-    return List.copyOf(faults);
-  }
-
-  private List<FieldFault> formatFaults() {
-    List<FieldFault> faults = new ArrayList<>();
-    if (template != null) {
-      try {
-        Template compiled = Template.compile(template, recurrence());
-        if (mode == SequenceMode.GAPLESS && !compiled.isRepeatable()) {
-          faults.add(
-              new FieldFault(
-                  "template",
-                  "prints {rand} or {node}, so an ID can't be reproduced for a retry, which mode"
-                      + " gapless requires"));
-        }
-        long valueMax = compiled.valueMax();
-        if (start > valueMax) {
-          faults.add(
-              new FieldFault(
-                  "start",
-                  "%d is beyond %d, the last value that the template prints"
-                      .formatted(start, valueMax)));
-        }
-      } catch (MalformedTemplateException e) {
-        faults.add(new FieldFault("template", String.valueOf(e.getMessage())));
-      }
-    } else if (reset != Reset.NONE) {
-      faults.add(
-          new FieldFault(
-              "template",
-              "is required with reset %s: values start again, so the period must be printed"
-                  .formatted(reset.word())));
-    }
-    if (!isZone(zone)) {
-      faults.add(
-          new FieldFault("zone", "'%s' is not the name of an IANA time zone".formatted(zone)));
-    } else if (reset == Reset.NONE && !zone.equals(ZONE_DEFAULT)) {
-      faults.add(new FieldFault("zone", "is only for a rule with reset; leave it out"));
-    }
-    if (lateMillis < 0 || lateMillis > LATE_MILLIS_MAX) {
-      faults.add(
-          new FieldFault(
-              "late", "is not within 0 and %d days".formatted(LATE_MILLIS_MAX / 86_400_000)));
-    } else if (lateMillis > 0 && reset == Reset.NONE) {
-      faults.add(new FieldFault("late", "is only for a rule with reset; leave it out"));
-    }
-    if (!yearStart.isJanuary1() && (reset == Reset.NONE || reset == Reset.WEEKLY)) {
-      faults.add(
-          new FieldFault(
-              "year_starts",
-              "is only for a rule whose periods lie in a year, not for reset %s; leave it out"
-                  .formatted(reset.word())));
-    }
-    return faults;
-  }
-
-  private static boolean isZone(String name) {
-    return !name.isEmpty()
-        && name.length() <= ZONE_LENGTH_MAX
-        && name.chars().allMatch(SequenceRule::isOfZone);
-  }
-
-  private static boolean isOfZone(int c) {
-    return (c >= 'a' && c <= 'z')
-        || (c >= 'A' && c <= 'Z')
-        || (c >= '0' && c <= '9')
-        || "/_+-".indexOf(c) >= 0;
+    return SequenceRuleCheck.faults(this);
   }
 
   /**

@@ -2,37 +2,24 @@ package io.tidemark.core.restore;
 
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.event.EventRules;
-import io.tidemark.core.fault.BrokenInvariantException;
-import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineCommand;
-import io.tidemark.core.line.LineKey;
-import io.tidemark.core.line.LineRecord;
-import io.tidemark.core.line.RangeKey;
-import io.tidemark.core.namespace.LineStarts;
-import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.NamespacePattern;
+import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.EventHead;
+import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.Transition;
+import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
-import io.tidemark.core.value.PeriodLabel;
-import io.tidemark.core.value.TenantId;
-import io.tidemark.core.value.TimeWindow;
 import io.tidemark.core.window.WindowCommand;
-import io.tidemark.period.Reset;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>Every high-water mark advances by {@code valuesMax} values, or to the end of its line.
+ *       {@link RestoreHistory} has the exceptions for single namespaces.
  *   <li>A line that is missing from the backup skips as many values: see {@link EpochFloor}. All
  *       {@code neverIssued} assertions are cleared.
  *   <li>Every sequence in the backup is frozen, even an unused one, because the original cluster
@@ -65,6 +53,8 @@ import org.jspecify.annotations.Nullable;
  * @param clockErrorMillisMax how far the original cluster's replicated time may have been ahead of
  *     {@code restoredMillis}
  * @param rootKey the new cluster's only key; null for none
+ * @param bounds replace {@code valuesMax} for the namespaces that they match
+ * @param holds the gapless sequences that skip nothing, and issue nothing until they are resumed
  */
 public record Restoration(
     String clusterId,
@@ -72,7 +62,9 @@ public record Restoration(
     long incarnationsMax,
     long restoredMillis,
     long clockErrorMillisMax,
-    @Nullable RootKey rootKey) {
+    @Nullable RootKey rootKey,
+    List<RestoreHistory.Bound> bounds,
+    List<NamespacePattern> holds) {
 
   /** The initial log position of the new cluster. No real entry has it. */
   public static final LogPosition BEGIN = new LogPosition(0, 0);
@@ -80,16 +72,38 @@ public record Restoration(
   /** More namespaces than a cluster can ever have had, since each keeps a row. */
   static final long NAMESPACE_NUMBERS_SKIPPED = 1L << 32;
 
-  private static final int LINES_AT_ONCE_MAX = 10_000;
-  private static final TenantId LOWEST_TENANT = new TenantId("0");
-
   /**
    * @throws IllegalArgumentException if a bound is negative
    */
   public Restoration {
-    if (valuesMax < 0 || incarnationsMax < 0 || restoredMillis < 0 || clockErrorMillisMax < 0) {
+    if (valuesMax < 0
+        || incarnationsMax < 0
+        || restoredMillis < 0
+        || clockErrorMillisMax < 0
+        || bounds.stream().anyMatch(bound -> bound.values() < 0)) {
       throw new IllegalArgumentException("a bound is negative");
     }
+    bounds = List.copyOf(bounds);
+    holds = List.copyOf(holds);
+  }
+
+  /** Creates a restore that treats all namespaces alike. */
+  public Restoration(
+      String clusterId,
+      long valuesMax,
+      long incarnationsMax,
+      long restoredMillis,
+      long clockErrorMillisMax,
+      @Nullable RootKey rootKey) {
+    this(
+        clusterId,
+        valuesMax,
+        incarnationsMax,
+        restoredMillis,
+        clockErrorMillisMax,
+        rootKey,
+        List.of(),
+        List.of());
   }
 
   /** Creates the restore of a cluster without access control. */
@@ -100,6 +114,32 @@ public record Restoration(
       long restoredMillis,
       long clockErrorMillisMax) {
     this(clusterId, valuesMax, incarnationsMax, restoredMillis, clockErrorMillisMax, null);
+  }
+
+  /**
+   * Returns a copy with bounds and holds for single namespaces. With any, the new cluster is at
+   * feature level 6.
+   */
+  public Restoration withNamespaceBounds(
+      List<RestoreHistory.Bound> otherBounds, List<NamespacePattern> otherHolds) {
+    return new Restoration(
+        clusterId,
+        valuesMax,
+        incarnationsMax,
+        restoredMillis,
+        clockErrorMillisMax,
+        rootKey,
+        otherBounds,
+        otherHolds);
+  }
+
+  /** Returns the backup's history of restores, followed by this one. */
+  public RestoreHistory history(View backup) {
+    ClusterRecord cluster = backup.cluster();
+    return RestoreHistory.of(backup)
+        .then(
+            new RestoreHistory.Restore(
+                cluster.epoch() + 1, valuesMax, floorMillis(cluster), bounds, holds));
   }
 
   /**
@@ -160,20 +200,26 @@ public record Restoration(
     }
     AccessRestoration.applyTo(tables, rootKey, recordedMillis(tables));
     TransactionRestoration.applyTo(tables);
-    raiseLines(tables);
     EpochFloor floor = backup.floor().raised(valuesMax, floorMillis(backup));
-    long begun = freezeSequences(tables, floor);
-    ClusterRecord restored = restored(backup, floor, backup.rows() + begun);
+    RestoreHistory history = history(tables);
+    boolean byNamespace = !bounds.isEmpty() || !holds.isEmpty() || history.restores().size() > 1;
+    if (byNamespace) {
+      tables.table(RestoreHistory.TABLE).put(OneRow.KEY, history);
+    }
+    long begun = new LineRestoration(tables, history, recordedMillis(tables)).apply();
+    int level =
+        Math.max(backup.featureLevel(), byNamespace ? FeatureLevel.REGISTRY : FeatureLevel.FLOOR);
+    ClusterRecord restored = restored(backup, floor, backup.rows() + begun, level);
     Transition transition = new Transition(restored, tables);
     EventRules.restored(transition, backup, restoredMillis);
     transition.finish(restored.applied());
   }
 
-  private ClusterRecord restored(ClusterRecord backup, EpochFloor floor, long rows) {
+  private ClusterRecord restored(ClusterRecord backup, EpochFloor floor, long rows, int level) {
     return new ClusterRecord(
         clusterId,
         backup.epoch() + 1,
-        Math.max(backup.featureLevel(), FeatureLevel.FLOOR),
+        level,
         BEGIN,
         backup.replicatedTimeMillis(),
         backup.nextIncarnation() + incarnationsMax,
@@ -200,25 +246,6 @@ public record Restoration(
         + Math.max(WindowCommand.WINDOW_AHEAD_MILLIS_MAX, LineCommand.PERIOD_AHEAD_MILLIS_MAX);
   }
 
-  private void raiseLines(Tables tables) {
-    Map<Long, SequenceRule> rules = rules(tables);
-    Map<LineKey, LineRecord> some = linesAfter(tables, null);
-    while (!some.isEmpty()) {
-      LineKey last = null;
-      for (Map.Entry<LineKey, LineRecord> line : some.entrySet()) {
-        last = line.getKey();
-        SequenceRule rule = rules.get(last.namespaceNumber());
-        if (rule == null) {
-          throw new BrokenInvariantException("%s is of no sequence".formatted(last));
-        }
-        LineRecord raised = raised(line.getValue(), rule);
-        explain(tables, last, line.getValue().highWaterMark(), raised.highWaterMark());
-        tables.table(LineRecord.TABLE).put(last, raised);
-      }
-      some = linesAfter(tables, last);
-    }
-  }
-
   /**
    * Returns the timestamp for the restore's records. From level 6 on, it matches the restore's
    * event.
@@ -228,95 +255,5 @@ public record Restoration(
     return backup.featureLevel() >= FeatureLevel.REGISTRY
         ? Math.max(restoredMillis, EventHead.of(tables).timeMillis())
         : backup.replicatedTimeMillis();
-  }
-
-  private void explain(Tables tables, LineKey line, long from, long to) {
-    ClusterRecord backup = tables.cluster();
-    if (from < to && backup.featureLevel() >= GapRecord.TABLE.featureLevel()) {
-      tables
-          .table(GapRecord.TABLE)
-          .put(
-              new RangeKey(line, from),
-              new GapRecord(to, GapRecord.Cause.RESTORED, "", recordedMillis(tables), "", ""));
-    }
-  }
-
-  private LineRecord raised(LineRecord line, SequenceRule rule) {
-    return new LineRecord(
-        rule.skip(line.highWaterMark(), valuesMax),
-        line.reservedTotal(),
-        line.rangesKept(),
-        line.raiseNonce(),
-        line.raiseIncarnation(),
-        line.period());
-  }
-
-  /**
-   * Marks every sequence as used, including tombstones. A used sequence without periods must have a
-   * line, so this creates it.
-   *
-   * @return how many lines were created
-   */
-  private long freezeSequences(Tables tables, EpochFloor floor) {
-    long begun = 0;
-    for (NamespaceRecord namespace : unusedSequences(tables)) {
-      tables.table(NamespaceRecord.TABLE).put(namespace.key(), namespace.restored());
-      SequenceRule rule = namespace.rule().sequence();
-      LineKey line = new LineKey(namespace.tenant(), namespace.number(), PeriodLabel.NONE);
-      if (rule != null
-          && rule.reset() == Reset.NONE
-          && tables.table(LineRecord.TABLE).get(line) == null) {
-        long first = LineStarts.firstValueOf(floor, rule, PeriodLabel.NONE, TimeWindow.EMPTY);
-        explain(tables, line, rule.start(), first);
-        tables
-            .table(LineRecord.TABLE)
-            .put(line, new LineRecord(first, 0, 0, 0, IncarnationNumber.NONE, TimeWindow.EMPTY));
-        begun++;
-      }
-    }
-    return begun;
-  }
-
-  /** Returns the sequences that are unused, or that have a {@code neverIssued} assertion. */
-  private static List<NamespaceRecord> unusedSequences(Tables tables) {
-    List<NamespaceRecord> unused = new ArrayList<>();
-    tables
-        .table(NamespaceRecord.TABLE)
-        .scanAll(
-            (key, namespace) ->
-                (namespace.isFrozen() && !namespace.neverIssued()) || unused.add(namespace));
-    return unused;
-  }
-
-  /** Returns the rules of all sequences, including tombstones, by namespace number. */
-  private static Map<Long, SequenceRule> rules(Tables tables) {
-    Map<Long, SequenceRule> rules = new HashMap<>();
-    tables
-        .table(NamespaceRecord.TABLE)
-        .scanAll(
-            (key, namespace) -> {
-              SequenceRule rule = namespace.rule().sequence();
-              if (rule != null) {
-                rules.put(namespace.number(), rule);
-              }
-              return true;
-            });
-    return rules;
-  }
-
-  /** Returns the next batch of lines. A table can't be changed during a scan. */
-  private static Map<LineKey, LineRecord> linesAfter(Tables tables, @Nullable LineKey last) {
-    SortedMap<LineKey, LineRecord> lines = new TreeMap<>();
-    tables
-        .table(LineRecord.TABLE)
-        .scan(
-            last == null ? new LineKey(LOWEST_TENANT, 1, PeriodLabel.NONE) : last,
-            (key, line) -> {
-              if (!key.equals(last)) {
-                lines.put(key, line);
-              }
-              return lines.size() < LINES_AT_ONCE_MAX;
-            });
-    return lines;
   }
 }

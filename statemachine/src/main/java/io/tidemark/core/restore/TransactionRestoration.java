@@ -2,16 +2,17 @@ package io.tidemark.core.restore;
 
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.RangeKey;
+import io.tidemark.core.line.SeriesRecord;
 import io.tidemark.core.namespace.PromisedRecord;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.OneRow;
+import io.tidemark.core.state.Table;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
-import io.tidemark.core.value.NamespaceKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,10 +34,15 @@ final class TransactionRestoration {
       some.forEach(open -> restore(tables, open.getKey(), open.getValue()));
       some = open(tables);
     }
-    List<NamespaceKey> promised = new ArrayList<>();
-    tables.table(PromisedRecord.TABLE).scanAll((key, row) -> promised.add(key));
-    promised.forEach(tables.table(PromisedRecord.TABLE)::delete);
+    clear(tables.table(PromisedRecord.TABLE));
+    clear(tables.table(SeriesRecord.PROMISED));
     CompensationRestoration.applyTo(tables);
+  }
+
+  private static <K extends Comparable<? super K>> void clear(Table<K, ?> table) {
+    List<K> keys = new ArrayList<>();
+    table.scanAll((key, _) -> keys.add(key));
+    keys.forEach(table::delete);
   }
 
   /** Returns the next batch of open transactions. A table can't be changed during a scan. */
@@ -62,16 +68,17 @@ final class TransactionRestoration {
     boolean over = open.stateAt(served) == TransactionState.EXPIRED;
     TransactionRecord left =
         new TransactionRecord(
-            open.id(),
-            over ? TransactionState.EXPIRED : TransactionState.UNKNOWN,
-            open.items(),
-            open.ref(),
-            open.openedMillis(),
-            over ? served + TransactionRecord.KEPT_MILLIS : TransactionRecord.NEVER_MILLIS,
-            over ? tables.cluster().replicatedTimeMillis() : 0,
-            open.reason(),
-            open.by(),
-            open.saga());
+                open.id(),
+                over ? TransactionState.EXPIRED : TransactionState.UNKNOWN,
+                open.items(),
+                open.ref(),
+                open.openedMillis(),
+                over ? served + TransactionRecord.KEPT_MILLIS : TransactionRecord.NEVER_MILLIS,
+                over ? tables.cluster().replicatedTimeMillis() : 0,
+                open.reason(),
+                open.by(),
+                open.saga())
+            .withOrigin(open.origin());
     if (over && !open.saga().isEmpty()) {
       CompensationRestoration.expired(tables, key.tenant(), open);
     }
@@ -87,7 +94,8 @@ final class TransactionRestoration {
                     "",
                     left.endedMillis(),
                     "",
-                    open.id()));
+                    open.id(),
+                    item.details()));
       }
     }
     tables.table(TransactionRecord.TABLE).put(key, left);

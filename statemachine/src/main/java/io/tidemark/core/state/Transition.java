@@ -291,6 +291,11 @@ public final class Transition {
     return rows >= before.rowsMax() / 5 * 4;
   }
 
+  /** Returns whether those tables have used half of their limit. */
+  public boolean isHalfFull() {
+    return rows >= before.rowsMax() / 2;
+  }
+
   /** Returns whether a table with a fixed row limit is too full for users to add rows. */
   public boolean isNearlyFull(TableId<?, ?> id) {
     return tables.table(id).rows() >= id.userRowsMax();

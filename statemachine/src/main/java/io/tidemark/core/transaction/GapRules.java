@@ -30,7 +30,8 @@ final class GapRules {
             reason,
             transition.replicatedTimeMillis(),
             by,
-            transaction.id()));
+            transaction.id(),
+            item.details()));
   }
 
   /** Deletes the gap, because the transaction's numbers now belong to documents. */

@@ -3,6 +3,7 @@ package io.tidemark.core.transaction;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.compensation.Compensation;
 import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
@@ -38,11 +39,33 @@ public sealed interface TransactionCommand extends Command {
   }
 
   /**
-   * A period according to the proposer's time zone data.
+   * Where an item's numbers come from: a period according to the proposer's time zone data.
    *
    * @param window {@link TimeWindow#EMPTY} without reset
+   * @param dated whether the caller gave the date, which then also holds for the commit
+   * @param ids the IDs that the proposer generated, unless the namespace is a sequence
    */
-  record Place(PeriodLabel label, TimeWindow window) {}
+  record Place(
+      PeriodLabel label,
+      TimeWindow window,
+      DocumentDetails details,
+      boolean dated,
+      List<String> ids) {
+
+    public Place {
+      ids = List.copyOf(ids);
+    }
+
+    /** The current period of a sequence without series or printed dates. */
+    public Place(PeriodLabel label, TimeWindow window) {
+      this(label, window, DocumentDetails.NONE, false, List.of());
+    }
+
+    /** Returns whether it has more than a period, which needs feature level 6. */
+    public boolean isExtended() {
+      return dated || !ids.isEmpty() || !details.equals(DocumentDetails.NONE);
+    }
+  }
 
   /**
    * The numbers requested from one namespace.
@@ -72,9 +95,15 @@ public sealed interface TransactionCommand extends Command {
       this(id, wanted, ref, ttlMillis, List.of());
     }
 
+    @Override
+    public int featureLevel() {
+      return wanted.isEmpty() || wanted.stream().anyMatch(item -> item.place().isExtended())
+          ? FeatureLevel.REGISTRY
+          : FeatureLevel.ACCESS;
+    }
+
     boolean isWithinBounds() {
-      return !wanted.isEmpty()
-          && wanted.size() <= ITEMS_MAX
+      return wanted.size() <= ITEMS_MAX
           && wanted.stream().allMatch(item -> item.count() > 0 && item.count() <= COUNT_MAX)
           && ref.length() <= IdempotentCommand.BindRef.REF_LENGTH_MAX
           && ttlMillis > 0
@@ -84,13 +113,20 @@ public sealed interface TransactionCommand extends Command {
 
     /** Returns whether this command matches an existing transaction, ignoring the TTL. */
     boolean matches(TransactionRecord known) {
-      boolean same = known.ref().equals(ref) && known.items().size() == wanted.size();
+      if (known.origin() == TransactionRecord.Origin.IMPORTED) {
+        return true; // The books don't say how it was requested.
+      }
+      boolean same =
+          (known.isArchived() || known.ref().equals(ref)) && known.items().size() == wanted.size();
       for (int i = 0; same && i < wanted.size(); i++) {
         TransactionItem item = known.items().get(i);
+        Place place = wanted.get(i).place();
         same =
             item.namespace().equals(wanted.get(i).namespace())
                 && item.count() == wanted.get(i).count()
-                && item.early() == wanted.get(i).early();
+                && item.early() == wanted.get(i).early()
+                && item.details().series().equals(place.details().series())
+                && (!place.dated() || item.details().date().equals(place.details().date()));
       }
       return same;
     }
@@ -110,6 +146,13 @@ public sealed interface TransactionCommand extends Command {
     /** Applies to the current attempt. */
     public Commit(String id, List<Place> places) {
       this(id, places, TransactionAttempts.NONE);
+    }
+
+    @Override
+    public int featureLevel() {
+      return places.stream().anyMatch(Place::isExtended)
+          ? FeatureLevel.REGISTRY
+          : TransactionAttempts.featureLevel(attempt);
     }
   }
 

@@ -1,15 +1,15 @@
 package io.tidemark.core.transaction;
 
 import io.tidemark.core.compensation.CompensationRules;
+import io.tidemark.core.document.DocumentIndex;
 import io.tidemark.core.event.EventChain;
 import io.tidemark.core.event.EventRules;
 import io.tidemark.core.event.EventText;
 import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.line.GapRecord;
-import io.tidemark.core.namespace.PromisedRecord;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Transition;
-import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Expiry depends only on the deadline, not on when it is noticed. Later commands record a few
  *       expiries at a time.
  *   <li>An ended transaction is kept for at least {@link TransactionRecord#keptMillis}, and longer
- *       while there is room.
+ *       while there is room. One that was committed is then archived, and lasts as long as its
+ *       documents.
  * </ol>
  */
 public final class TransactionEnds {
@@ -89,7 +90,9 @@ public final class TransactionEnds {
     return replace(transition, key, known, TransactionState.EXPIRED, known.items(), "", known.by());
   }
 
-  /** Deletes a transaction, or extends its retention if it has unfinished compensations. */
+  /**
+   * Archives or deletes a transaction, or extends its retention if it has unfinished compensations.
+   */
   private static void deleteUnlessNeeded(
       Transition transition, TransactionKey key, TransactionRecord known) {
     if (CompensationRules.isUnfinished(transition, key.tenant(), known.saga())) {
@@ -98,8 +101,39 @@ public final class TransactionEnds {
           transition,
           key,
           known.keptUntil(transition.servedMillis() + TransactionRecord.KEPT_MILLIS));
+    } else if (transition.featureLevel() >= FeatureLevel.REGISTRY
+        && known.hasDocuments()
+        && !hasOnlyExpiredDocuments(transition, key, known)) {
+      deleteDeadline(transition, key, known);
+      transition.put(TransactionRecord.TABLE, key, known.archived());
     } else {
       delete(transition, key, known);
+    }
+  }
+
+  /** Deletes an archived transaction if all its namespaces have expired its documents. */
+  public static void deleteIfExpired(Transition transition, TransactionKey key) {
+    TransactionRecord known = transition.view().table(TransactionRecord.TABLE).get(key);
+    if (known != null && known.isArchived() && hasOnlyExpiredDocuments(transition, key, known)) {
+      delete(transition, key, known);
+    }
+  }
+
+  private static boolean hasOnlyExpiredDocuments(
+      Transition transition, TransactionKey key, TransactionRecord known) {
+    return !known.items().isEmpty()
+        && known.items().stream()
+            .allMatch(
+                item ->
+                    TransactionItems.namespaceOf(transition, key, item)
+                        .rule()
+                        .hasExpired(known.committed().millis(), transition.replicatedTimeMillis()));
+  }
+
+  private static void deleteDeadline(
+      Transition transition, TransactionKey key, TransactionRecord known) {
+    if (!known.isArchived()) {
+      transition.delete(TransactionDeadline.TABLE, known.deadline(key.tenant()), OneRow.KEY);
     }
   }
 
@@ -110,9 +144,16 @@ public final class TransactionEnds {
         transition.delete(TransactionOfValues.TABLE, item.last(key.tenant()));
         GapRules.deleteUnlessGapless(transition, key, item);
       }
+      if (item.serial() != DocumentIndex.NO_SERIAL || !item.ids().isEmpty()) {
+        DocumentIndex.remove(
+            transition,
+            TransactionItems.namespaceOf(transition, key, item),
+            item.serial(),
+            item.ids());
+      }
     }
     CompensationRules.deleteAll(transition, key.tenant(), known.saga());
-    transition.delete(TransactionDeadline.TABLE, known.deadline(key.tenant()), OneRow.KEY);
+    deleteDeadline(transition, key, known);
     transition.delete(TransactionRecord.TABLE, key, known);
   }
 
@@ -127,9 +168,8 @@ public final class TransactionEnds {
     for (TransactionItem item : known.items()) {
       if (item.isNumbered()) {
         GapRules.explain(transition, key, item, cause, reason, by);
-      } else if (known.state() == TransactionState.OPEN) {
-        PromisedRecord.add(
-            transition, new NamespaceKey(key.tenant(), item.namespace()), -item.count());
+      } else if (!item.isAssigned() && known.state() == TransactionState.OPEN) {
+        TransactionItems.releasePromise(transition, key, item);
       }
     }
   }
@@ -154,8 +194,13 @@ public final class TransactionEnds {
             transition.replicatedTimeMillis(),
             reason,
             by,
-            as == TransactionState.COMMITTED ? "" : known.saga());
-    transition.delete(TransactionDeadline.TABLE, known.deadline(key.tenant()), OneRow.KEY);
+            as == TransactionState.COMMITTED ? "" : known.saga(),
+            List.of(),
+            known.origin(),
+            as == TransactionState.CANCELLED && transition.featureLevel() >= FeatureLevel.REGISTRY
+                ? known.committed()
+                : null);
+    deleteDeadline(transition, key, known);
     put(transition, key, next);
     return next;
   }

@@ -1,23 +1,31 @@
 package io.tidemark.core.transaction;
 
+import io.tidemark.core.document.DocumentIndex;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
+import java.util.List;
 
 /**
- * The numbers of one namespace in a transaction.
+ * The IDs of one namespace in a transaction.
  *
+ * @param namespaceNumber once the numbers are assigned, as in their {@link LineKey}
  * @param early whether they are assigned when the transaction opens, instead of at commit
  * @param label the period of the numbers
  * @param period the start and end of that period; {@link TimeWindow#EMPTY} without reset
- * @param range {@link #NONE} until the numbers are assigned
+ * @param range {@link #NONE} until the numbers of a sequence are assigned
  * @param epoch the cluster's epoch when they were assigned; some templates print it
+ * @param details until they are assigned, it has a date only if the caller gave one
+ * @param ids the assigned IDs, unless the namespace is a sequence
+ * @param serial its place in the {@linkplain DocumentIndex order of issue}, or {@link
+ *     DocumentIndex#NO_SERIAL}
  */
 public record TransactionItem(
     NamespaceName namespace,
@@ -27,27 +35,69 @@ public record TransactionItem(
     PeriodLabel label,
     TimeWindow period,
     IdRange range,
-    long epoch) {
+    long epoch,
+    DocumentDetails details,
+    List<String> ids,
+    long serial) {
 
   /** No numbers. */
   public static final IdRange NONE = new IdRange(0, 0, 1);
 
-  /** Creates an item without numbers. */
+  public TransactionItem {
+    ids = List.copyOf(ids);
+  }
+
+  /** Creates an item of a sequence without series or dates. */
+  public TransactionItem(
+      NamespaceName namespace,
+      long namespaceNumber,
+      int count,
+      boolean early,
+      PeriodLabel label,
+      TimeWindow period,
+      IdRange range,
+      long epoch) {
+    this(
+        namespace,
+        namespaceNumber,
+        count,
+        early,
+        label,
+        period,
+        range,
+        epoch,
+        DocumentDetails.NONE,
+        List.of(),
+        DocumentIndex.NO_SERIAL);
+  }
+
+  /** Creates an item without IDs. */
   static TransactionItem of(NamespaceRecord namespace, TransactionCommand.Wanted wanted) {
+    TransactionCommand.Place place = wanted.place();
+    DocumentDetails details =
+        new DocumentDetails(place.details().series(), place.dated() ? place.details().date() : "");
     return new TransactionItem(
         namespace.name(),
         namespace.number(),
         wanted.count(),
         wanted.early(),
-        wanted.place().label(),
-        wanted.place().window(),
+        place.label(),
+        place.window(),
         NONE,
-        0);
+        0,
+        details,
+        List.of(),
+        DocumentIndex.NO_SERIAL);
   }
 
-  /** Returns whether the numbers are assigned. */
+  /** Returns whether it has values of a sequence. */
   public boolean isNumbered() {
     return !range.equals(NONE);
+  }
+
+  /** Returns whether it has its IDs, of whatever kind. */
+  public boolean isAssigned() {
+    return isNumbered() || !ids.isEmpty();
   }
 
   public LineKey line(TenantId tenant) {
@@ -62,12 +112,50 @@ public record TransactionItem(
   TransactionItem numbered(LineOutcome.RangeReserved reserved, long epochNow) {
     return new TransactionItem(
         namespace,
-        namespaceNumber,
+        reserved.namespaceNumber(),
         count,
         early,
         reserved.label(),
         reserved.period(),
         reserved.range(),
-        epochNow);
+        epochNow,
+        reserved.details(),
+        ids,
+        serial);
+  }
+
+  TransactionItem withIds(List<String> generated) {
+    return new TransactionItem(
+        namespace,
+        namespaceNumber,
+        count,
+        early,
+        label,
+        period,
+        range,
+        epoch,
+        details,
+        generated,
+        serial);
+  }
+
+  TransactionItem withSerial(long other) {
+    return new TransactionItem(
+        namespace, namespaceNumber, count, early, label, period, range, epoch, details, ids, other);
+  }
+
+  TransactionItem withCount(int other) {
+    return new TransactionItem(
+        namespace,
+        namespaceNumber,
+        other,
+        early,
+        label,
+        period,
+        range,
+        epoch,
+        details,
+        ids,
+        serial);
   }
 }

@@ -23,7 +23,7 @@ public final class TransactionLimits {
         : limits.documents() + limits.transactions();
   }
 
-  static boolean isFull(Transition transition) {
+  public static boolean isFull(Transition transition) {
     return rows(transition) >= transition.limits().transactions();
   }
 

@@ -7,11 +7,11 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A transaction: numbers that are assigned to a document all together or not at all.
  *
- * @param items empty if it was voided before it was opened
  * @param ref the caller's name for the document; may be empty
  * @param openedMillis replicated time
  * @param endMillis when it expires or, once it has ended, may be deleted, in {@linkplain
@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param by the principal that ended it, or else the one that opened it
  * @param saga identifies its compensations, as in {@link CompensationKey}; empty if it has none
  * @param voidScopes the scopes of the callers that voided it before it was opened; otherwise empty
+ * @param commit when and by whom a cancelled transaction was committed; otherwise null
  */
 public record TransactionRecord(
     String id,
@@ -33,7 +34,26 @@ public record TransactionRecord(
     String reason,
     String by,
     String saga,
-    List<IssueScope> voidScopes) {
+    List<IssueScope> voidScopes,
+    Origin origin,
+    @Nullable Commit commit) {
+
+  /** How the row came about. */
+  public enum Origin {
+    OPENED,
+    /** It was voided before it was opened. */
+    EARLY_VOID,
+    /** An import recorded it as committed. */
+    IMPORTED;
+
+    /** Returns the origin of a row that doesn't state one. */
+    public static Origin impliedBy(List<TransactionItem> items) {
+      return items.isEmpty() ? EARLY_VOID : OPENED;
+    }
+  }
+
+  /** When, in replicated time, and by whom a transaction was committed. */
+  public record Commit(long millis, String by) {}
 
   static final long ROWS_MAX = 10_000_000;
 
@@ -47,7 +67,7 @@ public record TransactionRecord(
   /** The minimum retention of a voided or expired transaction. */
   public static final long KEPT_MILLIS = 86_400_000L;
 
-  /** The minimum retention of a committed or cancelled transaction. */
+  /** How long a committed or cancelled transaction keeps its note, at least. */
   public static final long NUMBERS_KEPT_MILLIS = 7 * 86_400_000L;
 
   /** The additional retention while there is room. */
@@ -79,6 +99,35 @@ public record TransactionRecord(
     this(id, state, items, ref, openedMillis, endMillis, endedMillis, reason, by, saga, List.of());
   }
 
+  /** A transaction whose origin follows from its items. */
+  public TransactionRecord(
+      String id,
+      TransactionState state,
+      List<TransactionItem> items,
+      String ref,
+      long openedMillis,
+      long endMillis,
+      long endedMillis,
+      String reason,
+      String by,
+      String saga,
+      List<IssueScope> voidScopes) {
+    this(
+        id,
+        state,
+        items,
+        ref,
+        openedMillis,
+        endMillis,
+        endedMillis,
+        reason,
+        by,
+        saga,
+        voidScopes,
+        Origin.impliedBy(items),
+        null);
+  }
+
   /** A transaction without compensations. */
   public TransactionRecord(
       String id,
@@ -96,13 +145,96 @@ public record TransactionRecord(
   /** Returns a copy with this saga id. */
   TransactionRecord with(String name) {
     return new TransactionRecord(
-        id, state, items, ref, openedMillis, endMillis, endedMillis, reason, by, name, voidScopes);
+        id,
+        state,
+        items,
+        ref,
+        openedMillis,
+        endMillis,
+        endedMillis,
+        reason,
+        by,
+        name,
+        voidScopes,
+        origin,
+        commit);
   }
 
   /** Returns a copy that is retained until this time. */
   TransactionRecord keptUntil(long millis) {
     return new TransactionRecord(
-        id, state, items, ref, openedMillis, millis, endedMillis, reason, by, saga, voidScopes);
+        id,
+        state,
+        items,
+        ref,
+        openedMillis,
+        millis,
+        endedMillis,
+        reason,
+        by,
+        saga,
+        voidScopes,
+        origin,
+        commit);
+  }
+
+  /** Returns a copy with another origin. */
+  public TransactionRecord withOrigin(Origin other) {
+    return new TransactionRecord(
+        id,
+        state,
+        items,
+        ref,
+        openedMillis,
+        endMillis,
+        endedMillis,
+        reason,
+        by,
+        saga,
+        voidScopes,
+        other,
+        commit);
+  }
+
+  /**
+   * Returns the copy that is kept for as long as its documents: without its note and its deadline.
+   */
+  TransactionRecord archived() {
+    return new TransactionRecord(
+        id,
+        state,
+        items,
+        "",
+        openedMillis,
+        NEVER_MILLIS,
+        endedMillis,
+        reason,
+        by,
+        "",
+        voidScopes,
+        origin,
+        commit);
+  }
+
+  /** Returns whether only its IDs and its outcome are left. Such a row has no {@link #deadline}. */
+  public boolean isArchived() {
+    return !isUndecided() && endMillis == NEVER_MILLIS;
+  }
+
+  /** Returns whether its IDs belong to documents. */
+  public boolean hasDocuments() {
+    return state == TransactionState.COMMITTED || state == TransactionState.CANCELLED;
+  }
+
+  /** Returns the commit of a transaction that {@linkplain #hasDocuments has documents}. */
+  public Commit committed() {
+    if (commit != null) {
+      return commit;
+    }
+    // Below feature level 6, cancelling overwrote both.
+    return state == TransactionState.CANCELLED
+        ? new Commit(openedMillis, "")
+        : new Commit(endedMillis, by);
   }
 
   /** Returns a copy that was also voided by a caller with this scope. */
@@ -111,12 +243,24 @@ public record TransactionRecord(
         Stream.concat(voidScopes.stream().filter(old -> !scope.covers(old)), Stream.of(scope))
             .toList();
     return new TransactionRecord(
-        id, state, items, ref, openedMillis, endMillis, endedMillis, reason, by, saga, scopes);
+        id,
+        state,
+        items,
+        ref,
+        openedMillis,
+        endMillis,
+        endedMillis,
+        reason,
+        by,
+        saga,
+        scopes,
+        origin,
+        commit);
   }
 
   /** Returns false if it was voided before it was opened. */
   public boolean wasOpened() {
-    return !items.isEmpty();
+    return origin != Origin.EARLY_VOID;
   }
 
   /** Identifies this opening of the transaction; see {@link TransactionAttempts}. */

@@ -7,17 +7,10 @@ import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.compensation.Compensation;
 import io.tidemark.core.compensation.CompensationRules;
 import io.tidemark.core.line.GapRecord;
-import io.tidemark.core.line.LineCommand;
-import io.tidemark.core.line.LineOutcome;
-import io.tidemark.core.line.LineRules;
-import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.namespace.NamespaceRules;
-import io.tidemark.core.namespace.PromisedRecord;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.transaction.TransactionCommand.Place;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -101,41 +94,25 @@ public final class TransactionRules {
     if (former != null && transition.view().table(TransactionRecord.TABLE).get(key) != null) {
       TransactionEnds.delete(transition, key, former);
     }
-    List<TransactionItem> items = new ArrayList<>();
+    TransactionItems items = new TransactionItems(transition, envelope, key);
     for (Wanted wanted : command.wanted()) {
-      NamespaceRecord namespace = NamespaceRules.live(transition, key.tenant(), wanted.namespace());
-      if (namespace == null) {
-        return NamespaceRules.notFound(wanted.namespace());
+      refusal = items.open(wanted);
+      if (refusal != null) {
+        return refusal;
       }
-      TransactionItem item = TransactionItem.of(namespace, wanted);
-      if (wanted.early()) {
-        Outcome outcome =
-            LineRules.reserveForOne(
-                transition, envelope, reservation(namespace, wanted.count(), wanted.place()));
-        if (!(outcome instanceof LineOutcome.RangeReserved reserved)) {
-          return outcome;
-        }
-        item = number(transition, key, item, reserved);
-        GapRules.explain(transition, key, item, GapRecord.Cause.OPEN, "", envelope.principal());
-      } else {
-        refusal = promise(transition, namespace, wanted);
-        if (refusal != null) {
-          return refusal;
-        }
-      }
-      items.add(item);
     }
     TransactionRecord opened =
         new TransactionRecord(
-            key.id(),
-            TransactionState.OPEN,
-            items,
-            command.ref(),
-            TransactionAttempts.openedMillis(transition, former),
-            transition.servedMillis() + command.ttlMillis(),
-            0,
-            "",
-            envelope.principal());
+                key.id(),
+                TransactionState.OPEN,
+                items.list(),
+                command.ref(),
+                TransactionAttempts.openedMillis(transition, former),
+                transition.servedMillis() + command.ttlMillis(),
+                0,
+                "",
+                envelope.principal())
+            .withOrigin(TransactionRecord.Origin.OPENED);
     int step = 1;
     for (Compensation call : command.compensations()) {
       opened = TransactionCompensations.add(transition, key, opened, call, step++);
@@ -158,7 +135,7 @@ public final class TransactionRules {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED,
           "the cluster has reached its limit of transactions; voided ones may be deleted after a"
-              + " day, committed ones after a week; "
+              + " day, committed ones with their documents; "
               + HistoryLimits.advice(transition.view()));
     }
     return TransactionLimits.hasTooManyGaps(transition)
@@ -169,33 +146,6 @@ public final class TransactionRules {
                 + " which leaves none; it follows the limit of transactions, and "
                 + HistoryLimits.advice(transition.view()))
         : CompensationRules.refusal(transition, key.tenant(), command.compensations(), 0);
-  }
-
-  private static LineCommand.ReserveRange reservation(
-      NamespaceRecord namespace, int count, Place place) {
-    return new LineCommand.ReserveRange(
-        namespace.name(), namespace.generation(), place.label(), count, count, place.window());
-  }
-
-  private static @Nullable Rejected promise(
-      Transition transition, NamespaceRecord namespace, Wanted wanted) {
-    if (namespace.rule().sequence() == null) {
-      return LineRules.wrongKind(namespace);
-    }
-    Rejected refusal = LineRules.unprintable(transition, namespace.tenant(), namespace.name());
-    if (refusal != null) {
-      return refusal;
-    }
-    Place place = wanted.place();
-    long left = LineRules.promisable(transition, namespace, place.label(), place.window());
-    if (left < wanted.count()) {
-      return Rejected.of(
-          RejectionReason.SEQUENCE_EXHAUSTED,
-          "namespace %s has %d values left that no open transaction waits for, %d were asked for"
-              .formatted(namespace.name(), Math.max(0, left), wanted.count()));
-    }
-    PromisedRecord.add(transition, namespace.key(), wanted.count());
-    return null;
   }
 
   private static Outcome commit(
@@ -216,53 +166,14 @@ public final class TransactionRules {
           "transaction %s is about %d namespaces, not %d"
               .formatted(key.id(), known.items().size(), places.size()));
     }
-    List<TransactionItem> items = new ArrayList<>();
+    TransactionItems items = new TransactionItems(transition, envelope, key);
     for (int i = 0; i < places.size(); i++) {
-      TransactionItem item = known.items().get(i);
-      if (item.isNumbered()) {
-        GapRules.close(transition, key, item);
-        items.add(item);
-        continue;
+      Rejected refusal = items.commit(known, known.items().get(i), places.get(i));
+      if (refusal != null) {
+        return refusal;
       }
-      Outcome outcome = reservePromised(transition, envelope, known, item, places.get(i));
-      if (!(outcome instanceof LineOutcome.RangeReserved reserved)) {
-        return outcome;
-      }
-      items.add(number(transition, key, item, reserved));
     }
-    return end(transition, envelope, key, known, TransactionState.COMMITTED, items, "");
-  }
-
-  /** Reserves the promised numbers. */
-  private static Outcome reservePromised(
-      Transition transition,
-      Envelope envelope,
-      TransactionRecord known,
-      TransactionItem item,
-      Place place) {
-    NamespaceRecord namespace =
-        NamespaceRules.live(transition, envelope.tenant(), item.namespace());
-    if (namespace == null || namespace.number() != item.namespaceNumber()) {
-      return NamespaceRules.notFound(item.namespace());
-    }
-    if (known.state() == TransactionState.OPEN) {
-      PromisedRecord.add(transition, namespace.key(), -item.count());
-    }
-    return LineRules.reservePromised(
-        transition, envelope, reservation(namespace, item.count(), place));
-  }
-
-  private static TransactionItem number(
-      Transition transition,
-      TransactionKey key,
-      TransactionItem item,
-      LineOutcome.RangeReserved reserved) {
-    TransactionItem numbered = item.numbered(reserved, transition.cluster().epoch());
-    transition.put(
-        TransactionOfValues.TABLE,
-        numbered.last(key.tenant()),
-        new TransactionOfValues(numbered.range().first(), key.id()));
-    return numbered;
+    return end(transition, envelope, key, known, TransactionState.COMMITTED, items.list(), "");
   }
 
   private static Outcome annul(
@@ -305,9 +216,12 @@ public final class TransactionRules {
       return ended(known);
     }
     for (TransactionItem item : known.items()) {
-      GapRules.explain(
-          transition, key, item, GapRecord.Cause.CANCELLED, reason, envelope.principal());
+      if (item.isNumbered()) {
+        GapRules.explain(
+            transition, key, item, GapRecord.Cause.CANCELLED, reason, envelope.principal());
+      }
     }
+    ImportedTransactions.cancelRefs(transition, envelope, key, known, reason);
     return end(transition, envelope, key, known, TransactionState.CANCELLED, known.items(), reason);
   }
 

@@ -24,6 +24,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.registry.Register;
 import io.tidemark.core.state.EventHead;
 import io.tidemark.core.state.IdempotencyBatch;
 import io.tidemark.core.state.IdempotencyCount;
@@ -176,8 +177,9 @@ final class IdempotencyRulesTest {
     assertEquals(2, bind(n1, "Bestellung Nr. 5 / für 🧾").ref().value());
     LineKey line = new LineKey(invoices.tenant(), invoices.number(), PeriodLabel.NONE);
     assertEquals(
-        "order-8812", cluster.find(view -> RefRecord.ofValue(view, line, 1)).orElseThrow().ref());
-    assertNull(cluster.find(view -> RefRecord.ofValue(view, line, 3)).orElse(null));
+        "order-8812",
+        cluster.find(view -> Register.byValue(view, invoices, line, 1)).orElseThrow().ref());
+    assertNull(cluster.find(view -> Register.byValue(view, invoices, line, 3)).orElse(null));
   }
 
   @Test

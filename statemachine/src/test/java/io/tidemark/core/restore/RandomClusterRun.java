@@ -247,7 +247,8 @@ final class RandomClusterRun {
             PeriodLabel label,
             IdRange range,
             long generation,
-            TimeWindow period)) {
+            TimeWindow period,
+            _)) {
       risen.merge(line.key(), range.count(), Long::sum);
       allocations.values(name, label, range);
     }

@@ -1,12 +1,14 @@
 package io.tidemark.node.issue.period;
 
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.period.Period;
 import io.tidemark.period.Recurrence;
 import io.tidemark.period.Reset;
+import io.tidemark.template.Template;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -15,6 +17,7 @@ import java.time.ZoneOffset;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Maps the periods of a rule to time spans, using this machine's time zone data.
@@ -63,6 +66,28 @@ public final class PeriodCalendar {
       span = after(span);
     }
     return span;
+  }
+
+  /**
+   * Returns the date of a document that is issued at an instant without a date of its own. It lies
+   * in the given period even if the instant doesn't.
+   *
+   * @return as in {@link DocumentDetails#date}; it has an hour only if the rule needs one
+   */
+  public String dateAt(long millis, @Nullable Period period, SequenceRule rule) {
+    LocalDateTime local = LocalDateTime.ofInstant(Instant.ofEpochMilli(millis), offsetAt(millis));
+    if (period != null) {
+      LocalDateTime first = period.firstDay().atTime(period.hour(), 0);
+      LocalDateTime last = period.next().firstDay().atTime(period.next().hour(), 0).minusHours(1);
+      local = local.isBefore(first) ? first : local.isAfter(last) ? last : local;
+    }
+    LocalDateTime midnight = local.toLocalDate().atStartOfDay();
+    Template template = rule.compiled();
+    boolean hourly =
+        rule.reset() == Reset.HOURLY
+            || (template != null && !template.printsSameDate(midnight, midnight.plusHours(1)));
+    return local.toLocalDate()
+        + (hourly ? (local.getHour() < 10 ? "T0" : "T") + local.getHour() : "");
   }
 
   /** Returns the next span, skipping hours or days that don't exist in local time. */

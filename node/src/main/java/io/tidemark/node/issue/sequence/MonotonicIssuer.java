@@ -71,7 +71,11 @@ public final class MonotonicIssuer implements Issuer {
     this.rule = rule.bounded();
     this.calendar = calendar;
     this.context = context;
-    this.printer = context.printing().of(namespace.tenant(), namespace.name(), rule);
+    this.printer =
+        context
+            .printing()
+            .of(namespace.tenant(), namespace.name(), rule)
+            .datedBy(context.periodClock()::millis, calendar, rule);
     this.requests = new MonotonicRequests(namespace.name(), this.rule);
     this.replenishment =
         new Replenishment(Kind.SEQUENCE, context, this::reserve, this::completeJoined);

@@ -65,7 +65,11 @@ public final class RangeIssuer implements Issuer {
     this.namespace = namespace;
     this.rule = rule.bounded();
     this.context = context;
-    this.printer = context.printing().of(namespace.tenant(), namespace.name(), rule);
+    this.printer =
+        context
+            .printing()
+            .of(namespace.tenant(), namespace.name(), rule)
+            .datedBy(context.periodClock()::millis, calendar, rule);
     this.demand = new Demand(context.nanos().getAsLong(), context.limits().demandMillis());
     this.sizing = new RangeSizing(this.rule, demand);
     this.replenishment = new Replenishment(Kind.SEQUENCE, context, this::reserve);

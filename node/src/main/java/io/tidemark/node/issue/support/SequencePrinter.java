@@ -1,6 +1,9 @@
 package io.tidemark.node.issue.support;
 
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.layout.DecimalText;
+import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.opaque.Permutation;
 import io.tidemark.node.opaque.SequenceKey;
 import io.tidemark.node.service.IdText;
@@ -8,8 +11,11 @@ import io.tidemark.period.Period;
 import io.tidemark.template.PrintedId;
 import io.tidemark.template.Template;
 import io.tidemark.template.TemplateContext;
+import java.time.LocalDateTime;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the values of a namespace's lines according to its rule. Thread-safe. */
@@ -20,18 +26,49 @@ public final class SequencePrinter {
   private final String node;
   private final long epoch;
   private final RandomBits random;
+  private final Function<@Nullable Period, DocumentDetails> details;
 
   SequencePrinter(
       @Nullable Template template,
       @Nullable SequenceKey key,
       String node,
       long epoch,
-      RandomBits random) {
+      RandomBits random,
+      Function<@Nullable Period, DocumentDetails> details) {
     this.template = template;
     this.key = key;
     this.node = node;
     this.epoch = epoch;
     this.random = random;
+    this.details = details;
+  }
+
+  /** Returns a printer for the IDs of one series and date. */
+  public SequencePrinter with(DocumentDetails fixed) {
+    return new SequencePrinter(template, key, node, epoch, random, _ -> fixed);
+  }
+
+  /**
+   * Returns a printer that dates IDs by a clock, if the rule prints more of a date than its period.
+   */
+  public SequencePrinter datedBy(LongSupplier millis, PeriodCalendar calendar, SequenceRule rule) {
+    return rule.printsDocumentDate()
+        ? new SequencePrinter(
+            template,
+            key,
+            node,
+            epoch,
+            random,
+            period -> new DocumentDetails("", calendar.dateAt(millis.getAsLong(), period, rule)))
+        : this;
+  }
+
+  /** Returns the ID of a value, with {@code *} for a series or a date that this printer lacks. */
+  String printMasked(@Nullable Period period, long value) {
+    return template == null
+        ? DecimalText.format(value)
+        : template.printMasked(
+            period, value, new Around(permutation(template, period), details.apply(period)));
   }
 
   /** Returns the ID of a value. */
@@ -81,7 +118,7 @@ public final class SequencePrinter {
     if (compiled == null) {
       return DecimalText::format;
     }
-    TemplateContext around = new Around(permutation(compiled, period));
+    TemplateContext around = new Around(permutation(compiled, period), details.apply(period));
     return value -> compiled.print(period, value, around);
   }
 
@@ -105,8 +142,21 @@ public final class SequencePrinter {
 
     private final @Nullable Permutation permutation;
 
-    Around(@Nullable Permutation permutation) {
+    private final DocumentDetails document;
+
+    Around(@Nullable Permutation permutation, DocumentDetails document) {
       this.permutation = permutation;
+      this.document = document;
+    }
+
+    @Override
+    public @Nullable String series() {
+      return document.series().isEmpty() ? null : document.series();
+    }
+
+    @Override
+    public @Nullable LocalDateTime date() {
+      return document.dateTime();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.tidemark.node.issue.support;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
@@ -41,7 +42,12 @@ public record SequencePrinting(
   public SequencePrinter of(TenantId tenant, NamespaceName name, SequenceRule rule) {
     Template template = rule.compiled();
     return new SequencePrinter(
-        template, keyOf(template, tenant, name), node.value(), epoch.getAsLong(), random);
+        template,
+        keyOf(template, tenant, name),
+        node.value(),
+        epoch.getAsLong(),
+        random,
+        _ -> DocumentDetails.NONE);
   }
 
   /**
@@ -50,16 +56,44 @@ public record SequencePrinting(
    * @param epoch the cluster's epoch at that time
    */
   public List<String> ids(
-      NamespaceRecord namespace, SequenceRule rule, PeriodLabel label, IdRange range, long epoch) {
-    Period period =
-        label.equals(PeriodLabel.NONE)
-            ? null
-            : Period.parse(rule.recurrence(), label.value()).orElseThrow();
+      NamespaceRecord namespace,
+      PeriodLabel label,
+      IdRange range,
+      long epoch,
+      DocumentDetails details) {
+    SequenceRule rule = namespace.sequenceAt(details.templateVersion());
     IdText text = new IdText();
     new SequencePrinting(node, () -> epoch, random, secret)
         .of(namespace.tenant(), namespace.name(), rule)
-        .print(period, List.of(new RangePool.Block(range, 0, (int) range.count())), text);
+        .with(details)
+        .print(
+            periodOf(rule, label),
+            List.of(new RangePool.Block(range, 0, (int) range.count())),
+            text);
     return text.ids();
+  }
+
+  /**
+   * Formats a value of a gap, with {@code *} for a series or a date that it lacks. A restore can
+   * skip values that are too large to print; they appear as the largest one.
+   */
+  public String masked(
+      NamespaceRecord namespace, PeriodLabel label, long value, DocumentDetails details) {
+    SequenceRule rule = namespace.sequenceAt(details.templateVersion());
+    if (value > rule.bounded().max()) {
+      rule = namespace.sequenceAt(namespace.templateVersion());
+    }
+    Template template = rule.compiled();
+    return of(namespace.tenant(), namespace.name(), rule)
+        .with(details)
+        .printMasked(
+            periodOf(rule, label), template == null ? value : Math.min(value, template.valueMax()));
+  }
+
+  private static @Nullable Period periodOf(SequenceRule rule, PeriodLabel label) {
+    return label.equals(PeriodLabel.NONE)
+        ? null
+        : Period.parse(rule.recurrence(), label.value()).orElseThrow();
   }
 
   /** Returns whether the rule can be printed: it is not opaque, or the cluster has a secret. */

@@ -100,6 +100,12 @@ public record Problem(
       case COMPENSATION_CONFLICT -> Code.COMPENSATION_CONFLICT;
       case DESTINATION_NOT_ALLOWED -> Code.DESTINATION_NOT_ALLOWED;
       case DESTINATION_NOT_FOUND -> Code.DESTINATION_NOT_FOUND;
+      case NAMESPACE_HELD -> Code.NAMESPACE_HELD;
+      case SERIES_INVALID -> Code.SERIES_INVALID;
+      case DATE_OUT_OF_ORDER -> Code.DATE_OUT_OF_ORDER;
+      case REF_CONFLICT -> Code.REF_CONFLICT;
+      case IMPORT_CONFLICT -> Code.IMPORT_CONFLICT;
+      case REF_NOT_FOUND -> Code.REF_NOT_FOUND;
       case STALE_GENERATION, WINDOW_CONFLICT, NOT_OWNER -> Code.NO_QUORUM;
     };
   }
@@ -211,6 +217,16 @@ public record Problem(
     COMPENSATION_CONFLICT,
     /** No destination allows calls to that URL. */
     DESTINATION_NOT_ALLOWED,
-    DESTINATION_NOT_FOUND
+    DESTINATION_NOT_FOUND,
+    /** The namespace issues nothing until it is resumed after a restore. */
+    NAMESPACE_HELD,
+    /** The series is missing, malformed, or not printed by the template. */
+    SERIES_INVALID,
+    /** The namespace is chronological, and has a document with a later date. */
+    DATE_OUT_OF_ORDER,
+    /** The ref belongs to a document of another series. */
+    REF_CONFLICT,
+    /** An imported row contradicts what the cluster has or may issue. */
+    IMPORT_CONFLICT
   }
 }

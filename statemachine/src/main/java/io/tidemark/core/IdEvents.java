@@ -1,0 +1,254 @@
+package io.tidemark.core;
+
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.document.IdempotentOutcome;
+import io.tidemark.core.document.RefRecord;
+import io.tidemark.core.event.EventChain;
+import io.tidemark.core.event.EventChain.Actor;
+import io.tidemark.core.event.EventRules;
+import io.tidemark.core.event.EventText;
+import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.line.ReservedKey;
+import io.tidemark.core.line.ReservedRecord;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRules;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.transaction.TransactionItem;
+import io.tidemark.core.transaction.TransactionOutcome;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TenantId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Derives the audit events of IDs, documents and transactions; see {@link CommandEvents}. */
+final class IdEvents {
+
+  private static final long MINUTE_MILLIS = 60_000;
+
+  /** How many summaries one reservation may emit, so that deletion outpaces growth. */
+  private static final int MINUTES_BY_COMMAND_MAX = 2;
+
+  /** How many summaries a clock report may emit. */
+  static final int MINUTES_BY_CLOCK_MAX = 100;
+
+  private IdEvents() {}
+
+  /** Emits one event for each reservation summary whose minute has passed. */
+  static void endMinutes(Transition transition, int countMax) {
+    if (transition.featureLevel() < ReservedRecord.TABLE.featureLevel()) {
+      return;
+    }
+    long minute = transition.replicatedTimeMillis() / MINUTE_MILLIS;
+    List<ReservedKey> over = new ArrayList<>();
+    transition
+        .view()
+        .table(ReservedRecord.TABLE)
+        .scanAll((key, row) -> key.minute() < minute && over.add(key) && over.size() < countMax);
+    for (ReservedKey key : over) {
+      ReservedRecord reserved = transition.view().table(ReservedRecord.TABLE).get(key);
+      if (reserved != null) {
+        transition.delete(ReservedRecord.TABLE, key, reserved);
+        EventChain.add(
+            transition,
+            key.by().isEmpty()
+                ? EventRules.ofCluster(transition, key.line().tenant())
+                : new Actor(key.line().tenant(), key.by(), "", transition.replicatedTimeMillis()),
+            key.by().isEmpty() ? "ids.reserved" : "ids.issued",
+            reserved.namespace().value(),
+            reserved.first() == ReservedRecord.NO_VALUE
+                ? new EventText().put("count", reserved.count())
+                : values(
+                    reserved.series(),
+                    key.line().label(),
+                    reserved.first(),
+                    reserved.last(),
+                    reserved.count()));
+      }
+    }
+  }
+
+  /**
+   * Adds a reservation to the summary of the current minute.
+   *
+   * @param by the caller; empty if a node reserved the values to issue them from memory
+   */
+  static void reserved(
+      Transition transition,
+      String by,
+      TenantId tenant,
+      NamespaceName namespace,
+      LineOutcome.RangeReserved outcome) {
+    IdRange range = outcome.range();
+    // Series that share a counter share a summary too.
+    NamespaceRecord record = NamespaceRules.live(transition, tenant, namespace);
+    String series =
+        record == null || record.number() == outcome.namespaceNumber()
+            ? ""
+            : outcome.details().series();
+    summarize(
+        transition,
+        by,
+        new LineKey(tenant, outcome.namespaceNumber(), outcome.label()),
+        new ReservedRecord(
+            namespace, range.first(), range.end() - range.step(), range.count(), series));
+  }
+
+  private static void summarize(
+      Transition transition, String by, LineKey line, ReservedRecord added) {
+    if (transition.featureLevel() < ReservedRecord.TABLE.featureLevel()) {
+      return;
+    }
+    endMinutes(transition, MINUTES_BY_COMMAND_MAX);
+    ReservedKey key = new ReservedKey(transition.replicatedTimeMillis() / MINUTE_MILLIS, line, by);
+    ReservedRecord known = transition.view().table(ReservedRecord.TABLE).get(key);
+    transition.put(
+        ReservedRecord.TABLE,
+        key,
+        known == null
+            ? added
+            : new ReservedRecord(
+                added.namespace(),
+                known.first(),
+                added.last(),
+                known.count() + added.count(),
+                added.series()));
+  }
+
+  static void raised(
+      Transition transition,
+      Actor actor,
+      Command command,
+      LineOutcome.HighWaterMarkRaised outcome) {
+    if (command instanceof LineCommand.RaiseHighWaterMark raise) {
+      EventText facts =
+          new EventText()
+              .putIfAny("period", raise.label().value())
+              .put("from", outcome.from())
+              .put("to", outcome.to());
+      EventChain.add(transition, actor, "sequence.raised", raise.namespace().value(), facts);
+    } else if (command instanceof LineCommand.SkipValues skip && outcome.from() < outcome.to()) {
+      EventText facts =
+          new EventText()
+              .putIfAny("series", skip.series())
+              .putIfAny("period", skip.label().value())
+              .put("from", outcome.from())
+              .put("to", outcome.to());
+      String action =
+          skip.cause() == GapRecord.Cause.EXTERNAL ? "sequence.continued" : "sequence.raised";
+      EventChain.add(transition, actor, action, skip.namespace().value(), facts);
+    }
+  }
+
+  static void idempotent(Transition transition, Actor actor, Command command, Outcome outcome) {
+    if (!(command instanceof IdempotentCommand.Execute execute)) {
+      return;
+    }
+    switch (outcome) {
+      case LineOutcome.HighWaterMarkRaised o -> raised(transition, actor, execute.command(), o);
+      case LineOutcome.RangeReserved o
+          when execute.command() instanceof LineCommand.ReserveRange c ->
+          reserved(transition, actor.principal(), actor.tenant(), c.namespace(), o);
+      default -> {}
+    }
+  }
+
+  static void bound(
+      Transition transition, Actor actor, Envelope envelope, IdempotentOutcome.RefBound outcome) {
+    RefRecord ref = outcome.ref();
+    switch (envelope.command()) {
+      case IdempotentCommand.BindRef c ->
+          reserved(
+              transition,
+              actor.principal(),
+              actor.tenant(),
+              c.reservation().namespace(),
+              new LineOutcome.RangeReserved(
+                  outcome.namespaceNumber(),
+                  ref.label(),
+                  new IdRange(ref.value(), ref.value() + 1, 1),
+                  0,
+                  ref.period(),
+                  ref.details()));
+      case IdempotentCommand.BindId c ->
+          summarize(
+              transition,
+              actor.principal(),
+              new LineKey(actor.tenant(), outcome.namespaceNumber(), PeriodLabel.NONE),
+              new ReservedRecord(
+                  c.namespace(), ReservedRecord.NO_VALUE, ReservedRecord.NO_VALUE, 1));
+      case IdempotentCommand.CancelRef c ->
+          EventChain.add(
+              transition, actor, "document.cancelled", c.namespace().value(), document(ref));
+      case IdempotentCommand.EraseRef c ->
+          EventChain.add(transition, actor, "ref.erased", c.namespace().value(), document(ref));
+      default -> {}
+    }
+  }
+
+  private static EventText document(RefRecord ref) {
+    return ref.entry().id().isEmpty()
+        ? new EventText()
+            .putIfAny("series", ref.details().series())
+            .putIfAny("period", ref.label().value())
+            .put("number", ref.value())
+        : new EventText().put("id", ref.entry().id());
+  }
+
+  static void transaction(
+      Transition transition, Actor actor, TransactionOutcome.TransactionStored outcome) {
+    TransactionRecord transaction = outcome.transaction();
+    List<EventText> numbers =
+        transaction.items().stream()
+            .filter(TransactionItem::isAssigned)
+            .map(
+                item ->
+                    new EventText().put("namespace", item.namespace().value()).putAll(ids(item)))
+            .toList();
+    String action =
+        transaction.state() == TransactionState.OPEN
+            ? "opened"
+            : transaction.state().name().toLowerCase(Locale.ROOT);
+    EventChain.add(
+        transition,
+        actor,
+        "transaction." + action,
+        transaction.id(),
+        numbers.isEmpty() ? new EventText() : new EventText().put("numbers", numbers));
+  }
+
+  private static EventText ids(TransactionItem item) {
+    IdRange range = item.range();
+    return item.isNumbered()
+        ? values(
+            item.details().series(),
+            item.label(),
+            range.first(),
+            range.end() - range.step(),
+            range.count())
+        : new EventText()
+            .put("first_id", item.ids().getFirst())
+            .put("last_id", item.ids().getLast())
+            .put("count", item.count());
+  }
+
+  private static EventText values(
+      String series, PeriodLabel label, long first, long last, long count) {
+    return new EventText()
+        .putIfAny("series", series)
+        .putIfAny("period", label.value())
+        .put("first", first)
+        .put("last", last)
+        .put("count", count);
+  }
+}

@@ -1,0 +1,210 @@
+package io.tidemark.core.document;
+
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.line.LineRules;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRules;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TimeWindow;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides the commands on documents that have a ref.
+ *
+ * <ol>
+ *   <li>A ref has one ID for as long as its document is kept, also after it was cancelled.
+ *   <li>The text of a ref can be erased, but not the hash by which it is found.
+ * </ol>
+ */
+final class RefRules {
+
+  private RefRules() {}
+
+  static Outcome bind(Transition transition, Envelope envelope, IdempotentCommand.BindRef command) {
+    LineCommand.ReserveRange reservation = command.reservation();
+    NamespaceRecord namespace =
+        NamespaceRules.live(transition, envelope.tenant(), reservation.namespace());
+    if (namespace == null) {
+      return NamespaceRules.notFound(reservation.namespace());
+    }
+    RefKey key = RefKey.of(namespace, command.ref());
+    RefRecord known =
+        RefRecords.live(transition.view(), namespace, key, transition.replicatedTimeMillis());
+    if (known != null) {
+      return known.details().series().equals(reservation.details().series())
+          ? new IdempotentOutcome.RefBound(namespace.number(), known, true)
+          : Rejected.of(
+              RejectionReason.REF_CONFLICT,
+              "this ref has a number in series '%s' of namespace %s; a ref is unique across all series, so give each document its own"
+                  .formatted(known.details().series(), namespace.name()));
+    }
+    Rejected refusal =
+        refusal(
+            transition,
+            command.ref(),
+            reservation.countMin() == 1 && reservation.countWanted() == 1);
+    Outcome outcome =
+        refusal != null ? refusal : LineRules.reserveForOne(transition, envelope, reservation);
+    if (!(outcome instanceof LineOutcome.RangeReserved reserved)) {
+      return outcome;
+    }
+    RefRecord bound =
+        RefRecords.add(
+            transition, namespace, key, recordOf(transition, envelope, command.ref(), reserved));
+    return new IdempotentOutcome.RefBound(reserved.namespaceNumber(), bound, false);
+  }
+
+  static Outcome bindId(
+      Transition transition, Envelope envelope, IdempotentCommand.BindId command) {
+    NamespaceRecord namespace =
+        NamespaceRules.live(transition, envelope.tenant(), command.namespace());
+    if (namespace == null) {
+      return NamespaceRules.notFound(command.namespace());
+    }
+    if (namespace.rule().sequence() != null) {
+      return Rejected.of(
+          RejectionReason.STALE_GENERATION,
+          "namespace %s is a sequence".formatted(namespace.name()));
+    }
+    RefKey key = RefKey.of(namespace, command.ref());
+    RefRecord known =
+        RefRecords.live(transition.view(), namespace, key, transition.replicatedTimeMillis());
+    if (known != null) {
+      return new IdempotentOutcome.RefBound(namespace.number(), known, true);
+    }
+    Rejected refusal = refusal(transition, command.ref(), true);
+    if (refusal == null) {
+      refusal =
+          DocumentIndex.addIds(
+              transition,
+              namespace,
+              List.of(command.id()),
+              DocumentLink.toRef(namespace.name(), key.ref()));
+    }
+    if (refusal != null) {
+      return refusal;
+    }
+    RefRecord record =
+        new RefRecord(
+            command.ref(),
+            PeriodLabel.NONE,
+            TimeWindow.EMPTY,
+            0,
+            transition.replicatedTimeMillis(),
+            transition.cluster().epoch(),
+            DocumentDetails.NONE,
+            RegisterEntry.of(1, command.id(), "", envelope.principal()));
+    return new IdempotentOutcome.RefBound(
+        namespace.number(), RefRecords.add(transition, namespace, key, record), false);
+  }
+
+  /**
+   * Reserves for a request with an idempotency key. On a gapless sequence, that creates a document.
+   */
+  static Outcome reserveByKey(
+      Transition transition, Envelope envelope, LineCommand.ReserveRange command) {
+    Outcome outcome = LineRules.reserveForOne(transition, envelope, command);
+    NamespaceRecord namespace =
+        NamespaceRules.live(transition, envelope.tenant(), command.namespace());
+    if (!(outcome instanceof LineOutcome.RangeReserved reserved)
+        || namespace == null
+        || !namespace.isGapless()
+        || transition.featureLevel() < FeatureLevel.REGISTRY) {
+      return outcome;
+    }
+    Rejected full = RefRecords.noRoom(transition);
+    if (full != null) {
+      return full;
+    }
+    LineKey line = new LineKey(namespace.tenant(), reserved.namespaceNumber(), reserved.label());
+    RefKey key = RefRecords.keyWithoutRef(namespace, line, reserved.range().first());
+    RefRecords.add(transition, namespace, key, recordOf(transition, envelope, "", reserved));
+    return outcome;
+  }
+
+  static Outcome cancel(
+      Transition transition, Envelope envelope, IdempotentCommand.CancelRef command) {
+    NamespaceRecord namespace =
+        NamespaceRules.live(transition, envelope.tenant(), command.namespace());
+    if (namespace == null) {
+      return NamespaceRules.notFound(command.namespace());
+    }
+    if (command.reason().length() > IdempotentCommand.CancelRef.REASON_LENGTH_MAX) {
+      return Rejected.of(
+          RejectionReason.BAD_COMMAND,
+          "the reason has more than %d characters"
+              .formatted(IdempotentCommand.CancelRef.REASON_LENGTH_MAX));
+    }
+    RefKey key = new RefKey(namespace.tenant(), namespace.number(), command.ref());
+    RefRecord known =
+        RefRecords.live(transition.view(), namespace, key, transition.replicatedTimeMillis());
+    if (known == null) {
+      return Rejected.of(
+          RejectionReason.REF_NOT_FOUND,
+          "no document of namespace %s has that ref".formatted(namespace.name()));
+    }
+    RefRecord cancelled =
+        RefRecords.cancel(transition, namespace, key, command.reason(), envelope.principal());
+    return new IdempotentOutcome.RefBound(namespace.number(), cancelled, known.isCancelled());
+  }
+
+  /** Erases a ref. This also works in a deleted namespace, whose documents keep their numbers. */
+  static Outcome erase(
+      Transition transition, Envelope envelope, IdempotentCommand.EraseRef command) {
+    NamespaceRecord namespace =
+        transition
+            .view()
+            .table(NamespaceRecord.TABLE)
+            .get(new NamespaceKey(envelope.tenant(), command.namespace()));
+    if (namespace == null) {
+      return NamespaceRules.notFound(command.namespace());
+    }
+    RefKey key = new RefKey(namespace.tenant(), namespace.number(), command.ref());
+    RefRecord known = transition.view().table(RefRecord.TABLE).get(key);
+    if (known == null) {
+      return Rejected.of(RejectionReason.BAD_COMMAND, "no document of that name has a number");
+    }
+    boolean erased = known.ref().isEmpty();
+    RefRecord nameless = known.withoutName();
+    if (!erased) {
+      transition.put(RefRecord.TABLE, key, nameless);
+    }
+    return new IdempotentOutcome.RefBound(namespace.number(), nameless, erased);
+  }
+
+  private static @Nullable Rejected refusal(Transition transition, String ref, boolean hasOneId) {
+    return ref.isEmpty() || ref.length() > IdempotentCommand.BindRef.REF_LENGTH_MAX || !hasOneId
+        ? Rejected.of(
+            RejectionReason.BAD_COMMAND,
+            "a document has one number, and a name of 1..255 characters")
+        : RefRecords.noRoom(transition);
+  }
+
+  private static RefRecord recordOf(
+      Transition transition, Envelope envelope, String ref, LineOutcome.RangeReserved reserved) {
+    RegisterEntry entry =
+        transition.featureLevel() < FeatureLevel.REGISTRY
+            ? RegisterEntry.NONE
+            : RegisterEntry.of((int) reserved.range().count(), "", "", envelope.principal());
+    return new RefRecord(
+        ref,
+        reserved.label(),
+        reserved.period(),
+        reserved.range().first(),
+        transition.replicatedTimeMillis(),
+        transition.cluster().epoch(),
+        reserved.details(),
+        entry);
+  }
+}

@@ -1,0 +1,40 @@
+package io.tidemark.core.document;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the register knows about a {@link RefRecord} besides its ref and its value.
+ *
+ * @param count how many consecutive values it has; more than one only with an idempotency key
+ * @param id the ID itself, unless it is from a sequence
+ * @param transaction the transaction that an import named; may be empty
+ * @param by the principal that requested it; empty if that wasn't recorded
+ * @param serial its place in the {@linkplain DocumentIndex order of issue}, or {@link
+ *     DocumentIndex#NO_SERIAL}
+ * @param cancelReason null unless it is cancelled
+ */
+public record RegisterEntry(
+    int count,
+    String id,
+    String transaction,
+    String by,
+    long serial,
+    @Nullable String cancelReason) {
+
+  /** The entry of a document that was numbered below feature level 6. */
+  public static final RegisterEntry NONE =
+      new RegisterEntry(1, "", "", "", DocumentIndex.NO_SERIAL, null);
+
+  /** Creates the entry of a new document. */
+  public static RegisterEntry of(int count, String id, String transaction, String by) {
+    return new RegisterEntry(count, id, transaction, by, DocumentIndex.NO_SERIAL, null);
+  }
+
+  RegisterEntry withSerial(long other) {
+    return new RegisterEntry(count, id, transaction, by, other, cancelReason);
+  }
+
+  RegisterEntry cancelled(String reason) {
+    return new RegisterEntry(count, id, transaction, by, serial, reason);
+  }
+}

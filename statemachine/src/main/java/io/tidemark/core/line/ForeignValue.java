@@ -1,0 +1,156 @@
+package io.tidemark.core.line;
+
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.fault.BrokenInvariantException;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRules;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.ReadableTable;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TimeWindow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value of a gapless sequence that another system, or the cluster before a restore, has issued.
+ * It can be recorded only if this cluster never issued it and never will: if it is at or above the
+ * mark, which then rises past it, or in a span that the mark skipped, which is then split.
+ *
+ * @param period the period's start and end according to the proposer's time zone data
+ */
+public record ForeignValue(
+    PeriodLabel label, TimeWindow period, long value, DocumentDetails details) {
+
+  /** Returns why the namespace has no such value, or null if it has. */
+  public @Nullable String invalidIn(NamespaceRecord namespace, long nowMillis) {
+    if (details.templateVersion() < 0 || details.templateVersion() > namespace.templateVersion()) {
+      return "the namespace has no template of version " + details.templateVersion();
+    }
+    SequenceRule rule = namespace.sequenceAt(details.templateVersion()).bounded();
+    Rejected refusal = DetailRules.seriesRefusal(namespace, details.series());
+    if (refusal == null) {
+      refusal = PeriodRules.refusalOfGapless(rule, label, period, nowMillis);
+    }
+    if (refusal == null) {
+      refusal = DetailRules.dateRefusal(rule, label, details, rule.printsDocumentDate());
+    }
+    if (refusal != null) {
+      return refusal.detail();
+    }
+    return value < rule.start() || value > rule.max() || (value - rule.start()) % rule.step() != 0
+        ? "%d is not among the values from %d to %d in steps of %d"
+            .formatted(value, rule.start(), rule.max(), rule.step())
+        : null;
+  }
+
+  /** Returns whether this cluster has given the value to no document and to no transaction. */
+  public boolean isFree(View view, NamespaceRecord namespace) {
+    LineKey key = Lines.key(view, namespace, details.series(), label);
+    LineRecord line = key == null ? null : view.table(LineRecord.TABLE).get(key);
+    return key == null
+        || line == null
+        || value >= line.highWaterMark()
+        || skippedSpan(view, key) != null;
+  }
+
+  /** Returns whether recording the value would leave too few for the open transactions. */
+  public boolean breaksPromise(View view, NamespaceRecord namespace) {
+    SequenceRule rule = namespace.sequenceAt(namespace.templateVersion()).bounded();
+    return rule.remainingFrom(value + rule.step())
+        < Lines.promised(view, namespace, details.series());
+  }
+
+  /**
+   * Records that a {@linkplain #isFree free} value is taken. Returns its line, or null if the state
+   * is full.
+   */
+  public @Nullable LineKey take(
+      Transition transition, Envelope envelope, NamespaceRecord namespace) {
+    SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
+    if (Lines.noRoomForSeries(transition, namespace, details.series()) != null) {
+      return null;
+    }
+    LineKey key = Lines.open(transition, namespace, details.series(), label);
+    LineRecord line =
+        LineRules.orFresh(
+            transition, key, LineRules.stored(transition, key, namespace), namespace, rule, period);
+    if (line == null) {
+      return null;
+    }
+    LineRules.begin(transition, key, line, rule);
+    long end = value + rule.step();
+    LineRecord taken =
+        new LineRecord(
+            Math.max(end, line.highWaterMark()),
+            line.reservedTotal() + 1,
+            line.rangesKept(),
+            line.raiseNonce(),
+            line.raiseIncarnation(),
+            line.period(),
+            DetailRules.lastDay(rule, line, details));
+    if (value >= line.highWaterMark()) {
+      DocumentDetails ofSpan =
+          new DocumentDetails(
+              rule.hasSeriesLines() ? details.series() : "", "", details.templateVersion());
+      LineRules.passOver(
+          transition,
+          key,
+          line.highWaterMark(),
+          new GapRecord(
+              value,
+              GapRecord.Cause.NOT_IMPORTED,
+              "",
+              transition.replicatedTimeMillis(),
+              envelope.principal(),
+              "",
+              ofSpan));
+      LineRules.raiseMark(transition, key, line, taken, rule);
+    } else {
+      split(transition, key, end);
+      transition.put(LineRecord.TABLE, key, taken);
+    }
+    NamespaceRules.markReserved(transition, namespace);
+    return key;
+  }
+
+  private void split(Transition transition, LineKey line, long end) {
+    Map.Entry<RangeKey, GapRecord> span = skippedSpan(transition.view(), line);
+    if (span == null) {
+      throw new BrokenInvariantException("value %d of %s is not free".formatted(value, line));
+    }
+    transition.delete(GapRecord.TABLE, span.getKey(), span.getValue());
+    LineRules.passOver(transition, line, span.getKey().first(), span.getValue().withEnd(value));
+    LineRules.passOver(transition, line, end, span.getValue());
+  }
+
+  /** Returns the skipped span that contains the value, or null. */
+  private Map.@Nullable Entry<RangeKey, GapRecord> skippedSpan(View view, LineKey line) {
+    ReadableTable<RangeKey, GapRecord> gaps = view.table(GapRecord.TABLE);
+    List<Map.Entry<RangeKey, GapRecord>> last = new ArrayList<>(1);
+    GapRecord exact = gaps.get(new RangeKey(line, value));
+    if (exact != null) {
+      last.add(Map.entry(new RangeKey(line, value), exact));
+    }
+    // Tables are scanned forward only, so search ever further back for the nearest gap.
+    for (long from = value; last.isEmpty() && from > 0; ) {
+      from = Math.max(0, from - Math.max(1, value - from));
+      gaps.scanGroup(
+          new RangeKey(line, from),
+          key -> key.line().equals(line) && key.first() <= value,
+          (key, gap) -> {
+            last.clear();
+            return last.add(Map.entry(key, gap));
+          });
+    }
+    return last.stream()
+        .filter(gap -> value < gap.getValue().end() && gap.getValue().cause().isSkip())
+        .findFirst()
+        .orElse(null);
+  }
+}

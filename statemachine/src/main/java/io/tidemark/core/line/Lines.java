@@ -1,0 +1,103 @@
+package io.tidemark.core.line;
+
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.PromisedRecord;
+import io.tidemark.core.namespace.RestoreHistory;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TimeWindow;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the number lines of a namespace, and what is promised on them. */
+public final class Lines {
+
+  private Lines() {}
+
+  /** Returns the key of a line, or null if it belongs to a series that was never used. */
+  public static @Nullable LineKey key(
+      View view, NamespaceRecord namespace, String series, PeriodLabel label) {
+    if (!areBySeries(namespace)) {
+      return new LineKey(namespace.tenant(), namespace.number(), label);
+    }
+    SeriesRecord known = view.table(SeriesRecord.TABLE).get(keyOf(namespace, series));
+    return known == null ? null : new LineKey(namespace.tenant(), known.number(), label);
+  }
+
+  /** Returns the key of a line, and creates its series if necessary. */
+  static LineKey open(
+      Transition transition, NamespaceRecord namespace, String series, PeriodLabel label) {
+    LineKey known = key(transition.view(), namespace, series, label);
+    if (known != null) {
+      return known;
+    }
+    SeriesRecord created = new SeriesRecord(series, transition.takeNamespaceNumber());
+    transition.put(SeriesRecord.TABLE, keyOf(namespace, series), created);
+    return new LineKey(namespace.tenant(), created.number(), label);
+  }
+
+  /** Returns a rejection if the series is new and there is no room for it, or null. */
+  public static @Nullable Rejected noRoomForSeries(
+      Transition transition, NamespaceRecord namespace, String series) {
+    // The rest is left for other namespaces, and for the next periods of the existing series.
+    return transition.isHalfFull()
+            && key(transition.view(), namespace, series, PeriodLabel.NONE) == null
+        ? Rejected.of(
+            RejectionReason.STATE_FULL,
+            "the replicated state is at half of its limit of rows; existing series keep working,"
+                + " new ones are refused; a namespace with \"series_counter\":\"shared\" needs no"
+                + " row per series")
+        : null;
+  }
+
+  /**
+   * Returns the first value of a line that has no high-water mark yet.
+   *
+   * @param period the period's start and end according to the proposer's time zone data
+   */
+  public static long firstValue(
+      View view, NamespaceRecord namespace, PeriodLabel label, TimeWindow period) {
+    return RestoreHistory.of(view).firstValue(view, namespace, label, period);
+  }
+
+  /** Returns how many values of a series' lines are held back for open transactions. */
+  public static long promised(View view, NamespaceRecord namespace, String series) {
+    long all = PromisedRecord.count(view, namespace.key());
+    if (all == 0 || !areBySeries(namespace)) {
+      return all;
+    }
+    PromisedRecord own = view.table(SeriesRecord.PROMISED).get(keyOf(namespace, series));
+    return own == null ? 0 : own.count();
+  }
+
+  /** Adjusts the promised count of a namespace, and of the series if there is one. */
+  public static void promise(
+      Transition transition,
+      NamespaceKey namespace,
+      long namespaceNumber,
+      String series,
+      long added) {
+    PromisedRecord.add(transition, PromisedRecord.TABLE, namespace, added);
+    if (!series.isEmpty()) {
+      PromisedRecord.add(
+          transition,
+          SeriesRecord.PROMISED,
+          SeriesKey.of(namespace.tenant(), namespaceNumber, series),
+          added);
+    }
+  }
+
+  /** Returns whether each series of the namespace has its own lines. */
+  public static boolean areBySeries(NamespaceRecord namespace) {
+    SequenceRule rule = namespace.rule().sequence();
+    return rule != null && rule.hasSeriesLines();
+  }
+
+  private static SeriesKey keyOf(NamespaceRecord namespace, String series) {
+    return SeriesKey.of(namespace.tenant(), namespace.number(), series);
+  }
+}

@@ -1,0 +1,47 @@
+package io.tidemark.core.line;
+
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.PromisedRecord;
+import io.tidemark.core.state.TableId;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.RequestHash;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A series that has its own number lines.
+ *
+ * @param number takes the place of the namespace's number in the keys of its lines, so that no rule
+ *     ever scans the lines of another series. Namespaces and series draw from the same numbers
+ */
+public record SeriesRecord(String name, long number) {
+
+  /**
+   * Where these records are stored. Each series has a line, so the limit of rows bounds them too.
+   */
+  public static final TableId<SeriesKey, SeriesRecord> TABLE =
+      new TableId<>("series", 46, FeatureLevel.REGISTRY, 10_000_000);
+
+  /** The numbers of each series that are promised to open transactions. */
+  public static final TableId<SeriesKey, PromisedRecord> PROMISED =
+      new TableId<>("series_promised", 53, FeatureLevel.REGISTRY, 10_000_000);
+
+  /**
+   * Visits the series of a namespace in the order of their hashes, until the visitor returns false.
+   *
+   * @param after the hash to continue after; null to start with the first
+   */
+  public static void scan(
+      View view,
+      NamespaceRecord namespace,
+      @Nullable RequestHash after,
+      BiPredicate<RequestHash, SeriesRecord> visitor) {
+    view.table(TABLE)
+        .scanGroup(
+            new SeriesKey(
+                namespace.tenant(), namespace.number(), after == null ? RequestHash.LOWEST : after),
+            key -> key.namespaceNumber() == namespace.number(),
+            (key, series) -> key.series().equals(after) || visitor.test(key.series(), series));
+  }
+}

@@ -1,0 +1,115 @@
+package io.tidemark.core.namespace;
+
+import io.tidemark.core.state.EpochFloor;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.state.TableId;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TimeWindow;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The restores of a cluster, from the first one that had bounds or holds for single namespaces. It
+ * keeps their patterns, because they also cover namespaces that no backup contained.
+ *
+ * <ol>
+ *   <li>The bounds of successive restores add up. Within one, the largest matching bound applies.
+ *   <li>A hold applies only to gapless sequences, and lasts until the namespace is resumed, however
+ *       many restores follow.
+ *   <li>A restore skips no values of a namespace that is held after it. Resuming states them
+ *       instead.
+ * </ol>
+ *
+ * @param base the cluster's floor before these restores
+ */
+public record RestoreHistory(EpochFloor base, List<Restore> restores) {
+
+  /** Where the history is stored, once there is one. */
+  public static final TableId<OneRow, RestoreHistory> TABLE =
+      new TableId<>("restores", 47, FeatureLevel.REGISTRY, 1);
+
+  /** How many values any line of the matching namespaces may have advanced after the backup. */
+  public record Bound(NamespacePattern pattern, long values) {}
+
+  /**
+   * One restore.
+   *
+   * @param epoch the epoch of the cluster that it created
+   * @param values the bound for namespaces that no other bound matches
+   * @param floorMillis as in {@link EpochFloor#timeMillis}
+   */
+  public record Restore(
+      long epoch, long values, long floorMillis, List<Bound> bounds, List<NamespacePattern> holds) {
+    public Restore {
+      bounds = List.copyOf(bounds);
+      holds = List.copyOf(holds);
+    }
+  }
+
+  public RestoreHistory {
+    restores = List.copyOf(restores);
+  }
+
+  /** Returns the stored history, or else an empty one on the cluster's floor. */
+  public static RestoreHistory of(View view) {
+    RestoreHistory stored = view.table(TABLE).get(OneRow.KEY);
+    return stored != null ? stored : new RestoreHistory(view.cluster().floor(), List.of());
+  }
+
+  /** Returns whether the namespace must be resumed before it issues anything. */
+  public static boolean isHeld(View view, NamespaceRecord namespace) {
+    RestoreHistory stored = view.table(TABLE).get(OneRow.KEY);
+    return stored != null && stored.wasHeld(view, namespace, Long.MAX_VALUE);
+  }
+
+  /** Returns this history followed by another restore. */
+  public RestoreHistory then(Restore restore) {
+    return new RestoreHistory(base, Stream.concat(restores.stream(), Stream.of(restore)).toList());
+  }
+
+  /** Returns how many values one of these restores skips on each line of a namespace. */
+  public long skippedBy(Restore restore, View view, NamespaceRecord namespace) {
+    return wasHeld(view, namespace, restore.epoch())
+        ? 0
+        : restore.bounds().stream()
+            .filter(bound -> bound.pattern().matches(namespace.key()))
+            .mapToLong(Bound::values)
+            .max()
+            .orElse(restore.values());
+  }
+
+  /**
+   * Returns the first value of a line that has no high-water mark yet.
+   *
+   * @param period the period's start and end according to the proposer's time zone data
+   */
+  public long firstValue(
+      View view, NamespaceRecord namespace, PeriodLabel label, TimeWindow period) {
+    SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
+    if (namespace.neverIssued()) {
+      return rule.start();
+    }
+    long first = LineStarts.firstValueOf(base, rule, label, period);
+    for (Restore restore : restores) {
+      EpochFloor floor =
+          new EpochFloor(skippedBy(restore, view, namespace), restore.floorMillis(), true);
+      first = rule.skip(first, LineStarts.skipped(floor, rule, label, period));
+    }
+    return first;
+  }
+
+  /** Returns whether the namespace was held when the cluster of this epoch started. */
+  private boolean wasHeld(View view, NamespaceRecord namespace, long epoch) {
+    return namespace.isGapless()
+        && !namespace.neverIssued()
+        && restores.stream()
+            .anyMatch(
+                restore ->
+                    restore.epoch() <= epoch
+                        && restore.holds().stream().anyMatch(hold -> hold.matches(namespace.key()))
+                        && !ResumeRecord.of(view, namespace.key())
+                            .isWithin(restore.epoch(), epoch));
+  }
+}

@@ -1,0 +1,133 @@
+package io.tidemark.core.namespace;
+
+import io.tidemark.core.value.FieldFault;
+import io.tidemark.period.Reset;
+import io.tidemark.template.MalformedTemplateException;
+import io.tidemark.template.Template;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Validates a {@link SequenceRule}. */
+final class SequenceRuleCheck {
+
+  private static final int ZONE_LENGTH_MAX = 64;
+
+  private SequenceRuleCheck() {}
+
+  /** Validates the rule. Returns an empty list if it can be stored. */
+  static List<FieldFault> faults(SequenceRule rule) {
+    List<FieldFault> faults = new ArrayList<>();
+    if (rule.start() < 0 || rule.start() > SequenceRule.VALUE_MAX) {
+      faults.add(
+          new FieldFault(
+              "start", "%d is not within 0..%d".formatted(rule.start(), SequenceRule.VALUE_MAX)));
+    }
+    if (rule.step() < 1 || rule.step() > SequenceRule.STEP_MAX) {
+      faults.add(
+          new FieldFault(
+              "step", "%d is not within 1..%d".formatted(rule.step(), SequenceRule.STEP_MAX)));
+    }
+    if (rule.max() < rule.start() || rule.max() > SequenceRule.VALUE_MAX) {
+      faults.add(
+          new FieldFault(
+              "max",
+              "%d is not within start (%d)..%d"
+                  .formatted(rule.max(), rule.start(), SequenceRule.VALUE_MAX)));
+    }
+    if (rule.rangeSizeMin() < 1 || rule.rangeSizeMin() > SequenceRule.RANGE_SIZE_MAX) {
+      faults.add(
+          new FieldFault(
+              "range_size_min",
+              "%d is not within 1..%d"
+                  .formatted(rule.rangeSizeMin(), SequenceRule.RANGE_SIZE_MAX)));
+    }
+    if (rule.rangeSizeMax() < rule.rangeSizeMin()
+        || rule.rangeSizeMax() > SequenceRule.RANGE_SIZE_MAX) {
+      faults.add(
+          new FieldFault(
+              "range_size_max",
+              "%d is not within range_size_min (%d)..%d"
+                  .formatted(
+                      rule.rangeSizeMax(), rule.rangeSizeMin(), SequenceRule.RANGE_SIZE_MAX)));
+    }
+    faults.addAll(formatFaults(rule));
+    return List.copyOf(faults);
+  }
+
+  private static List<FieldFault> formatFaults(SequenceRule rule) {
+    List<FieldFault> faults = new ArrayList<>();
+    String template = rule.template();
+    boolean hasSeries = false;
+    boolean dated = rule.numbering().chronological();
+    if (template != null) {
+      try {
+        Template compiled = Template.compile(template, rule.recurrence());
+        hasSeries = compiled.hasSeries();
+        dated |= compiled.printsDocumentDate();
+        if (rule.mode() == SequenceMode.GAPLESS && !compiled.isRepeatable()) {
+          faults.add(
+              new FieldFault(
+                  "template",
+                  "prints {rand} or {node}, so an ID can't be reproduced for a retry, which mode"
+                      + " gapless requires"));
+        }
+        long valueMax = compiled.valueMax();
+        if (rule.start() > valueMax) {
+          faults.add(
+              new FieldFault(
+                  "start",
+                  "%d is beyond %d, the last value that the template prints"
+                      .formatted(rule.start(), valueMax)));
+        }
+      } catch (MalformedTemplateException e) {
+        faults.add(new FieldFault("template", String.valueOf(e.getMessage())));
+      }
+    } else if (rule.reset() != Reset.NONE) {
+      faults.add(
+          new FieldFault(
+              "template",
+              "is required with reset %s: values start again, so the period must be printed"
+                  .formatted(rule.reset().word())));
+    }
+    if (!isZone(rule.zone())) {
+      faults.add(
+          new FieldFault(
+              "zone", "'%s' is not the name of an IANA time zone".formatted(rule.zone())));
+    } else if (rule.reset() == Reset.NONE
+        && !dated
+        && !rule.zone().equals(SequenceRule.ZONE_DEFAULT)) {
+      faults.add(new FieldFault("zone", "is only for a rule with reset; leave it out"));
+    }
+    if (rule.lateMillis() < 0 || rule.lateMillis() > SequenceRule.LATE_MILLIS_MAX) {
+      faults.add(
+          new FieldFault(
+              "late",
+              "is not within 0 and %d days".formatted(SequenceRule.LATE_MILLIS_MAX / 86_400_000)));
+    } else if (rule.lateMillis() > 0 && rule.reset() == Reset.NONE) {
+      faults.add(new FieldFault("late", "is only for a rule with reset; leave it out"));
+    }
+    if (!rule.yearStart().isJanuary1()
+        && (rule.reset() == Reset.NONE || rule.reset() == Reset.WEEKLY)) {
+      faults.add(
+          new FieldFault(
+              "year_starts",
+              "is only for a rule whose periods lie in a year, not for reset %s; leave it out"
+                  .formatted(rule.reset().word())));
+    }
+    faults.addAll(rule.numbering().faults(rule, hasSeries));
+    return faults;
+  }
+
+  private static boolean isZone(String name) {
+    return !name.isEmpty()
+        && name.length() <= ZONE_LENGTH_MAX
+        && name.chars().allMatch(SequenceRuleCheck::isOfZone);
+  }
+
+  private static boolean isOfZone(int c) {
+    return (c >= 'a' && c <= 'z')
+        || (c >= 'A' && c <= 'Z')
+        || (c >= '0' && c <= '9')
+        || "/_+-".indexOf(c) >= 0;
+  }
+}

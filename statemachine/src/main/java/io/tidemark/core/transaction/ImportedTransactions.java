@@ -1,0 +1,158 @@
+package io.tidemark.core.transaction;
+
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.compensation.CompensationRules;
+import io.tidemark.core.document.RefKey;
+import io.tidemark.core.document.RefRecords;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.state.AgeRecord;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.state.View;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records the transactions that imported rows name as committed, so that a retry gets no second
+ * number. Each imported value is an item of its own.
+ */
+public final class ImportedTransactions {
+
+  /** Bounds the size of a transaction's row. */
+  private static final int ITEMS_MAX = 1_000;
+
+  private ImportedTransactions() {}
+
+  /** Returns why an import can't add a value to the transaction, or null if it can. */
+  public static @Nullable String obstacle(View view, TransactionKey key) {
+    TransactionRecord known = view.table(TransactionRecord.TABLE).get(key);
+    if (known == null) {
+      return null;
+    }
+    TransactionState state = known.stateAt(AgeRecord.servedMillis(view));
+    boolean accepts =
+        switch (state) {
+          case UNKNOWN -> true;
+          case EXPIRED -> known.saga().isEmpty() || !isBeingUndone(view, key, known);
+          case COMMITTED ->
+              known.origin() == TransactionRecord.Origin.IMPORTED
+                  && known.items().size() < ITEMS_MAX;
+          case OPEN, VOIDED, CANCELLED -> false;
+        };
+    return accepts
+        ? null
+        : "transaction %s is %s here, without this number"
+            .formatted(key.id(), state.name().toLowerCase(Locale.ROOT));
+  }
+
+  private static boolean isBeingUndone(View view, TransactionKey key, TransactionRecord known) {
+    return !CompensationRules.callsOf(view, key.tenant(), known.saga()).isEmpty();
+  }
+
+  /** Commits a transaction that was open in a backup, with the IDs that it had then. */
+  public static TransactionRecord settle(
+      Transition transition, Envelope envelope, TransactionKey key, TransactionRecord unknown) {
+    TransactionItems items = new TransactionItems(transition, envelope, key);
+    for (TransactionItem item : unknown.items()) {
+      if (item.isAssigned()) {
+        items.commit(unknown, item, new TransactionCommand.Place(item.label(), item.period()));
+      } else {
+        items.list().add(item);
+      }
+    }
+    return commit(
+        transition,
+        envelope,
+        key,
+        unknown.withOrigin(TransactionRecord.Origin.IMPORTED),
+        items.list());
+  }
+
+  /** Adds a value to a transaction that has no {@link #obstacle}. */
+  public static void add(
+      Transition transition, Envelope envelope, TransactionKey key, TransactionItem numbered) {
+    TransactionRecord known = TransactionEnds.current(transition, key);
+    if (known != null && known.state() == TransactionState.EXPIRED) {
+      TransactionEnds.delete(transition, key, known);
+      known = null;
+    }
+    if (known == null) {
+      known =
+          new TransactionRecord(
+              key.id(),
+              TransactionState.UNKNOWN,
+              List.of(),
+              "",
+              transition.replicatedTimeMillis(),
+              TransactionRecord.NEVER_MILLIS,
+              0,
+              "",
+              envelope.principal());
+      TransactionEnds.put(transition, key, known);
+    }
+    if (known.state() == TransactionState.UNKNOWN) {
+      known = settle(transition, envelope, key, known);
+    }
+    commit(
+        transition,
+        envelope,
+        key,
+        known,
+        including(known.items(), TransactionItems.index(transition, key, numbered)));
+  }
+
+  /**
+   * Puts the item in the place of a number that was still missing. No other item changes its index.
+   */
+  private static List<TransactionItem> including(
+      List<TransactionItem> before, TransactionItem numbered) {
+    List<TransactionItem> items = new ArrayList<>(before);
+    for (int i = 0; i < items.size(); i++) {
+      TransactionItem item = items.get(i);
+      if (!item.isAssigned() && item.namespace().equals(numbered.namespace())) {
+        if (item.count() == 1) {
+          items.set(i, numbered);
+          return items;
+        }
+        items.set(i, item.withCount(item.count() - 1));
+        break;
+      }
+    }
+    items.add(numbered);
+    return items;
+  }
+
+  private static TransactionRecord commit(
+      Transition transition,
+      Envelope envelope,
+      TransactionKey key,
+      TransactionRecord known,
+      List<TransactionItem> items) {
+    return TransactionEnds.replace(
+        transition, key, known, TransactionState.COMMITTED, items, "", envelope.principal());
+  }
+
+  /** Cancels the imported documents of a transaction, so that their refs show it too. */
+  static void cancelRefs(
+      Transition transition,
+      Envelope envelope,
+      TransactionKey key,
+      TransactionRecord known,
+      String reason) {
+    if (known.origin() != TransactionRecord.Origin.IMPORTED) {
+      return;
+    }
+    for (TransactionItem item : known.items()) {
+      NamespaceRecord namespace = TransactionItems.namespaceOf(transition, key, item);
+      RefKey ref =
+          item.isNumbered()
+              ? RefRecords.keyOfValue(
+                  transition.view(), namespace, item.line(key.tenant()), item.range().first())
+              : null;
+      if (ref != null) {
+        RefRecords.cancel(transition, namespace, ref, reason, envelope.principal());
+      }
+    }
+  }
+}
