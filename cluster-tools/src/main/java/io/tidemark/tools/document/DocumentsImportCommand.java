@@ -77,9 +77,15 @@ final class DocumentsImportCommand implements Callable<Integer> {
               + " column.")
   private Map<Column, String> headings = new EnumMap<>(Column.class);
 
+  @Option(
+      names = "--allow-missing-refs",
+      description = "Accept rows that have neither a ref nor a transaction.")
+  private boolean allowsMissingRefs;
+
   @Override
   public Integer call() throws InterruptedException, JsonProcessingException {
-    DocumentFile.Hints hints = new DocumentFile.Hints(encoding, dateOrder(), headings);
+    DocumentFile.Hints hints =
+        new DocumentFile.Hints(encoding, dateOrder(), headings, allowsMissingRefs);
     ApiClient api = new ApiClient(client.endpoints());
     DocumentFile documents;
     try (InputStream in = file.equals("-") ? System.in : new FileInputStream(file)) {

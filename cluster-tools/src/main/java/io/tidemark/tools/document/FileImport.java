@@ -11,6 +11,7 @@ import io.tidemark.tools.document.csv.RowProblem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,11 +53,12 @@ final class FileImport {
       throws ImportFailedException, InterruptedException {
     problems.addAll(file.problems());
     int done = 0;
-    for (List<DocumentRow> batch : batches(file.rows())) {
+    for (List<DocumentRow> batch : batches(withoutRepeatedNotes(file.rows()))) {
       check(batch);
       done += batch.size();
       progress("checked", done, file.rows().size());
     }
+    removeIdenticalRows();
     findRepeatedRefs();
     reportRespelledIds();
     checked.sort(ASCENDING);
@@ -65,8 +67,8 @@ final class FileImport {
       problems.sort(Comparator.comparingInt(RowProblem::row));
       return new ImportReport(0, 0, dryRun, problems);
     }
-    int imported = dryRun ? absent : write();
-    return new ImportReport(imported, checked.size() - imported, dryRun, List.of());
+    int imported = dryRun ? Math.min(absent, checked.size()) : write();
+    return new ImportReport(imported, file.rows().size() - imported, dryRun, List.of());
   }
 
   /** A refused batch is sent again without its faulty rows, to learn about the others. */
@@ -87,6 +89,30 @@ final class FileImport {
           outcome.problems().stream().map(RowProblem::row).collect(Collectors.toSet());
       rows.removeIf(row -> faulty.contains(row.row()));
     }
+  }
+
+  /** An export repeats a transaction's ref for each of its numbers, but a ref names only one. */
+  private static List<DocumentRow> withoutRepeatedNotes(List<DocumentRow> rows) {
+    Map<List<String>, String> firstIds = new HashMap<>();
+    List<DocumentRow> result = new ArrayList<>(rows.size());
+    for (DocumentRow row : rows) {
+      String first =
+          row.transaction().isEmpty()
+              ? null
+              : firstIds.putIfAbsent(List.of(row.transaction(), row.ref()), row.id());
+      result.add(first == null || first.equals(row.id()) ? row : row.withRef(""));
+    }
+    return result;
+  }
+
+  private void removeIdenticalRows() {
+    Set<List<String>> seen = new HashSet<>();
+    checked.removeIf(
+        each -> {
+          DocumentRow row = each.row();
+          return !seen.add(
+              List.of(each.place().id(), row.ref(), row.date(), row.state(), row.transaction()));
+        });
   }
 
   private void findRepeatedRefs() {

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** Sends batches of rows to the import route, and retries while the cluster is unavailable. */
 final class ImportClient {
 
-  private static final Pattern ROW_FIELD = Pattern.compile("documents\\[(\\d{1,4})]\\.?(.*)");
+  private static final Pattern DOCUMENT = Pattern.compile("documents\\[(\\d{1,4})]");
+  private static final Pattern ROW_FIELD = Pattern.compile(DOCUMENT + "\\.?(.*)");
   private static final Set<Integer> TEMPORARY = Set.of(502, 503, 504);
   private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
   private static final Duration RETRY_TIME_MAX = Duration.ofMinutes(1);
@@ -97,10 +98,21 @@ final class ImportClient {
       if (field.matches() && Integer.parseInt(field.group(1)) < rows.size()) {
         problems.add(
             rows.get(Integer.parseInt(field.group(1)))
-                .problem((field.group(2) + " " + error.detail()).strip()));
+                .problem((field.group(2) + " " + withRows(error.detail(), rows)).strip()));
       }
     }
     return problems;
+  }
+
+  /** Replaces a reference to another document of the request with its row. */
+  private static String withRows(String detail, List<DocumentRow> rows) {
+    return DOCUMENT
+        .matcher(detail)
+        .replaceAll(
+            found -> {
+              int index = Integer.parseInt(found.group(1));
+              return index < rows.size() ? "row " + rows.get(index).row() : found.group();
+            });
   }
 
   private static ImportRequest.ImportRow toRequest(DocumentRow row) {
@@ -108,7 +120,7 @@ final class ImportClient {
         row.id(),
         given(row.ref()),
         given(row.date()),
-        row.cancelled() ? "cancelled" : null,
+        given(row.state()),
         given(row.transaction()));
   }
 

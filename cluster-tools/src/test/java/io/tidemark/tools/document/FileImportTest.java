@@ -41,7 +41,7 @@ class FileImportTest {
   }
 
   private void add(String id, String ref) {
-    rows.add(new DocumentRow(rows.size() + 2, id, ref, "", false, ""));
+    rows.add(new DocumentRow(rows.size() + 2, id, ref, "", "", ""));
   }
 
   private ImportReport run(boolean dryRun) throws Exception {
@@ -89,6 +89,15 @@ class FileImportTest {
     assertEquals(LongStream.rangeClosed(1, 1_200).boxed().toList(), List.copyOf(stored));
     assertTrue(
         notices.containsAll(List.of("checked 1200 of 1200 rows", "imported 1200 of 1200 rows")));
+  }
+
+  @Test
+  void identicalRowsAndTheRefOfATransactionMayRepeat() throws Exception {
+    add("0001", "order-1");
+    rows.add(new DocumentRow(2_001, "2001", "note", "", "", "t1"));
+    rows.add(new DocumentRow(2_002, "2002", "note", "", "", "t1"));
+
+    assertEquals(new ImportReport(1_202, 1, false, List.of()), run(false));
   }
 
   @Test

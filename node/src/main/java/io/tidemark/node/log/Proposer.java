@@ -12,6 +12,7 @@ import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.registry.RegistryCommand;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
@@ -284,6 +285,8 @@ public final class Proposer {
       case TransactionCommand.Annul c -> 1 + c.scope().patterns().size() / 2;
       case TokenCommand.PutTokenIssuer c -> TEXT_COMMAND_WEIGHT + JWK_WEIGHT * c.keys().size();
       case TokenCommand.RenewIssuerKeys c -> 1 + JWK_WEIGHT * c.keys().size();
+      case RegistryCommand.Import c -> 1 + c.rows().size();
+      case RegistryCommand.Resume c -> 1 + c.marks().size();
       default -> 1;
     };
   }

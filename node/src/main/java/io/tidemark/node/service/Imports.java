@@ -1,5 +1,6 @@
 package io.tidemark.node.service;
 
+import io.tidemark.core.registry.ImportRow;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
@@ -18,7 +19,7 @@ public interface Imports {
       RequestContext context, NamespaceName namespace, List<Row> rows, boolean dryRun);
 
   /** A document. A text that is not given is empty. */
-  record Row(String id, String ref, String date, boolean cancelled, String transaction) {}
+  record Row(String id, String ref, String date, ImportRow.State state, String transaction) {}
 
   /**
    * The number that a row's ID stands for.

@@ -31,7 +31,7 @@ public record DocumentFile(
   public static final int BYTES_MAX = 128 << 20;
 
   private static final int HEADER_SEARCH_CHARS = 64 << 10;
-  private static final Set<String> ISSUED = Set.of("", "issued");
+
   private static final Set<String> CANCELLED = Set.of("cancelled", "canceled", "void", "voided");
 
   /** How databases export a missing value. */
@@ -47,7 +47,10 @@ public record DocumentFile(
    * @param headings the headings that differ from the default; an empty one ignores the column
    */
   public record Hints(
-      @Nullable Charset encoding, @Nullable DateOrder dateOrder, Map<Column, String> headings) {}
+      @Nullable Charset encoding,
+      @Nullable DateOrder dateOrder,
+      Map<Column, String> headings,
+      boolean allowsMissingRefs) {}
 
   /** Reads a whole file. */
   public static DocumentFile read(InputStream in, Hints hints)
@@ -65,6 +68,14 @@ public record DocumentFile(
     try (Reader reader = TextEncoding.reader(bytes, charset)) {
       var _ = reader.skip(header.offset());
       List<DocumentRow> rows = rows(reader, header, problems);
+      if (!hints.allowsMissingRefs() && !header.isExport()) {
+        rows.stream()
+            .filter(row -> row.ref().isEmpty() && row.transaction().isEmpty())
+            .forEach(
+                row ->
+                    problems.add(
+                        row.problem("has no ref; fill it in, or pass --allow-missing-refs")));
+      }
       return new DocumentFile(
           DateColumn.resolve(rows, hints.dateOrder(), problems),
           problems,
@@ -112,7 +123,7 @@ public record DocumentFile(
             value(header, cells, Column.ID),
             value(header, cells, Column.REF),
             value(header, cells, Column.DATE),
-            CANCELLED.contains(state),
+            CANCELLED.contains(state) ? "cancelled" : state.equals("issued") ? state : "",
             value(header, cells, Column.TRANSACTION));
     if (cells.size() > header.width() && !isBlank(cells.subList(header.width(), cells.size()))) {
       problems.add(
@@ -125,7 +136,7 @@ public record DocumentFile(
       problems.add(row.problem("has no id; fill it in, or remove the row"));
       return;
     }
-    if (!row.cancelled() && !ISSUED.contains(state)) {
+    if (row.state().isEmpty() && !state.isEmpty()) {
       problems.add(
           row.problem(
               "state '%s' must be issued or cancelled; to ignore the column, pass --column state="
@@ -137,7 +148,9 @@ public record DocumentFile(
             row.problem(
                 "'%s' was damaged by a spreadsheet; export the column again as text"
                     .formatted(text)));
-      } else if (text.indexOf(TextEncoding.REPLACEMENT) >= 0) {
+      } else if (text.indexOf('\n') >= 0 && text.indexOf(header.separator()) >= 0) {
+        problems.add(row.problem("has a cell that contains other rows; look for a stray quote"));
+      } else if (text.chars().anyMatch(DocumentFile::isUnreadable)) {
         problems.add(
             row.problem(
                 "'%s' has an unreadable character; save the file as UTF-8, or pass --encoding"
@@ -145,6 +158,10 @@ public record DocumentFile(
       }
     }
     rows.add(row);
+  }
+
+  private static boolean isUnreadable(int c) {
+    return c == TextEncoding.REPLACEMENT || (c < ' ' && !Character.isWhitespace(c));
   }
 
   private static String value(Header header, List<String> cells, Column column) {

@@ -6,14 +6,19 @@ package io.tidemark.tools.document.csv;
  * @param row the line of the file on which the row begins, from 1
  */
 public record DocumentRow(
-    int row, String id, String ref, String date, boolean cancelled, String transaction) {
+    int row, String id, String ref, String date, String state, String transaction) {
 
   /** Returns a problem of this row. */
   public RowProblem problem(String detail) {
     return new RowProblem(row, id, detail);
   }
 
+  /** Returns a copy with another ref. */
+  public DocumentRow withRef(String other) {
+    return new DocumentRow(row, id, other, date, state, transaction);
+  }
+
   DocumentRow withDate(String other) {
-    return new DocumentRow(row, id, ref, other, cancelled, transaction);
+    return new DocumentRow(row, id, ref, other, state, transaction);
   }
 }

@@ -17,9 +17,15 @@ import java.util.regex.Pattern;
  * @param offset the number of characters before it
  * @param linesAbove the number of lines before it
  * @param width the number of its cells
+ * @param isExport whether Tidemark wrote the file, whose documents need not have refs
  */
 record Header(
-    int offset, int linesAbove, char separator, int width, Map<Column, Integer> positions) {
+    int offset,
+    int linesAbove,
+    char separator,
+    int width,
+    boolean isExport,
+    Map<Column, Integer> positions) {
 
   private static final int LINES_ABOVE_MAX = 100;
   private static final String SEPARATORS = ",;\t|";
@@ -43,7 +49,13 @@ record Header(
         List<String> cells = firstRow(start.substring(offset), separator);
         if (cells.contains(heading(Column.ID, headings))
             && cells.contains(heading(Column.REF, headings))) {
-          return new Header(offset, line, separator, cells.size(), positions(cells, headings));
+          return new Header(
+              offset,
+              line,
+              separator,
+              cells.size(),
+              cells.containsAll(List.of("issued_at", "by")),
+              positions(cells, headings));
         }
       }
       if (!lineEnd.find()) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DocumentFileTest {
 
-  private static final Hints NONE = new Hints(null, null, Map.of());
+  private static final Hints NONE = new Hints(null, null, Map.of(), false);
 
   private static DocumentFile read(byte[] bytes, Hints hints) throws Exception {
     return DocumentFile.read(new ByteArrayInputStream(bytes), hints);
@@ -59,7 +59,7 @@ class DocumentFileTest {
   void detectsTheEncoding(String name) throws Exception {
     DocumentFile file = read("Title\nid;ref\n1;Größe €\n".getBytes(Charset.forName(name)), NONE);
 
-    assertEquals(List.of(new DocumentRow(3, "1", "Größe €", "", false, "")), file.rows());
+    assertEquals(List.of(new DocumentRow(3, "1", "Größe €", "", "", "")), file.rows());
     assertEquals(name.equals("windows-1252"), file.isEncodingAssumed());
   }
 
@@ -67,11 +67,15 @@ class DocumentFileTest {
   void followsTheUsersHints() throws Exception {
     Charset greek = Charset.forName("windows-1253");
     Hints hints =
-        new Hints(greek, DateOrder.parse("MM/dd/yyyy"), Map.of(Column.ID, "No.", Column.STATE, ""));
+        new Hints(
+            greek,
+            DateOrder.parse("MM/dd/yyyy"),
+            Map.of(Column.ID, "No.", Column.STATE, ""),
+            false);
 
     assertEquals(
         new DocumentFile(
-            List.of(new DocumentRow(2, "ΤΠΥ-1", "a", "2026-01-02", false, "")), List.of(), false),
+            List.of(new DocumentRow(2, "ΤΠΥ-1", "a", "2026-01-02", "", "")), List.of(), false),
         read("no.,ref,date,state\nΤΠΥ-1,a,01/02/2026,TX".getBytes(greek), hints));
   }
 
@@ -127,7 +131,7 @@ class DocumentFileTest {
     DocumentFile file =
         read("Title\nid,ref,state\n1,a,Canceled\n2,b,paid\n,c\n4,1.23457E+15\n5,Smith, J,issued\n");
 
-    assertTrue(file.rows().getFirst().cancelled());
+    assertEquals("cancelled", file.rows().getFirst().state());
     assertEquals(List.of(4, 5, 6, 7), file.problems().stream().map(RowProblem::row).toList());
   }
 
@@ -147,6 +151,12 @@ class DocumentFileTest {
             .getMessage();
 
     assertTrue(refusal.contains(message), refusal);
+  }
+
+  @Test
+  void onlyAnExportMayLackRefs() throws Exception {
+    assertEquals(1, read("id,ref\n1,").problems().size());
+    assertEquals(List.of(), read("id,ref,issued_at,by\n1,,,").problems());
   }
 
   @Test

@@ -1,6 +1,8 @@
 package io.tidemark.http.api.namespace;
 
 import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.core.registry.ImportRow.State;
+import io.tidemark.core.registry.RegistryCommand;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.Imports;
@@ -20,7 +22,7 @@ public record ImportRequest(
     @Size(min = 1, max = ImportRequest.ROWS_MAX) List<ImportRow> documents,
     @Nullable Boolean dryRun) {
 
-  public static final int ROWS_MAX = 500;
+  public static final int ROWS_MAX = RegistryCommand.Import.ROWS_MAX;
 
   /**
    * A document to import.
@@ -28,7 +30,7 @@ public record ImportRequest(
    * @param id as printed; leading zeros may be missing
    * @param ref the caller's reference to the document
    * @param date such as 2026-11-30, or a time with an offset; must agree with the ID
-   * @param state issued by default
+   * @param state if omitted, a new document is issued and a known one keeps its state
    * @param transaction the transaction that the document belongs to
    */
   public record ImportRow(
@@ -44,7 +46,9 @@ public record ImportRequest(
           id,
           Objects.requireNonNullElse(ref, ""),
           Objects.requireNonNullElse(date, ""),
-          ApiNames.of(ImportedState.CANCELLED).equals(state),
+          state == null
+              ? State.UNSTATED
+              : ApiNames.of(ImportedState.CANCELLED).equals(state) ? State.CANCELLED : State.ISSUED,
           Objects.requireNonNullElse(transaction, ""));
     }
   }
