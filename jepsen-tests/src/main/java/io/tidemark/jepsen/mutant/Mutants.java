@@ -163,11 +163,7 @@ final class Mutants {
             List.of(),
             "monotonic",
             true,
-            List.of(
-                new Edit(
-                    ISSUE + "Issuers.java",
-                    "case MONOTONIC -> new MonotonicIssuer(",
-                    "case MONOTONIC -> new RangeIssuer("))),
+            List.of(new Edit(ISSUE + "Issuers.java", "new MonotonicIssuer(", "new RangeIssuer("))),
         new Mutant(
             "raft-call-id-used-twice",
             "monotonic",
@@ -265,9 +261,9 @@ final class Mutants {
             false,
             List.of(
                 new Edit(
-                    CORE + "restore/Restoration.java",
-                    "rule.skip(line.highWaterMark(), valuesMax),",
-                    "line.highWaterMark(),"))),
+                    CORE + "restore/LineRestoration.java",
+                    "rule.skip(line.highWaterMark(), skipped)",
+                    "line.highWaterMark()"))),
         new Mutant(
             "lines-missing-from-a-snapshot-begin-anew",
             "ranges",
