@@ -92,8 +92,8 @@ final class CrossOriginTest {
       assertTrue(response.contains("Access-Control-Allow-Origin: " + PAGE + "\r\n"), response);
       assertTrue(
           response.contains(
-              "Access-Control-Expose-Headers: Allow, Content-Disposition, ETag, Retry-After,"
-                  + " X-Request-Id\r\n"),
+              "Access-Control-Expose-Headers: Allow, Content-Disposition, Document-State,"
+                  + " ETag, Retry-After, X-Request-Id\r\n"),
           response);
     }
   }

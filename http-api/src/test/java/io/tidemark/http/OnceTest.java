@@ -80,6 +80,19 @@ final class OnceTest {
     assertProblem(server.post("/generate", body), 422, "request_invalid");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{\"namespace\":\"a\",\"series\":\"\"}",
+        "{\"namespace\":\"a\",\"series\":\"a/b\"}",
+        "{\"format\":\"ulid\",\"series\":\"x\"}"
+      })
+  void anInvalidSeriesIsRefused(String body) throws Exception {
+    Reply refused = server.post("/generate", body);
+    assertProblem(refused, 422, "request_invalid");
+    assertEquals("series", refused.json().at("/errors/0/field").asText());
+  }
+
   @Test
   void aLongNameIsRefused() throws Exception {
     String key = "k".repeat(Idempotency.LENGTH_MAX + 1);

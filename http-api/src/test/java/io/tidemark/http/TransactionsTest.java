@@ -12,6 +12,7 @@ import io.tidemark.access.Role;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.node.service.Gaps.Gap;
+import io.tidemark.node.service.Transactions.Item;
 import io.tidemark.node.service.Transactions.Name;
 import java.io.IOException;
 import java.time.Duration;
@@ -96,6 +97,22 @@ final class TransactionsTest {
     assertProblem(server.get("/v1/transactions", "X-API-Key", "invoices"), 403, "not_allowed");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "{}", "{\"reserve\":[]}"})
+  void aTransactionCanReserveNothing(String body) throws Exception {
+    Reply opened = server.post("/v1/transactions", body);
+    assertEquals(201, opened.status(), opened::toString);
+    assertEquals("[]", opened.json().path("reserved").toString());
+  }
+
+  @Test
+  void anItemPassesOnItsDateAndSeries() throws Exception {
+    put("t1", "{\"reserve\":[{\"namespace\":\"a\",\"date\":\"2026-11-30\",\"series\":\"B\"}]}");
+    Item item = server.node.transactions.opening.items().getFirst();
+    assertEquals("2026-11-30", String.valueOf(item.date()));
+    assertEquals("B", item.series());
+  }
+
   @Test
   void theIdempotencyKeyDeterminesTheTransactionId() throws Exception {
     server.post("/v1/transactions", ONE, "Idempotency-Key", "\"k-1\"");
@@ -109,8 +126,8 @@ final class TransactionsTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "{}                                                                     | reserve",
-        "{\"reserve\":[]}                                                       | reserve",
+        "{\"reserve\":[{\"namespace\":\"a\",\"date\":\"2026-02-30\"}]}    | reserve[0].date",
+        "{\"reserve\":[{\"namespace\":\"a\",\"series\":\"a b\"}]}         | reserve[0].series",
         "{\"reserve\":[{}]}                                              | reserve[0].namespace",
         "{\"reserve\":[{\"namespace\":\"a\",\"count\":0}]}               | reserve[0].count",
         "{\"reserve\":[{\"namespace\":\"a\",\"number_at\":\"once\"}]}    | reserve[0].number_at",

@@ -139,7 +139,7 @@ public final class BenchCommand implements Callable<Integer> {
 
   private String body() {
     return ApiCall.json(
-        new GenerateRequest(namespace, format, null, null, count > 1 ? count : null));
+        new GenerateRequest(namespace, format, null, null, null, count > 1 ? count : null));
   }
 
   private void requireWithin(String option, double value, double min, double max) {

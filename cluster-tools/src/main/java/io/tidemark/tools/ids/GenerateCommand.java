@@ -1,11 +1,17 @@
 package io.tidemark.tools.ids;
 
 import io.tidemark.http.api.id.GenerateRequest;
+import io.tidemark.http.api.id.GeneratedIds;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.tools.client.ApiCall;
+import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ClientOptions.Output;
+import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.output.CommandOutput;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -26,7 +32,8 @@ import picocli.CommandLine.Spec;
       "  tidemark generate -n 1000 --format ulid",
       "  tidemark generate --namespace orders -o json",
       "  tidemark generate --namespace invoices --date 2026-11-30",
-      "  tidemark generate --namespace invoices --ref order-8812"
+      "  tidemark generate --namespace invoices --ref order-8812",
+      "  tidemark generate --namespace invoices --series berlin --ref order-8813"
     })
 public final class GenerateCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -49,9 +56,15 @@ public final class GenerateCommand implements Callable<Integer> {
   private @Nullable String date;
 
   @Option(
+      names = "--series",
+      paramLabel = "TEXT",
+      description = "The customer or branch that the template prints as {series}.")
+  private @Nullable String series;
+
+  @Option(
       names = "--ref",
       paramLabel = "TEXT",
-      description = "A document reference. The same ref always gets the same number.")
+      description = "A document reference. The same ref always gets the same ID.")
   private @Nullable String ref;
 
   @Option(
@@ -81,11 +94,29 @@ public final class GenerateCommand implements Callable<Integer> {
           spec.commandLine(), "--namespace and --format exclude each other: give one");
     }
     boolean json = client.output() == Output.JSON;
-    String body = ApiCall.json(new GenerateRequest(namespace, format, ref, date, count));
+    String body = ApiCall.json(new GenerateRequest(namespace, format, ref, date, series, count));
+    // The plain text format doesn't say whether a ref's document is cancelled.
+    boolean plain = !json && ref == null;
     // A retry only burns IDs, which is harmless.
     ApiCall call =
-        new ApiCall("POST", "/v1/generate", body, json ? "application/json" : "text/plain", true);
-    return CommandOutput.print(
-        spec, client.call(key == null ? call : call.withHeader("Idempotency-Key", key)));
+        new ApiCall("POST", "/v1/generate", body, plain ? "text/plain" : "application/json", true);
+    ApiResult result = client.call(key == null ? call : call.withHeader("Idempotency-Key", key));
+    if (!json && !plain && result instanceof ApiResult.Response response && response.succeeded()) {
+      printDocument(response.as(GeneratedIds.class));
+      return ExitCode.OK.code();
+    }
+    return CommandOutput.print(spec, result);
+  }
+
+  private void printDocument(GeneratedIds generated) {
+    List<String> ids = generated.ids();
+    CommandOutput.print(
+        spec, ids == null ? Objects.requireNonNull(generated.id()) : String.join("\n", ids));
+    if (generated.state() != null) {
+      PrintWriter err = spec.commandLine().getErr();
+      err.printf(
+          "warning: the document %s is %s; use another ref for a new ID%n", ref, generated.state());
+      err.flush();
+    }
   }
 }

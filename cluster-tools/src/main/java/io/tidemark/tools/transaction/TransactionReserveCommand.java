@@ -21,10 +21,12 @@ import picocli.CommandLine.Spec;
 /** Opens a transaction. */
 @Command(
     name = "reserve",
-    description = "Open a transaction that reserves numbers.",
+    description = "Open a transaction, which can reserve IDs.",
     footer = {
       "",
       "Examples:",
+      "  tidemark tx reserve",
+      "  tidemark tx reserve invoices --series berlin --date 2026-11-30",
       "  tidemark tx reserve invoices --id order-8812",
       "  tidemark tx reserve invoices parcels=3 --early --ttl 1h"
     })
@@ -33,9 +35,11 @@ final class TransactionReserveCommand implements Callable<Integer> {
   @Mixin private ClientOptions client;
 
   @Parameters(
-      arity = "1..*",
-      paramLabel = "NAME[=COUNT]",
-      description = "Namespaces, and how many numbers of each (default: 1).")
+      arity = "0..*",
+      paramLabel = "NAME[:SERIES][=COUNT]",
+      description =
+          "Namespaces, and how many IDs of each (default: 1). Without any, the transaction gets a"
+              + " UUIDv7 as its id.")
   private List<String> namespaces = List.of();
 
   @Option(
@@ -56,11 +60,24 @@ final class TransactionReserveCommand implements Callable<Integer> {
       description = "How long it may stay open, such as 1h (default: 15m).")
   private @Nullable String ttl;
 
+  @Option(names = "--date", paramLabel = "DAY", description = "The document date of all the IDs.")
+  private @Nullable String date;
+
+  @Option(
+      names = "--series",
+      paramLabel = "TEXT",
+      description = "The series for every namespace that is given without one.")
+  private @Nullable String series;
+
   @Option(names = "--early", description = "Assign and print the numbers now instead of at commit.")
   private boolean early;
 
   @Override
   public Integer call() {
+    if (namespaces.isEmpty() && (early || date != null || series != null)) {
+      throw new ParameterException(
+          spec.commandLine(), "--early, --date and --series need a namespace to reserve IDs in");
+    }
     TransactionRequest body =
         new TransactionRequest(namespaces.stream().map(this::reservation).toList(), ref, ttl, null);
     ApiCall call =
@@ -72,10 +89,13 @@ final class TransactionReserveCommand implements Callable<Integer> {
 
   private Reservation reservation(String text) {
     String[] parts = text.split("=", 2);
+    String[] line = parts[0].split(":", 2);
     return new Reservation(
-        parts[0],
+        line[0],
         parts.length == 1 ? null : count(text, parts[1]),
-        early ? ApiNames.of(NumberAt.RESERVE) : null);
+        early ? ApiNames.of(NumberAt.RESERVE) : null,
+        date,
+        line.length == 1 ? series : line[1]);
   }
 
   private int count(String text, String digits) {

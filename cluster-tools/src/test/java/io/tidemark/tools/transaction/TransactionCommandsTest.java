@@ -47,6 +47,21 @@ final class TransactionCommandsTest {
   }
 
   @Test
+  void reserveSendsDatesAndSeriesOrNothing() {
+    try (FakeNode node = FakeNode.answering(201, COMMITTED)) {
+      String url = node.url();
+      run("tx", "reserve", "a", "b:x=2", "--series=y", "--date=2026-11-30", "--endpoints", url);
+      assertEquals(
+          "POST /v1/transactions {'reserve':[{'namespace':'a','date':'2026-11-30','series':'y'},"
+              + "{'namespace':'b','count':2,'date':'2026-11-30','series':'x'}]}",
+          request(node, 0).replace('"', '\''));
+      assertEquals(0, run("tx", "reserve", "--endpoints", url).exit());
+      assertEquals("POST /v1/transactions {\"reserve\":[]}", request(node, 1));
+      assertEquals(2, run("tx", "reserve", "--series=y", "--endpoints", url).exit());
+    }
+  }
+
+  @Test
   void commitVoidCancelAndShowSendTheirRequests() {
     try (FakeNode node = FakeNode.answering(200, COMMITTED)) {
       String url = node.url();

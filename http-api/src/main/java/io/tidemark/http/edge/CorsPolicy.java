@@ -21,7 +21,7 @@ public record CorsPolicy(Set<String> origins) {
 
   /** The response headers that a page may read in addition to the safelisted ones. */
   private static final String EXPOSED =
-      "Allow, Content-Disposition, ETag, Retry-After, X-Request-Id";
+      "Allow, Content-Disposition, Document-State, ETag, Retry-After, X-Request-Id";
 
   /** Sent only in preflight responses. */
   public static final String ALLOW_METHODS = "Access-Control-Allow-Methods";

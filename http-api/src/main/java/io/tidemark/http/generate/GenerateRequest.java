@@ -4,6 +4,7 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.api.DocumentChecks;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.ApiNames;
@@ -41,7 +42,8 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
 
   private static final String TENANT = "tenant";
 
-  private static final List<String> FIELDS = List.of("namespace", "format", "date", "ref", "count");
+  private static final List<String> FIELDS =
+      List.of("namespace", "format", "date", "series", "ref", "count");
   private static final QueryParameters QUERY_CHECK = new QueryParameters();
 
   /** An alias for the default kind. */
@@ -85,6 +87,7 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
     }
     OptionalLong count = fields.integer("count", 1, IssueRequest.COUNT_MAX);
     DocumentDate date = date(fields, kind.isPresent());
+    String series = series(fields, kind.isPresent());
     Idempotency ref = ref(fields, kind.isPresent(), count);
     Requests.check(fields);
     Source source =
@@ -92,7 +95,7 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
             ? new Source.OfKind(kind.get())
             : new Source.OfNamespace(namespace.orElse(NamespaceName.DEFAULT));
     return new GenerateRequest(
-        new IssueRequest(context, source, (int) count.orElse(1), date, ref),
+        new IssueRequest(context, source, (int) count.orElse(1), date, ref, series),
         count.isPresent(),
         plain);
   }
@@ -106,7 +109,11 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
     if (given.get().isEmpty() || given.get().length() > Idempotency.LENGTH_MAX) {
       fields.addError("ref", "must have 1 to %d characters".formatted(Idempotency.LENGTH_MAX));
     } else if (ofKind) {
-      fields.addError("ref", "is only for a namespace, not for a format");
+      fields.addError(
+          "ref",
+          "needs a namespace, in which it is unique; instead of format, create a namespace of that"
+              + " kind (PUT /v1/namespaces/{name}) and send its name, or send neither for a"
+              + " UUIDv7");
     } else if (count.orElse(1) != 1) {
       fields.addError("count", "must be 1 with ref: a document has one number");
     }
@@ -134,7 +141,12 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
   GenerateRequest withContext(RequestContext context) {
     return new GenerateRequest(
         new IssueRequest(
-            context, request.source(), request.count(), request.date(), request.idempotency()),
+            context,
+            request.source(),
+            request.count(),
+            request.date(),
+            request.idempotency(),
+            request.series()),
         counted,
         plain);
   }
@@ -143,12 +155,24 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
   private static @Nullable DocumentDate date(JsonFields fields, boolean ofKind) {
     Optional<String> given = fields.text("date");
     Optional<DocumentDate> date = given.flatMap(DocumentDate::parse);
-    if (given.isPresent() && date.isEmpty()) {
-      fields.addError("date", "must be a day, such as 2026-11-30");
-    } else if (given.isPresent() && ofKind) {
-      fields.addError("date", "is only for a namespace whose sequence resets, not for a format");
+    if (date.isEmpty()) {
+      DocumentChecks.checkDate(fields, given.orElse(null));
+    } else if (ofKind) {
+      fields.addError("date", "is only for a namespace, not for a format");
     }
     return date.orElse(null);
+  }
+
+  /** Parses the series, which is empty if there is none. */
+  private static String series(JsonFields fields, boolean ofKind) {
+    String series = fields.text("series").orElse(null);
+    if (series != null && ofKind) {
+      fields.addError(
+          "series", "is only for a namespace whose template has {series}, not for a format");
+    } else {
+      DocumentChecks.checkSeries(fields, series);
+    }
+    return series == null ? "" : series;
   }
 
   /** Adds the query parameters that stand for body fields, and rejects those of related routes. */

@@ -48,6 +48,10 @@ final class GenerateService {
   private static final byte[] LAST_BEGIN = ascii("\",\"last\":\"");
   private static final byte[] LAST_END = ascii("\"");
   private static final byte[] OBJECT_END = ascii("}");
+  private static final byte[] CANCELLED_END = ascii(",\"state\":\"cancelled\"}");
+
+  /** Reports a cancelled document in every format, because plain text has no room for it. */
+  private static final AsciiString DOCUMENT_STATE = AsciiString.cached("Document-State");
 
   /** Larger bodies go into direct buffers, which the socket reads without a copy. */
   private static final int HEAP_BYTES_MAX = 512;
@@ -124,7 +128,7 @@ final class GenerateService {
     }
     return switch (result) {
       case null -> null;
-      case Result.Success<IdText> _ -> finishReply(parsed, text, allocator);
+      case Result.Success<IdText> _ -> finishReply(parsed, text, OBJECT_END, allocator);
       case Result.Failure<IdText>(var problem) -> HttpReply.problem(envelope, ApiError.of(problem));
     };
   }
@@ -139,7 +143,7 @@ final class GenerateService {
     IdText text = beginBody(parsed);
     try {
       if (issuing.tryIssue(parsed.request(), text) instanceof Result.Success) {
-        end(parsed, text);
+        end(parsed, text, OBJECT_END);
         return text;
       }
     } catch (RuntimeException e) {
@@ -225,7 +229,8 @@ final class GenerateService {
         } catch (RuntimeException e) {
           yield fault(envelope, e);
         }
-        HttpReply reply = finishReply(parsed, text, allocator);
+        HttpReply reply =
+            finishReply(parsed, text, ids.cancelled() ? CANCELLED_END : OBJECT_END, allocator);
         yield parsed.request().idempotency() == null ? reply : reply.with(idempotencyHeaders(ids));
       }
       case Result.Failure<IssuedIds>(var problem) ->
@@ -237,6 +242,9 @@ final class GenerateService {
     Map<AsciiString, CharSequence> headers = new HashMap<>();
     if (ids.replayed()) {
       headers.put(IdempotencyKey.REPLAYED, "true");
+    }
+    if (ids.cancelled()) {
+      headers.put(DOCUMENT_STATE, "cancelled");
     }
     ids.until()
         .ifPresent(end -> headers.put(IdempotencyKey.EXPIRES, expiries.of(end.toEpochMilli())));
@@ -262,18 +270,18 @@ final class GenerateService {
   }
 
   private static HttpReply finishReply(
-      GenerateRequest parsed, IdText text, ByteBufAllocator allocator) {
-    end(parsed, text);
+      GenerateRequest parsed, IdText text, byte[] objectEnd, ByteBufAllocator allocator) {
+    end(parsed, text, objectEnd);
     return HttpReply.ids(
         parsed.plain() ? HttpReply.PLAIN : HttpReply.JSON, copied(text, allocator));
   }
 
-  private static void end(GenerateRequest parsed, IdText text) {
+  private static void end(GenerateRequest parsed, IdText text, byte[] objectEnd) {
     if (!parsed.plain()) {
       if (parsed.counted()) {
         endList(text);
       }
-      text.append(OBJECT_END);
+      text.append(objectEnd);
     }
   }
 

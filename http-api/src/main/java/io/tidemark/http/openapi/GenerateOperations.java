@@ -47,16 +47,27 @@ interface GenerateOperations {
             schema = @Schema(implementation = GeneratedIds.class)),
         @Content(mediaType = ResponseFactory.PLAIN, schema = @Schema(type = "string"))
       },
-      headers =
-          @Header(
-              name = "Idempotency-Expires",
-              description = "When the idempotency record expires",
-              schema = @Schema(type = "string", format = "date-time")))
+      headers = {
+        @Header(
+            name = "Document-State",
+            description = "cancelled, if the document of the ref was cancelled",
+            schema = @Schema(type = "string")),
+        @Header(
+            name = "Idempotency-Expires",
+            description = "When the idempotency record expires",
+            schema = @Schema(type = "string", format = "date-time"))
+      })
   @MayReplay
   @Errors({
     Code.IDEMPOTENCY_KEY_REQUIRED,
     Code.NAMESPACE_NOT_FOUND,
+    Code.NAMESPACE_HELD,
     Code.PERIOD_NOT_OPEN,
+    Code.DATE_OUT_OF_ORDER,
+    Code.REF_CONFLICT,
+    Code.UNKNOWN_FEATURE,
+    Code.SERIES_INVALID,
+    Code.WRONG_KIND,
     Code.IDEMPOTENCY_KEY_REUSED,
     Code.NOT_REPEATABLE,
     Code.RANGE_EXHAUSTED,
@@ -86,16 +97,27 @@ interface GenerateOperations {
             schema = @Schema(implementation = GeneratedIds.class)),
         @Content(mediaType = ResponseFactory.PLAIN, schema = @Schema(type = "string"))
       },
-      headers =
-          @Header(
-              name = "Idempotency-Expires",
-              description = "When the idempotency record expires",
-              schema = @Schema(type = "string", format = "date-time")))
+      headers = {
+        @Header(
+            name = "Document-State",
+            description = "cancelled, if the document of the ref was cancelled",
+            schema = @Schema(type = "string")),
+        @Header(
+            name = "Idempotency-Expires",
+            description = "When the idempotency record expires",
+            schema = @Schema(type = "string", format = "date-time"))
+      })
   @MayReplay
   @Errors({
     Code.IDEMPOTENCY_KEY_REQUIRED,
     Code.NAMESPACE_NOT_FOUND,
+    Code.NAMESPACE_HELD,
     Code.PERIOD_NOT_OPEN,
+    Code.DATE_OUT_OF_ORDER,
+    Code.REF_CONFLICT,
+    Code.UNKNOWN_FEATURE,
+    Code.SERIES_INVALID,
+    Code.WRONG_KIND,
     Code.IDEMPOTENCY_KEY_REUSED,
     Code.NOT_REPEATABLE,
     Code.RANGE_EXHAUSTED,

@@ -59,6 +59,7 @@ final class NamespaceGuardTest {
       new GuardedTransactions(fake(Transactions.class), authorizer);
   private final Compensations compensations =
       new GuardedCompensations(fake(Compensations.class), fake(Transactions.class), authorizer);
+  private List<NamespaceName> reserved = BOTH;
   private Result<List<NamespaceName>> lookup = Result.of(BOTH);
 
   /** Returns a service that records changes and always responds with the same transaction. */
@@ -75,7 +76,7 @@ final class NamespaceGuardTest {
             }));
   }
 
-  private static Transactions.TransactionStatus transaction() {
+  private Transactions.TransactionStatus transaction() {
     return new Transactions.TransactionStatus(
         "t",
         1,
@@ -86,7 +87,7 @@ final class NamespaceGuardTest {
         Optional.empty(),
         "",
         "",
-        BOTH.stream()
+        reserved.stream()
             .map(name -> new Transactions.Numbers(name, 1, false, Optional.empty(), List.of()))
             .toList(),
         false);
@@ -106,7 +107,7 @@ final class NamespaceGuardTest {
     Transactions.OpenRequest opening =
         new Transactions.OpenRequest(
             new Transactions.Name.Given("t"),
-            BOTH.stream().map(name -> new Transactions.Item(name, 1, false)).toList(),
+            reserved.stream().map(name -> new Transactions.Item(name, 1, false)).toList(),
             "",
             Duration.ofMinutes(1),
             List.of());
@@ -163,6 +164,17 @@ final class NamespaceGuardTest {
         List.of("reserve", "commit", "annul", "cancel", "register", "get", "getCompensation"),
         allowed(caller(Role.ISSUER, "*")));
     assertEquals(OPERATIONS, allowed(caller(Role.ADMIN, "*")).size());
+  }
+
+  @Test
+  void aTransactionWithoutNamespacesNeedsThePermissionSomewhere() {
+    lookup = Result.of(List.of());
+    reserved = List.of();
+    assertEquals(List.of("get", "getCompensation", "list"), allowed(caller(Role.READER, "*")));
+    assertEquals(List.of(), executed);
+    assertEquals(
+        List.of("reserve", "commit", "annul", "cancel", "register", "get", "getCompensation"),
+        allowed(caller(Role.ISSUER, "parcels")));
   }
 
   @Test

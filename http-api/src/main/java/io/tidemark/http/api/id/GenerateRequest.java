@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param namespace the namespace; {@code default} if neither this nor {@code format} is given
  * @param format a built-in kind of ID, instead of a namespace: uuid7, uuid4, ulid, snowflake,
  *     snowflake53, ksuid, nanoid, objectid
- * @param ref the caller's reference to a document, which always gets the same number
- * @param date a date, such as 2026-11-30, that selects the period; the period must be open
+ * @param ref the caller's reference to a document, which always gets the same ID; not with format
+ * @param date a date, such as 2026-11-30, that selects the period, which must be open, and that the
+ *     template can print
+ * @param series the customer or branch that the template prints as its series
  * @param count number of IDs; if given, the response has {@code ids} instead of {@code id}
  */
 public record GenerateRequest(
@@ -22,4 +24,5 @@ public record GenerateRequest(
     @Nullable String format,
     @Size(max = Idempotency.LENGTH_MAX) @Nullable String ref,
     @Nullable String date,
+    @Nullable String series,
     @Min(1) @Max(IssueRequest.COUNT_MAX) @Nullable Integer count) {}

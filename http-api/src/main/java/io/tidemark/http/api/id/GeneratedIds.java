@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param ids the IDs, if {@code count} was given, even as 1
  * @param first the first value, if {@code ids} are consecutive
  * @param last the last value, if {@code ids} are consecutive
+ * @param state {@code cancelled} if the document of {@code ref} was cancelled; otherwise absent
  */
 @Schema(name = "Generated")
 @JsonInclude(NON_NULL)
@@ -21,4 +22,5 @@ public record GeneratedIds(
     @Nullable String id,
     @Nullable List<String> ids,
     @Nullable String first,
-    @Nullable String last) {}
+    @Nullable String last,
+    @Nullable String state) {}

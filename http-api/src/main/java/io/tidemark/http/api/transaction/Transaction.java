@@ -42,10 +42,12 @@ public record Transaction(
   /**
    * The numbers of one namespace.
    *
-   * @param namespace the sequence's namespace
+   * @param namespace the namespace
    * @param count how many numbers
    * @param numberAt when the numbers are assigned
    * @param period the period of the numbers
+   * @param date the document date
+   * @param series the series of the numbers
    * @param ids the numbers, once assigned
    */
   public record ReservedNumbers(
@@ -53,6 +55,8 @@ public record Transaction(
       long count,
       @Schema(oneOf = NumberAt.class) String numberAt,
       @Nullable String period,
+      @Nullable String date,
+      @Nullable String series,
       @Nullable List<String> ids) {
 
     private static ReservedNumbers of(Numbers numbers) {
@@ -61,6 +65,8 @@ public record Transaction(
           numbers.count(),
           ApiNames.of(numbers.early() ? NumberAt.RESERVE : NumberAt.COMMIT),
           numbers.period().orElse(null),
+          numbers.date().orElse(null),
+          numbers.series().orElse(null),
           numbers.ids().isEmpty() ? null : numbers.ids());
     }
   }

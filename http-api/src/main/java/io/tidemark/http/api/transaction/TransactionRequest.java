@@ -6,18 +6,19 @@ import io.tidemark.core.document.IdempotentCommand.BindRef;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.api.DocumentChecks;
 import io.tidemark.http.api.NameChecks;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.DurationString;
 import io.tidemark.http.json.DurationText;
 import io.tidemark.http.json.FieldErrors;
 import io.tidemark.http.json.Validated;
+import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.Transactions.Item;
 import io.tidemark.node.service.Transactions.Name;
 import io.tidemark.node.service.Transactions.OpenRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
-import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.time.Duration;
 import java.util.HashSet;
@@ -27,15 +28,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The request that opens a transaction.
  *
- * @param reserve the numbers to reserve
+ * @param reserve the IDs to reserve; without any, the transaction's own id is the product
  * @param ref a free-form note, such as the document's name
  * @param ttl how long it may stay open, such as 15m
  * @param compensations webhooks to call if the transaction is aborted
  */
 public record TransactionRequest(
-    @NotNull(message = RESERVE_SIZE)
-        @Size(min = 1, max = TransactionCommand.ITEMS_MAX, message = RESERVE_SIZE)
-        List<Reservation> reserve,
+    @Size(max = TransactionCommand.ITEMS_MAX, message = RESERVE_SIZE)
+        @Nullable List<Reservation> reserve,
     @Size(max = BindRef.REF_LENGTH_MAX) @Nullable String ref,
     @DurationString @Nullable String ttl,
     @Size(
@@ -45,35 +45,43 @@ public record TransactionRequest(
     implements Validated {
 
   private static final String RESERVE_SIZE =
-      "must have 1 to "
+      "must have at most "
           + TransactionCommand.ITEMS_MAX
           + " items, such as [{\"namespace\":\"invoices\",\"count\":1}]";
   private static final Duration TTL_DEFAULT = Duration.ofMinutes(15);
   private static final Duration TTL_MAX = Duration.ofMillis(TransactionRecord.OPEN_MILLIS_MAX);
 
   /**
-   * Numbers of one namespace.
+   * IDs of one namespace.
    *
-   * @param namespace the sequence's namespace
-   * @param count how many numbers
-   * @param numberAt when the numbers are assigned
+   * @param namespace a namespace of any kind
+   * @param count how many IDs; at most 100 unless the kind is sequence
+   * @param numberAt when the IDs are assigned
+   * @param date the document date, such as 2026-11-30; its period must be open
+   * @param series the customer or branch that the template prints as its series
    */
   public record Reservation(
       String namespace,
       @Min(1) @Max(TransactionCommand.COUNT_MAX) @Nullable Integer count,
-      @Schema(oneOf = NumberAt.class) @Nullable String numberAt)
+      @Schema(oneOf = NumberAt.class) @Nullable String numberAt,
+      @Nullable String date,
+      @Nullable String series)
       implements Validated {
 
     @Override
     public void validate(FieldErrors errors) {
       NameChecks.checkNamespace(errors, "namespace", namespace);
+      DocumentChecks.checkDate(errors, date);
+      DocumentChecks.checkSeries(errors, series);
     }
 
     private Item toItem() {
       return new Item(
           new NamespaceName(namespace),
           count == null ? 1 : count,
-          ApiNames.of(NumberAt.RESERVE).equals(numberAt));
+          ApiNames.of(NumberAt.RESERVE).equals(numberAt),
+          date == null ? null : DocumentDate.parse(date).orElseThrow(),
+          series == null ? "" : series);
     }
   }
 
@@ -91,7 +99,7 @@ public record TransactionRequest(
   public OpenRequest toOpenRequest(Name name) {
     return new OpenRequest(
         name,
-        reserve.stream().map(Reservation::toItem).toList(),
+        reserve == null ? List.of() : reserve.stream().map(Reservation::toItem).toList(),
         ref == null ? "" : ref,
         timeToLive(),
         webhooks());

@@ -53,7 +53,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /v1/transactions}: assigns several numbers to a document atomically. */
+/** {@code /v1/transactions}: ties IDs to an outcome, such as that of a payment. */
 @Controller(value = "/v1/transactions", consumes = MediaType.ALL, produces = MediaType.ALL)
 @Tag(name = "Transactions")
 final class TransactionsResource {
@@ -92,7 +92,10 @@ final class TransactionsResource {
         page.nextPageToken().orElse(null));
   }
 
-  /** Open a transaction. The id is generated, or derived from the {@code Idempotency-Key}. */
+  /**
+   * Open a transaction. The id is generated, or derived from the {@code Idempotency-Key}. If the
+   * transaction reserves nothing, the generated id is a UUIDv7.
+   */
   @Post
   @RequiresPermission(Permission.ISSUE)
   @Parameter(
@@ -105,6 +108,13 @@ final class TransactionsResource {
   @Errors({
     Code.NAMESPACE_NOT_FOUND,
     Code.TRANSACTION_ENDED,
+    Code.NAMESPACE_HELD,
+    Code.PERIOD_NOT_OPEN,
+    Code.DATE_OUT_OF_ORDER,
+    Code.UNKNOWN_FEATURE,
+    Code.SERIES_INVALID,
+    Code.NOT_REPEATABLE,
+    Code.CLOCK_OUT_OF_BOUNDS,
     Code.WRONG_KIND,
     Code.DESTINATION_NOT_ALLOWED,
     Code.SEQUENCE_EXHAUSTED,
@@ -127,6 +137,13 @@ final class TransactionsResource {
   @Errors({
     Code.NAMESPACE_NOT_FOUND,
     Code.TRANSACTION_ENDED,
+    Code.NAMESPACE_HELD,
+    Code.PERIOD_NOT_OPEN,
+    Code.DATE_OUT_OF_ORDER,
+    Code.UNKNOWN_FEATURE,
+    Code.SERIES_INVALID,
+    Code.NOT_REPEATABLE,
+    Code.CLOCK_OUT_OF_BOUNDS,
     Code.WRONG_KIND,
     Code.DESTINATION_NOT_ALLOWED,
     Code.SEQUENCE_EXHAUSTED,
@@ -152,7 +169,14 @@ final class TransactionsResource {
   @Post("/{id}/commit")
   @RequiresPermission(Permission.ISSUE)
   @MayReplay
-  @Errors({Code.TRANSACTION_NOT_FOUND, Code.TRANSACTION_ENDED, Code.TRANSACTION_FORGOTTEN})
+  @Errors({
+    Code.TRANSACTION_NOT_FOUND,
+    Code.TRANSACTION_ENDED,
+    Code.TRANSACTION_FORGOTTEN,
+    Code.NAMESPACE_HELD,
+    Code.PERIOD_NOT_OPEN,
+    Code.DATE_OUT_OF_ORDER
+  })
   HttpResponse<Transaction> commitTransaction(
       Exchange exchange, @PathVariable String id, @Body CommitRequest body)
       throws ApiErrorException {

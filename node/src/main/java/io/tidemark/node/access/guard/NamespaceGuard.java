@@ -9,10 +9,12 @@ import io.tidemark.node.service.request.Result;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs an operation only if the caller has a permission in every namespace that it affects. The
- * check stops at the first refusal, so a refused request is counted once.
+ * check stops at the first refusal, so a refused request is counted once. An operation that affects
+ * no namespace, such as a transaction that reserves nothing, needs the permission in at least one.
  */
 final class NamespaceGuard {
 
@@ -47,12 +49,16 @@ final class NamespaceGuard {
 
   private <T> Result<T> check(
       Caller caller,
-      Function<NamespaceName, Permission> required,
+      Function<@Nullable NamespaceName, Permission> required,
       Result<List<NamespaceName>> namespaces,
       Supplier<Result<T>> operation) {
     return switch (namespaces) {
       case Result.Failure<List<NamespaceName>>(Problem problem) -> Result.failure(problem);
       case Result.Success<List<NamespaceName>>(List<NamespaceName> names) -> {
+        if (names.isEmpty()) {
+          Problem refusal = admission.refusal(caller, required.apply(null), null);
+          yield refusal == null ? operation.get() : Result.failure(refusal);
+        }
         for (NamespaceName name : names) {
           Problem refusal = admission.refusal(caller, required.apply(name), name);
           if (refusal != null) {

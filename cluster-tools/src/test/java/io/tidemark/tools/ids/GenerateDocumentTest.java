@@ -1,0 +1,34 @@
+package io.tidemark.tools.ids;
+
+import static io.tidemark.tools.CommandRun.run;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.tools.CommandRun;
+import io.tidemark.tools.FakeNode;
+import org.junit.jupiter.api.Test;
+
+/** Tests {@code generate --ref} against a fake node. */
+final class GenerateDocumentTest {
+
+  @Test
+  void aCancelledDocumentIsPrintedWithAWarning() {
+    try (FakeNode node = FakeNode.answering(200, "{\"id\":\"B-1\",\"state\":\"cancelled\"}")) {
+      CommandRun run =
+          run("generate", "--namespace=a", "--series=B", "--ref=r", "--endpoints", node.url());
+      assertEquals(0, run.exit(), run.err());
+      assertEquals("B-1\n", run.out());
+      assertTrue(run.err().contains("is cancelled"), run.err());
+      assertTrue(node.calls().getFirst().contains("\"series\":\"B\""), node.calls()::toString);
+    }
+  }
+
+  @Test
+  void anIssuedDocumentIsPrintedWithoutAWarning() {
+    try (FakeNode node = FakeNode.answering(200, "{\"ids\":[\"1\"]}")) {
+      CommandRun run = run("generate", "-n", "1", "--ref=r", "--endpoints", node.url());
+      assertEquals("1\n", run.out());
+      assertEquals("", run.err());
+    }
+  }
+}
