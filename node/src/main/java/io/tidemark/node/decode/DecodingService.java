@@ -9,7 +9,6 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.layout.CopiedText;
 import io.tidemark.layout.DecodedId;
 import io.tidemark.layout.IdRecognizer;
@@ -34,9 +33,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes IDs, adding what this node's registry knows about them. If something is missing that may
- * have been committed recently, such as a new namespace or the range of a fresh ID, it performs one
- * linearizable read and tries again.
+ * Decodes IDs, adding what this node's registry knows about them. If a recent commit could change
+ * the result, such as a new namespace, the range of a fresh ID or the state of a document, it
+ * performs one linearizable read and tries again.
  */
 public final class DecodingService implements Decoding {
 
@@ -83,21 +82,21 @@ public final class DecodingService implements Decoding {
   @Override
   public Result<List<Reading>> decode(
       RequestContext context, String id, Optional<NamespaceName> namespace) {
-    Lookup lookup = lookup(context.caller(), id, namespace);
+    Lookup lookup = lookup(context.caller(), id, namespace, false);
     if (!lookup.mayBeBehind()) {
       return lookup.result();
     }
     Problem unconfirmed = quorumRead.confirm(leaderTracker.deadlineNanos());
-    if (unconfirmed == null) {
-      return lookup(context.caller(), id, namespace).result();
-    }
-    return lookup.isUnknown() ? Result.failure(unconfirmed) : lookup.result();
+    return unconfirmed != null && lookup.isUnknown()
+        ? Result.failure(unconfirmed)
+        : lookup(context.caller(), id, namespace, unconfirmed != null).result();
   }
 
-  private Lookup lookup(Caller caller, String id, Optional<NamespaceName> namespace) {
+  private Lookup lookup(
+      Caller caller, String id, Optional<NamespaceName> namespace, boolean stale) {
     return state.read(
         view -> {
-          Provenance provenance = new Provenance(view);
+          Provenance provenance = new Provenance(new Ownership(view, caller, stale));
           if (namespace.isEmpty()) {
             Result<List<Reading>> result = anywhere(provenance, caller, id);
             return new Lookup(result, false, provenance.mayBeBehind() || isDenied(result));
@@ -111,7 +110,10 @@ public final class DecodingService implements Decoding {
                 true,
                 true);
           }
-          return new Lookup(within(provenance, stored, id), false, provenance.mayBeBehind());
+          Result<List<Reading>> result = within(provenance, stored, id);
+          // The template may just have been changed.
+          boolean mayBeNewer = isDenied(result) && TemplateDecoding.isTemplated(stored);
+          return new Lookup(result, false, provenance.mayBeBehind() || mayBeNewer);
         });
   }
 
@@ -135,7 +137,8 @@ public final class DecodingService implements Decoding {
               ? templates.reading(provenance, namespace, id)
               : recognized(provenance, namespace, id).stream()
                   .filter(read -> isOf(rule, read))
-                  .findFirst();
+                  .findFirst()
+                  .map(read -> owned(provenance, namespace, read, id));
       reading.map(read -> read.of(text, id)).ifPresent(readings::add);
     }
     if (readings.size() == 1) {
@@ -162,14 +165,16 @@ public final class DecodingService implements Decoding {
     }
     // A number may also be an ID whose leading zeros a spreadsheet removed.
     boolean isNumber = CopiedText.isDigits(text);
+    List<NamespaceRecord> sequences = TemplateDecoding.sequences(provenance, caller);
     List<Reading> printed =
-        templates.candidates(provenance, caller, text, isNumber || readings.isEmpty());
+        templates.candidates(provenance, sequences, text, isNumber || readings.isEmpty());
     boolean isId = !readings.isEmpty() || !printed.stream().allMatch(DecodingService::isRespelled);
     if (!isId) {
       for (Kind kind : KINDS) {
         readings.addAll(typed(provenance, kind, text));
       }
     }
+    readings = withOwners(provenance, sequences, readings, text);
     printed.stream()
         .filter(reading -> isNumber || !isId || !isRespelled(reading))
         .forEach(readings::add);
@@ -178,6 +183,64 @@ public final class DecodingService implements Decoding {
             "'%s' does not have the form of any kind of ID; name the namespace that issued it to learn which form is expected"
                 .formatted(text))
         : Result.of(readings);
+  }
+
+  /** Adds the owner that an ID has in a namespace. Values of sequences have theirs already. */
+  private static Reading owned(
+      Provenance provenance, NamespaceRecord namespace, Reading reading, String id) {
+    if (reading.kind() == Kind.SEQUENCE) {
+      return reading;
+    }
+    return provenance.ownership().ofId(reading.kind(), id).stream()
+        .filter(found -> found.namespace().name().equals(namespace.name()))
+        .findFirst()
+        .<Reading>map(found -> new Reading.Owned(found.owner(), reading))
+        .orElseGet(() -> asTransaction(provenance, reading, id));
+  }
+
+  private static Reading asTransaction(Provenance provenance, Reading reading, String id) {
+    return Ownership.isUuid(reading.kind())
+        ? provenance
+            .ownership()
+            .ofTransactionId(reading.kind(), id)
+            .<Reading>map(owner -> new Reading.Owned(owner, reading))
+            .orElse(reading)
+        : reading;
+  }
+
+  /**
+   * Replaces interpretations by format with those of the namespaces that have the ID as a document.
+   * A registered snowflake is not also offered as a number of another kind.
+   */
+  private static List<Reading> withOwners(
+      Provenance provenance, List<NamespaceRecord> sequences, List<Reading> readings, String text) {
+    List<Reading> all = new ArrayList<>();
+    List<Reading> registered = new ArrayList<>();
+    boolean isGenerated = false;
+    for (Reading reading : readings) {
+      String id = reading instanceof Reading.Respelled respelled ? respelled.id() : text;
+      Reading meant =
+          reading instanceof Reading.Respelled respelled ? respelled.reading() : reading;
+      List<Reading> owned = new ArrayList<>();
+      if (meant instanceof Reading.Value number) {
+        sequences.stream()
+            .filter(namespace -> !TemplateDecoding.isTemplated(namespace))
+            .map(namespace -> provenance.reading(namespace, number.value()))
+            .filter(Reading.Owned.class::isInstance)
+            .forEach(read -> owned.add(read.of(text, id)));
+      } else {
+        for (Ownership.Found found : provenance.ownership().ofId(meant.kind(), id)) {
+          recognized(provenance, found.namespace(), id).stream()
+              .filter(read -> read.kind() == meant.kind())
+              .forEach(read -> owned.add(new Reading.Owned(found.owner(), read).of(text, id)));
+          isGenerated = true;
+        }
+      }
+      registered.addAll(owned);
+      all.addAll(
+          owned.isEmpty() ? List.of(asTransaction(provenance, meant, id).of(text, id)) : owned);
+    }
+    return isGenerated ? registered : all;
   }
 
   private static boolean isRespelled(Reading reading) {
@@ -263,9 +326,9 @@ public final class DecodingService implements Decoding {
       case DecodedId.SnowflakeId id -> snowflake(Kind.SNOWFLAKE, id);
       case DecodedId.Snowflake53Id(var id) -> snowflake(Kind.SNOWFLAKE53, id);
       case DecodedId.SequenceId(long value) ->
-          namespace == null
+          namespace == null || namespace.rule().sequence() == null
               ? new Reading.Value(value, Optional.empty(), Optional.empty())
-              : provenance.reading(namespace, PeriodLabel.NONE, value, Optional.empty());
+              : provenance.reading(namespace, value);
     };
   }
 

@@ -10,6 +10,9 @@ import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.period.Period;
 import io.tidemark.template.Template;
 import io.tidemark.template.TemplateContext;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the IDs of a namespace for error messages, with an example that was never issued. */
@@ -32,7 +35,7 @@ final class ExpectedForm {
       return of(rule.kind(), rule.form());
     }
     return PeriodCalendar.of(sequence)
-        .map(calendar -> example(template, calendar.at(nowMillis).period()))
+        .map(calendar -> example(template, calendar.at(nowMillis).period(), nowMillis))
         .map(example -> "%s, such as %s".formatted(template, example))
         .orElseGet(template::text);
   }
@@ -64,12 +67,21 @@ final class ExpectedForm {
   }
 
   /** Prints an example. An opaque number is not permuted, so that no real ID is revealed. */
-  private static String example(Template template, @Nullable Period period) {
-    return template.print(period, Math.min(VALUE, template.valueMax()), new Sample());
+  private static String example(Template template, @Nullable Period period, long nowMillis) {
+    LocalDateTime date =
+        period == null
+            ? LocalDateTime.ofInstant(Instant.ofEpochMilli(nowMillis), ZoneOffset.UTC)
+            : period.firstDay().atTime(period.hour(), 0);
+    return template.print(period, Math.min(VALUE, template.valueMax()), new Sample(date));
   }
 
   /** Fixed values for the other parts of an example. */
-  private record Sample() implements TemplateContext {
+  private record Sample(LocalDateTime date) implements TemplateContext {
+
+    @Override
+    public String series() {
+      return "A";
+    }
 
     @Override
     public String node() {

@@ -3,25 +3,25 @@ package io.tidemark.node.decode;
 import io.tidemark.core.incarnation.IncarnationRecord;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.line.Lines;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.line.RangeRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.registry.Document;
 import io.tidemark.core.registry.Register;
-import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.View;
-import io.tidemark.core.transaction.TransactionOfValues;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
-import io.tidemark.node.service.Decoding.OfTransaction;
 import io.tidemark.node.service.Decoding.Origin;
+import io.tidemark.node.service.Decoding.Owner;
 import io.tidemark.node.service.Decoding.Printed;
 import io.tidemark.node.service.Decoding.Reading;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks up where IDs came from in this node's applied state, and records whether entries that are
@@ -35,17 +35,25 @@ final class Provenance {
   private static final long INCARNATIONS_AHEAD_MAX = 64;
 
   private final View view;
+  private final Ownership ownership;
   private boolean mayBeBehind;
 
-  Provenance(View view) {
-    this.view = view;
+  Provenance(Ownership ownership) {
+    this.view = ownership.view();
+    this.ownership = ownership;
+  }
+
+  /** Returns the lookup of owners. Owners and their states can change at any time. */
+  Ownership ownership() {
+    mayBeBehind = true;
+    return ownership;
   }
 
   View view() {
     return view;
   }
 
-  /** Returns whether a lookup missed something that may have been committed recently. */
+  /** Returns whether something that was committed recently may change the result. */
   boolean mayBeBehind() {
     return mayBeBehind;
   }
@@ -58,32 +66,59 @@ final class Provenance {
     return Optional.ofNullable(known).map(IncarnationRecord::node);
   }
 
+  /** Returns the document that has a value, or null. */
+  @Nullable Document document(
+      NamespaceRecord namespace, String series, PeriodLabel label, long value) {
+    LineKey line = Lines.key(view, namespace, series, label);
+    Document document = line == null ? null : Register.byValue(view, namespace, line, value);
+    // A shared counter has the values of all series.
+    return document != null && document.details().series().equals(series) ? document : null;
+  }
+
   /**
    * Returns everything known about a value.
    *
    * @param printed the parsed ID that contained it
+   * @param document the document that has this ID, if any
    */
-  Reading.Value reading(
-      NamespaceRecord namespace, PeriodLabel label, long value, Optional<Printed> printed) {
-    LineKey line = new LineKey(namespace.tenant(), namespace.number(), label);
-    return new Reading.Value(
+  Reading reading(
+      NamespaceRecord namespace,
+      PeriodLabel label,
+      long value,
+      Optional<Printed> printed,
+      @Nullable Document document) {
+    String series = printed.flatMap(each -> each.id().series()).orElse("");
+    LineKey line = Lines.key(view, namespace, series, label);
+    if (line == null) {
+      mayBeBehind = true;
+      return new Reading.Value(value, Optional.empty(), printed);
+    }
+    Reading reading = new Reading.Value(value, originOf(namespace, line, value), printed);
+    Optional<Owner> owner =
+        document != null
+            ? Optional.of(ownership.of(namespace, document))
+            : ownership.ofUncommitted(namespace, line, value, series);
+    // A document can be cancelled, and an import can add one below the high-water mark.
+    mayBeBehind |= owner.isPresent() || namespace.isGapless();
+    return owner.isPresent() ? new Reading.Owned(owner.get(), reading) : reading;
+  }
+
+  /** Returns everything known about a value of a sequence without a template. */
+  Reading reading(NamespaceRecord namespace, long value) {
+    return reading(
+        namespace,
+        PeriodLabel.NONE,
         value,
-        originOf(namespace, label, value),
-        printed,
-        Optional.ofNullable(Register.byValue(view, namespace, line, value))
-            .map(Document::ref)
-            .filter(ref -> !ref.isEmpty()),
-        Optional.ofNullable(TransactionOfValues.of(view, line, value))
-            .map(row -> new OfTransaction(row.id(), row.stateAt(AgeRecord.servedMillis(view)))));
+        Optional.empty(),
+        document(namespace, "", PeriodLabel.NONE, value));
   }
 
   /** Finds the recorded range that contains the value. The ranges of a line are stored in order. */
-  private Optional<Origin> originOf(NamespaceRecord namespace, PeriodLabel label, long value) {
+  private Optional<Origin> originOf(NamespaceRecord namespace, LineKey line, long value) {
     SequenceRule rule = namespace.rule().sequence();
     if (rule == null) {
       return Optional.empty();
     }
-    LineKey line = new LineKey(namespace.tenant(), namespace.number(), label);
     Origin[] found = new Origin[1];
     view.table(RangeRecord.TABLE)
         .scan(

@@ -46,6 +46,20 @@ public interface Decoding {
     record Respelled(String id, Reading reading) implements Reading {
 
       @Override
+      public Reading of(String text, String intermediate) {
+        return reading.of(text, id);
+      }
+
+      @Override
+      public Kind kind() {
+        return reading.kind();
+      }
+    }
+
+    /** An interpretation of an ID that the registry knows as a document or a transaction. */
+    record Owned(Owner owner, Reading reading) implements Reading {
+
+      @Override
       public Kind kind() {
         return reading.kind();
       }
@@ -82,22 +96,9 @@ public interface Decoding {
      *
      * @param origin the reservation, if the registry still has it
      * @param printed the parts printed by the namespace's template; empty for a plain number
-     * @param ref the ref of the document that has this value; empty if there is none
-     * @param transaction the transaction that has this value; empty if there is none or it was
-     *     deleted
      */
-    record Value(
-        long value,
-        Optional<Origin> origin,
-        Optional<Printed> printed,
-        Optional<String> ref,
-        Optional<OfTransaction> transaction)
+    record Value(long value, Optional<Origin> origin, Optional<Printed> printed)
         implements Reading {
-
-      /** Creates a value that belongs to no document. */
-      public Value(long value, Optional<Origin> origin, Optional<Printed> printed) {
-        this(value, origin, printed, Optional.empty(), Optional.empty());
-      }
 
       @Override
       public Kind kind() {
@@ -115,6 +116,27 @@ public interface Decoding {
    */
   record Origin(
       IdRange range, IncarnationNumber incarnation, Instant reserved, Optional<NodeName> node) {}
+
+  /**
+   * Whom an ID belongs to, and what became of it. Texts are empty if they don't apply.
+   *
+   * @param namespace empty for the id of a transaction
+   * @param state {@code issued} or {@code cancelled} for a document; otherwise the state of the
+   *     transaction
+   * @param date the document's date
+   * @param by the principal that issued or last changed it
+   * @param stale whether no quorum confirmed that this is current
+   */
+  record Owner(
+      Optional<NamespaceName> namespace,
+      String ref,
+      Optional<OfTransaction> transaction,
+      String state,
+      String series,
+      String date,
+      Instant issued,
+      String by,
+      boolean stale) {}
 
   /** A transaction and its state. */
   record OfTransaction(String id, TransactionState state) {}

@@ -7,16 +7,19 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.LongAsString;
 import io.tidemark.node.service.Decoding.Origin;
+import io.tidemark.node.service.Decoding.Owner;
 import io.tidemark.node.service.Decoding.Printed;
 import io.tidemark.node.service.Decoding.Reading;
 import io.tidemark.template.PrintedId;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,13 +36,20 @@ import org.jspecify.annotations.Nullable;
  * @param worker the worker number
  * @param counter the counter within the time unit
  * @param node the node that issued it
- * @param namespace the namespace whose template matches
+ * @param namespace the namespace whose template matches, or that has the document
  * @param period the period in the ID
  * @param check whether the check digits are correct: valid, invalid
  * @param printedNode the node in the formatted ID
  * @param epoch the epoch in the formatted ID
  * @param ref the document that it is assigned to
- * @param transaction the transaction that assigned it
+ * @param transaction the transaction that assigned it, or that it identifies
+ * @param state issued or cancelled for a document; otherwise the state of its transaction
+ * @param series the series of the ID
+ * @param date the document's date
+ * @param printedDate the earliest date that prints as in the formatted ID
+ * @param issuedAt when the document was issued, or the transaction opened
+ * @param by the principal that is recorded with the document or transaction
+ * @param stale true if no quorum confirmed that the owner and state are current
  */
 @JsonInclude(NON_NULL)
 public record IdReading(
@@ -60,7 +70,14 @@ public record IdReading(
     @Nullable String printedNode,
     @Nullable Long epoch,
     @Nullable String ref,
-    @Nullable TransactionOfId transaction) {
+    @Nullable TransactionOfId transaction,
+    @Nullable String state,
+    @Nullable String series,
+    @Nullable String date,
+    @Nullable String printedDate,
+    @Nullable Instant issuedAt,
+    @Nullable String by,
+    @Nullable Boolean stale) {
 
   /**
    * A range that a node reserved.
@@ -86,7 +103,10 @@ public record IdReading(
         : of(reading, null);
   }
 
-  private static IdReading of(Reading reading, @Nullable String readAs) {
+  private static IdReading of(Reading whole, @Nullable String readAs) {
+    Optional<Reading.Owned> owned = as(Reading.Owned.class, whole);
+    Optional<Owner> owner = owned.map(Reading.Owned::owner);
+    Reading reading = owned.map(Reading.Owned::reading).orElse(whole);
     Optional<Reading.Stamped> stamped = as(Reading.Stamped.class, reading);
     Optional<Reading.Snowflake> snowflake = as(Reading.Snowflake.class, reading);
     Optional<Reading.Value> value = as(Reading.Value.class, reading);
@@ -122,7 +142,11 @@ public record IdReading(
             .or(() -> origin.flatMap(Origin::node))
             .map(NodeName::value)
             .orElse(null),
-        printed.map(each -> each.namespace().value()).orElse(null),
+        printed
+            .map(Printed::namespace)
+            .or(() -> owner.flatMap(Owner::namespace))
+            .map(NamespaceName::value)
+            .orElse(null),
         id.flatMap(PrintedId::period).map(period -> period.label()).orElse(null),
         id.map(PrintedId::check)
             .filter(check -> check != PrintedId.Check.ABSENT)
@@ -133,11 +157,28 @@ public record IdReading(
             .filter(OptionalLong::isPresent)
             .map(OptionalLong::getAsLong)
             .orElse(null),
-        value.flatMap(Reading.Value::ref).orElse(null),
-        value
-            .flatMap(Reading.Value::transaction)
+        text(owner, Owner::ref),
+        owner
+            .flatMap(Owner::transaction)
             .map(each -> new TransactionOfId(each.id(), ApiNames.of(each.state())))
-            .orElse(null));
+            .orElse(null),
+        text(owner, Owner::state),
+        id.flatMap(PrintedId::series).orElse(text(owner, Owner::series)),
+        text(owner, Owner::date),
+        id.flatMap(PrintedId::date)
+            .map(
+                date ->
+                    date.getHour() == 0
+                        ? date.toLocalDate().toString()
+                        : date.toString().replace(":00", ""))
+            .orElse(null),
+        owner.map(Owner::issued).orElse(null),
+        text(owner, Owner::by),
+        owner.map(Owner::stale).filter(stale -> stale).orElse(null));
+  }
+
+  private static @Nullable String text(Optional<Owner> owner, Function<Owner, String> field) {
+    return owner.map(field).filter(text -> !text.isEmpty()).orElse(null);
   }
 
   private static <T> Optional<T> as(Class<T> type, Reading reading) {
