@@ -15,7 +15,6 @@ import io.tidemark.http.api.Page;
 import io.tidemark.http.api.cluster.Health;
 import io.tidemark.http.api.cluster.Snapshot;
 import io.tidemark.http.api.cluster.Transfer;
-import io.tidemark.http.api.id.Document;
 import io.tidemark.http.api.namespace.Preview;
 import io.tidemark.http.edge.FakeAdmission;
 import io.tidemark.node.access.guard.GuardedCompensations;
@@ -180,6 +179,9 @@ final class FakeNode
   /** The numbers of documents, and the IDs of requests that were named. */
   private final Map<String, String> once = new ConcurrentHashMap<>();
 
+  final FakeDocuments documents =
+      new FakeDocuments(asked::add, ref -> once.get(new Idempotency.ByRef(ref).toString()));
+
   @Override
   public CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking) {
     return blocking.run(
@@ -208,29 +210,7 @@ final class FakeNode
 
   @Override
   public Documents documents() {
-    return new Documents() {
-      @Override
-      public Result<Document> find(RequestContext context, NamespaceName namespace, String ref) {
-        asked.add(context);
-        String id = once.get(new Idempotency.ByRef(ref).toString());
-        return id == null
-            ? Result.failure(Problem.refused(Problem.Code.REF_NOT_FOUND, "no " + ref))
-            : Result.of(
-                new Document(
-                    ref,
-                    id,
-                    Long.parseLong(id),
-                    Optional.empty(),
-                    Instant.parse("2026-12-18T12:00:00Z")));
-      }
-
-      @Override
-      public Result<Boolean> erase(RequestContext context, NamespaceName namespace, String ref) {
-        return find(context, namespace, ref) instanceof Result.Failure<Document>(Problem problem)
-            ? Result.failure(problem)
-            : Result.of(true);
-      }
-    };
+    return documents;
   }
 
   @Override

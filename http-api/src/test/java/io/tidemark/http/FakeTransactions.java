@@ -141,11 +141,12 @@ final class FakeTransactions implements Transactions, Gaps {
       RequestContext context,
       NamespaceName namespace,
       Optional<String> period,
+      Optional<String> series,
       int limit,
       Optional<String> pageToken) {
     Problem problem = denial.apply(context);
     return problem == null
-        ? Result.of(new Report(period, 20, 3, true, gaps, Optional.empty()))
+        ? Result.of(new Report(period, 20, 3, 0, true, gaps, Optional.empty()))
         : Result.failure(problem);
   }
 }

@@ -55,6 +55,8 @@ final class RequestContextTest {
         "POST   | /v1/namespaces/default/preview     | {}",
         "DELETE | /v1/namespaces/default             | -",
         "GET    | /v1/namespaces/default/gaps        | -",
+        "GET    | /v1/namespaces/default/documents   | -",
+        "POST   | /v1/namespaces/a/refs/a/cancel     | {}",
         "DELETE | /v1/namespaces/default/refs/a      | -",
         "GET    | /v1/leases/a                       | -",
         "GET    | /v1/events                         | -",

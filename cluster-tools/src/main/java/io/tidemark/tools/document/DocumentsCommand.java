@@ -8,5 +8,9 @@ import picocli.CommandLine.Command;
     description = "Work with the register of a namespace's documents.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {"", "Example:", "  tidemark documents cancel invoices order-8812"},
-    subcommands = {DocumentsCancelCommand.class})
+    subcommands = {
+      DocumentsListCommand.class,
+      DocumentsExportCommand.class,
+      DocumentsCancelCommand.class
+    })
 public final class DocumentsCommand {}

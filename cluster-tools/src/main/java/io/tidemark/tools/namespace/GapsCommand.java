@@ -3,12 +3,13 @@ package io.tidemark.tools.namespace;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.namespace.Gap;
 import io.tidemark.http.api.namespace.GapReport;
+import io.tidemark.http.csv.CsvTable;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.CommandOutput;
+import io.tidemark.tools.output.CsvOptions;
+import io.tidemark.tools.output.CsvPages;
 import io.tidemark.tools.output.Pages;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,8 @@ import picocli.CommandLine.Spec;
       "",
       "Examples:",
       "  tidemark gaps invoices --period 2026-12",
-      "  tidemark gaps invoices --period 2026-12 --csv > gaps.csv"
+      "  tidemark gaps invoices --period 2026-12 --csv > gaps.csv",
+      "  tidemark gaps invoices --excel --separator semicolon > gaps.csv"
     })
 public final class GapsCommand implements Callable<Integer> {
   private static final List<String> HEADER =
@@ -35,6 +37,7 @@ public final class GapsCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
+  @Mixin private CsvOptions csvOptions;
 
   @Parameters(paramLabel = "NAME", description = "The namespace.")
   private String name = "";
@@ -45,14 +48,22 @@ public final class GapsCommand implements Callable<Integer> {
       description = "The period to report, such as 2026-12 (default: the current one).")
   private @Nullable String period;
 
+  @Option(
+      names = "--series",
+      paramLabel = "SERIES",
+      description = "The series to report; required if each series has its own counter.")
+  private @Nullable String series;
+
   @Option(names = "--csv", description = "Print CSV.")
   private boolean csv;
 
   @Override
   public Integer call() throws JsonProcessingException {
-    String path = NamespacePath.of(name) + "/gaps";
-    if (period != null) {
-      path += "?period=" + URLEncoder.encode(period, StandardCharsets.UTF_8);
+    String path = Pages.withParameter(NamespacePath.of(name) + "/gaps", "period", period);
+    path = Pages.withParameter(path, "series", series);
+    if (csvOptions.isGiven()) {
+      return new CsvPages<>(spec, client, path, GapReport.class, CsvTable.gaps(csvOptions.format()))
+          .print();
     }
     return csv
         ? CommandOutput.print(spec, client.call(new ApiCall("GET", path, null, "text/csv", true)))
@@ -61,9 +72,12 @@ public final class GapsCommand implements Callable<Integer> {
   }
 
   private static String summary(GapReport report) {
-    return "\n%d issued, %d explained, %s"
+    return "\n%d issued, %d explained, %s%s"
         .formatted(
-            report.issued(), report.explained(), report.complete() ? "complete" : "not complete");
+            report.issued(),
+            report.explained(),
+            report.external() == 0 ? "" : report.external() + " external, ",
+            report.complete() ? "complete" : "not complete");
   }
 
   private static List<String> row(Gap gap) {

@@ -65,13 +65,11 @@ public final class Pages {
     // JSON output keeps the fields that this release doesn't know.
     ArrayNode items = ApiJson.MAPPER.createArrayNode();
     List<List<String>> rows = new ArrayList<>();
-    String first = path + (path.contains("?") ? "&" : "?") + "limit=1000";
     JsonNode json;
     P page;
     String token = null;
     do {
-      ApiResult result =
-          client.call(ApiCall.get(token == null ? first : first + "&page_token=" + encoded(token)));
+      ApiResult result = client.call(request(path, token));
       if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
         return CommandOutput.print(spec, result);
       }
@@ -109,7 +107,19 @@ public final class Pages {
     return whole.set(name, items);
   }
 
-  private static String encoded(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8);
+  /** Returns the path with a query parameter added, unless its value is null. */
+  public static String withParameter(String path, String name, @Nullable String value) {
+    return value == null
+        ? path
+        : path
+            + (path.contains("?") ? "&" : "?")
+            + name
+            + "="
+            + URLEncoder.encode(value, StandardCharsets.UTF_8);
+  }
+
+  /** Returns the request for a page; the first one has no token. */
+  static ApiCall request(String path, @Nullable String token) {
+    return ApiCall.get(withParameter(withParameter(path, "limit", "1000"), "page_token", token));
   }
 }

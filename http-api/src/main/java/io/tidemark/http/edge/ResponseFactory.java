@@ -10,6 +10,7 @@ import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.micronaut.http.server.types.files.StreamedFile;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
@@ -81,6 +82,25 @@ public final class ResponseFactory {
     return response;
   }
 
+  /**
+   * Returns a response of unknown length.
+   *
+   * @param content holds no resources. If reading it fails, the connection is reset, so that no
+   *     client takes the part that it received for the whole
+   */
+  public MutableHttpResponse<StreamedFile> stream(
+      Exchange exchange, String contentType, InputStream content) {
+    InputStream body =
+        exchange.request() instanceof NettyHttpRequest<?> request
+            ? closingOnFailure(content, request.getChannelHandlerContext().channel())
+            : content;
+    MutableHttpResponse<StreamedFile> response =
+        HttpResponse.ok(new StreamedFile(body, MediaType.of(contentType), 0));
+    response.header(HttpHeaders.CONTENT_TYPE, contentType);
+    addCommonHeaders(exchange, response);
+    return response;
+  }
+
   /** Micronaut would leave the connection open, and the client waiting for the rest. */
   private static InputStream closingOnFailure(InputStream content, Channel channel) {
     return new FilterInputStream(content) {
@@ -88,7 +108,9 @@ public final class ResponseFactory {
       public int read(byte[] buffer, int offset, int length) throws IOException {
         try {
           return in.read(buffer, offset, length);
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
+          // In HTTP/1.0, which some proxies use, an orderly close would mark the end of the body.
+          channel.config().setOption(ChannelOption.SO_LINGER, 0);
           // Bypasses GenerateHandler, which would wait for the end of this response.
           ChannelHandlerContext first = channel.pipeline().firstContext();
           if (first != null) {

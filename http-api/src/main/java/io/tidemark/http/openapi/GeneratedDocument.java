@@ -62,8 +62,8 @@ final class GeneratedDocument {
   }
 
   /**
-   * The generator drops a {@code {+rest}} variable from the end of a path. Such a route declares it
-   * with {@code @Parameter}, and this appends it to the path again.
+   * The generator drops a {@code {+rest}} variable from a path. Such a route declares it with
+   * {@code @Parameter}, and this puts it back.
    */
   private static void restoreRestVariables(ObjectNode paths) {
     ObjectNode generated = paths.deepCopy();
@@ -73,21 +73,23 @@ final class GeneratedDocument {
             item.forEachEntry(
                 (method, operation) ->
                     paths
-                        .withObjectProperty(path + restVariable(path, operation))
+                        .withObjectProperty(withRestVariable(path, operation))
                         .set(method, operation)));
   }
 
-  /** Returns the segment that is missing from the path, if any, and moves its parameter last. */
-  private static String restVariable(String path, JsonNode operation) {
+  /** Returns the path with its missing segment, if any, and moves that parameter last. */
+  private static String withRestVariable(String path, JsonNode operation) {
     if (operation.get("parameters") instanceof ArrayNode parameters) {
       for (int i = 0; i < parameters.size(); i++) {
         String variable = "{" + parameters.get(i).path("name").asText() + "}";
         if (parameters.get(i).path("in").asText().equals("path") && !path.contains(variable)) {
           parameters.add(parameters.remove(i)); // Generated clients take arguments in this order.
-          return "/" + variable;
+          return path.contains("//")
+              ? path.replace("//", "/" + variable + "/")
+              : path + "/" + variable;
         }
       }
     }
-    return "";
+    return path;
   }
 }

@@ -19,6 +19,8 @@ public interface Gaps {
    *
    * @param period the period's label; empty for the current period, or if the namespace never
    *     resets
+   * @param series required if each series has its own counter. If they share one, it selects the
+   *     gaps of that series and those that belong to no series; the totals are still the counter's
    * @param limit 1 to {@link #PAGE_MAX}
    * @param pageToken the previous page's {@link Report#nextPageToken}
    */
@@ -26,6 +28,7 @@ public interface Gaps {
       RequestContext context,
       NamespaceName namespace,
       Optional<String> period,
+      Optional<String> series,
       int limit,
       Optional<String> pageToken);
 
@@ -35,22 +38,25 @@ public interface Gaps {
    * @param period empty if the namespace never resets
    * @param values how many numbers were ever reserved or skipped
    * @param explained how many of them belong to no document, across all pages
+   * @param external how many of them another system issued; they are not counted as explained
    * @param complete whether all other numbers belong to documents and the report is final: no
-   *     transaction is open and the period is over. Unless the namespace is {@code gapless}, this
-   *     can't be known, because a node may have been killed while it held numbers
+   *     transaction is open, the namespace is not on hold, and the period is over. Unless the
+   *     namespace is {@code gapless}, this can't be known, because a node may have been killed
+   *     while it held numbers
    * @param nextPageToken empty on the last page
    */
   record Report(
       Optional<String> period,
       long values,
       long explained,
+      long external,
       boolean complete,
       List<Gap> gaps,
       Optional<String> nextPageToken) {
 
     /** Returns how many numbers belong to documents. */
     public long issued() {
-      return values - explained;
+      return values - explained - external;
     }
   }
 

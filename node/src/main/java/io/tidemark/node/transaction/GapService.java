@@ -4,8 +4,10 @@ import io.tidemark.core.event.PersonRecord;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.line.Lines;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.AgeRecord;
@@ -13,13 +15,14 @@ import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.node.document.Selections;
 import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
-import io.tidemark.node.issue.support.SequencePrinter;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.QuorumRead;
@@ -29,7 +32,6 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.period.Period;
-import io.tidemark.period.Reset;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,15 +57,30 @@ public final class GapService implements Gaps {
     this.printing = printing;
   }
 
-  /** The line to report on. */
-  private record Subject(NamespaceRecord namespace, SequenceRule rule, PeriodSpan span) {
+  /**
+   * The line to report on.
+   *
+   * @param series empty if none was requested
+   */
+  private record Subject(
+      NamespaceRecord namespace, SequenceRule rule, PeriodSpan span, String series) {
 
     PeriodLabel label() {
       return span.label();
     }
 
-    LineKey line() {
-      return new LineKey(namespace.tenant(), namespace.number(), label());
+    /** On a shared counter, a span that was skipped concerns every series. */
+    boolean lists(GapRecord gap) {
+      String own = gap.details().series();
+      return series.isEmpty() || own.isEmpty() || own.equals(series);
+    }
+
+    /** Returns what a gap's IDs print. Every value on a series' own line has that series. */
+    DocumentDetails details(GapRecord gap) {
+      DocumentDetails stored = gap.details();
+      return rule.hasSeriesLines()
+          ? new DocumentDetails(series, stored.date(), stored.templateVersion())
+          : stored;
     }
   }
 
@@ -72,6 +89,7 @@ public final class GapService implements Gaps {
       RequestContext context,
       NamespaceName name,
       Optional<String> period,
+      Optional<String> series,
       int limit,
       Optional<String> pageToken) {
     if (pageToken.isPresent() && !pageToken.get().matches("[0-9]{1,18}")) {
@@ -88,7 +106,7 @@ public final class GapService implements Gaps {
     long from = pageToken.map(Long::parseLong).orElse(0L);
     return state.read(
         view ->
-            switch (subject(view, context, name, period)) {
+            switch (subject(view, context, name, period, series)) {
               case Result.Failure<Subject>(Problem problem) -> Result.failure(problem);
               case Result.Success<Subject>(Subject subject) ->
                   Result.of(report(view, subject, limit, from));
@@ -96,7 +114,11 @@ public final class GapService implements Gaps {
   }
 
   private static Result<Subject> subject(
-      View view, RequestContext context, NamespaceName name, Optional<String> period) {
+      View view,
+      RequestContext context,
+      NamespaceName name,
+      Optional<String> period,
+      Optional<String> series) {
     NamespaceRecord namespace =
         view.table(NamespaceRecord.TABLE).get(new NamespaceKey(context.tenant(), name));
     if (namespace == null || namespace.deleted()) {
@@ -110,64 +132,72 @@ public final class GapService implements Gaps {
               "only the numbers of a sequence can have gaps, and namespace %s is not a sequence"
                   .formatted(name)));
     }
+    if (series.isEmpty() && rule.hasSeriesLines()) {
+      return Result.failure(
+          Problem.refused(
+              Problem.Code.SERIES_INVALID,
+              "each series of namespace %s has its own counter and its own gap report; name the series"
+                  .formatted(name)));
+    }
     Optional<PeriodCalendar> calendar = PeriodCalendar.of(rule);
     if (calendar.isEmpty()) {
       return Result.failure(PeriodCalendar.unknownZone(name, rule));
     }
     PeriodSpan present = calendar.get().at(view.cluster().replicatedTimeMillis());
-    if (period.isEmpty()) {
-      return Result.of(new Subject(namespace, rule, present));
+    Optional<Problem> problem =
+        series
+            .map(text -> Selections.seriesProblem(namespace, text))
+            .or(() -> period.map(text -> Selections.periodProblem(view, namespace, text)));
+    if (problem.isPresent()) {
+      return Result.failure(problem.get());
     }
-    Optional<Period> requested =
-        rule.reset() == Reset.NONE
-            ? Optional.empty()
-            : Period.parse(rule.recurrence(), period.get());
-    return requested.isEmpty()
-        ? Result.failure(
-            Problem.refused(
-                Problem.Code.WRONG_KIND,
-                rule.reset() == Reset.NONE
-                    ? "namespace %s has no periods; leave the period out".formatted(name)
-                    : "'%s' is not a period of namespace %s; the current one is %s"
-                        .formatted(period.get(), name, present.label().value())))
-        : Result.of(new Subject(namespace, rule, calendar.get().spanOf(requested.get())));
+    PeriodSpan span =
+        period
+            .flatMap(text -> Period.parse(rule.recurrence(), text))
+            .map(calendar.get()::spanOf)
+            .orElse(present);
+    return Result.of(new Subject(namespace, rule, span, series.orElse("")));
   }
 
   /** Accumulates the gaps of a line. */
   private static final class Sum {
     private final List<Gap> page = new ArrayList<>();
     private long explained;
+    private long external;
     private boolean open;
     private Optional<String> next = Optional.empty();
-    private final SequencePrinter printer;
-
-    Sum(SequencePrinter printer) {
-      this.printer = printer;
-    }
   }
 
   private Report report(View view, Subject subject, int limit, long from) {
-    LineKey line = subject.line();
-    LineRecord stored = view.table(LineRecord.TABLE).get(line);
     NamespaceRecord namespace = subject.namespace();
-    Sum sum = new Sum(printing.of(namespace.tenant(), namespace.name(), subject.rule()));
-    view.table(GapRecord.TABLE)
-        .scanGroup(
-            new RangeKey(line, 0),
-            key -> key.line().equals(line),
-            (key, gap) -> {
-              add(view, subject, sum, key.first(), gap, limit, from);
-              return true;
-            });
+    LineKey line = Lines.key(view, namespace, subject.series(), subject.label());
+    LineRecord stored = line == null ? null : view.table(LineRecord.TABLE).get(line);
+    Sum sum = new Sum();
+    if (line != null) {
+      view.table(GapRecord.TABLE)
+          .scanGroup(
+              new RangeKey(line, 0),
+              key -> key.line().equals(line),
+              (key, gap) -> {
+                add(view, subject, sum, key.first(), gap, limit, from);
+                return true;
+              });
+    }
     long start = subject.rule().start();
-    long mark = stored == null ? firstValue(view, subject) : stored.highWaterMark();
+    long mark =
+        stored == null
+            ? Lines.firstValue(view, namespace, subject.label(), subject.span().proposed())
+            : stored.highWaterMark();
     if (stored == null && mark > start) {
+      // An unused line starts above the values that a lost cluster may have issued.
       EpochFloor floor = view.cluster().floor();
+      DocumentDetails details =
+          DocumentDetails.NONE.withTemplateVersion(namespace.templateVersion());
       GapRecord lost =
-          new GapRecord(mark, GapRecord.Cause.RESTORED, "", floor.timeMillis(), "", "");
+          new GapRecord(mark, GapRecord.Cause.RESTORED, "", floor.timeMillis(), "", "", details);
       add(view, subject, sum, start, lost, limit, from);
     }
-    long values = Math.max(sum.explained, (mark - start) / subject.rule().step());
+    long values = Math.max(sum.explained + sum.external, (mark - start) / subject.rule().step());
     boolean over =
         subject.label().equals(PeriodLabel.NONE)
             || subject.span().window().endMillis() + subject.rule().lateMillis()
@@ -176,39 +206,38 @@ public final class GapService implements Gaps {
         Optional.of(subject.label().value()).filter(label -> !label.isEmpty()),
         values,
         sum.explained,
-        subject.rule().mode() == SequenceMode.GAPLESS && over && !sum.open,
+        sum.external,
+        subject.rule().mode() == SequenceMode.GAPLESS
+            && over
+            && !sum.open
+            && !RestoreHistory.isHeld(view, namespace),
         sum.page,
         sum.next);
   }
 
-  /**
-   * Returns the first value of an unused line, which is above any that a lost cluster may have
-   * issued.
-   */
-  private static long firstValue(View view, Subject subject) {
-    return subject
-        .namespace()
-        .firstValueOf(
-            view.cluster().floor(), subject.rule(), subject.label(), subject.span().proposed());
-  }
-
-  private static void add(
+  private void add(
       View view, Subject subject, Sum sum, long first, GapRecord gap, int limit, long from) {
     long count = (gap.end() - first) / subject.rule().step();
-    sum.explained += count;
+    if (gap.cause() == GapRecord.Cause.EXTERNAL) {
+      sum.external += count;
+    } else {
+      sum.explained += count;
+    }
     String cause = cause(view, subject, gap);
     sum.open |= gap.cause() == GapRecord.Cause.OPEN && !cause.equals("expired");
-    if (first < from) {
+    if (first < from || !subject.lists(gap)) {
       return;
     }
     if (sum.page.size() == limit) {
       sum.next = sum.next.or(() -> Optional.of(Long.toString(first)));
       return;
     }
+    DocumentDetails details = subject.details(gap);
+    long last = gap.end() - subject.rule().step();
     sum.page.add(
         new Gap(
-            sum.printer.print(subject.span().period(), first),
-            sum.printer.print(subject.span().period(), gap.end() - subject.rule().step()),
+            printing.masked(subject.namespace(), subject.label(), first, details),
+            printing.masked(subject.namespace(), subject.label(), last, details),
             count,
             cause,
             gap.reason(),

@@ -117,7 +117,10 @@ final class TransactionServiceTest {
   }
 
   private Report report() {
-    return granted(() -> gaps.report(CONTEXT, INVOICES, Optional.empty(), 10, Optional.empty()));
+    return granted(
+        () ->
+            gaps.report(
+                CONTEXT, INVOICES, Optional.empty(), Optional.empty(), 10, Optional.empty()));
   }
 
   @Test

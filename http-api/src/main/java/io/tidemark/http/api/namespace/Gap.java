@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param first the first number, formatted
  * @param last the last number, formatted
  * @param count how many numbers the gap contains
- * @param cause the cause of the gap: open, voided, expired, cancelled, raised, restored, unknown
+ * @param cause the cause of the gap: open, voided, expired, cancelled, raised, restored, unknown,
+ *     external, not_imported
  * @param reason the reason given by the caller
  * @param time when the gap was recorded
  * @param by the principal that caused it; null for the cluster itself
@@ -29,7 +30,8 @@ public record Gap(
     @Nullable String by,
     @Nullable String transaction) {
 
-  static Gap of(Gaps.Gap gap) {
+  /** Converts the node's result. */
+  public static Gap of(Gaps.Gap gap) {
     return new Gap(
         gap.first(),
         gap.last(),

@@ -16,7 +16,10 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
+import io.tidemark.http.api.namespace.Gap;
 import io.tidemark.http.api.namespace.GapReport;
+import io.tidemark.http.csv.CsvFormat;
+import io.tidemark.http.csv.CsvTable;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.edge.ResponseFactory;
@@ -25,7 +28,6 @@ import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.problem.HttpProblem;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.service.Gaps;
-import io.tidemark.node.service.Gaps.Gap;
 import io.tidemark.node.service.Gaps.Report;
 import io.tidemark.node.service.request.Problem.Code;
 import jakarta.validation.constraints.Max;
@@ -44,8 +46,6 @@ final class GapsResource {
   /** Limits a CSV file to a size that people can still review. */
   private static final int CSV_PAGES_MAX = 10;
 
-  private static final String CSV = "text/csv";
-
   private final Services services;
   private final ResponseFactory responses;
 
@@ -58,6 +58,9 @@ final class GapsResource {
    * List the gaps in a sequence.
    *
    * @param period defaults to the current period
+   * @param series required if each series has its own counter
+   * @param excel {@code true} for CSV that spreadsheets show unchanged
+   * @param separator of CSV: comma (the default), semicolon, tab or pipe
    * @param limit the maximum number of items to return
    * @param pageToken {@code next_page_token} of the previous page; omit for the first page
    */
@@ -69,37 +72,49 @@ final class GapsResource {
         @Content(
             mediaType = ResponseFactory.JSON,
             schema = @Schema(implementation = GapReport.class)),
-        @Content(mediaType = CSV, schema = @Schema(type = "string"))
+        @Content(mediaType = CsvRequests.CSV, schema = @Schema(type = "string"))
       })
-  @Errors({Code.NAMESPACE_NOT_FOUND, Code.WRONG_KIND, Code.PAGE_TOKEN_INVALID})
+  @Errors({Code.NAMESPACE_NOT_FOUND, Code.WRONG_KIND, Code.SERIES_INVALID, Code.PAGE_TOKEN_INVALID})
   HttpResponse<?> listGaps(
       Exchange exchange,
       @PathVariable String name,
       @QueryValue @Nullable String period,
+      @QueryValue @Nullable String series,
+      @QueryValue @Nullable String excel,
+      @QueryValue @Nullable String separator,
       @QueryValue(defaultValue = "1000") @Min(1) @Max(1_000) int limit,
       @QueryValue("page_token") @Nullable String pageToken)
       throws ApiErrorException {
-    String mediaType = responses.negotiate(exchange, List.of(ResponseFactory.JSON, CSV));
+    String mediaType =
+        responses.negotiate(exchange, List.of(ResponseFactory.JSON, CsvRequests.CSV));
     NamespaceName namespace = Requests.namespace(name);
     Optional<String> label = Optional.ofNullable(period).filter(text -> !text.isEmpty());
-    if (mediaType.equals(CSV)) {
-      return csv(exchange, namespace, label);
+    Optional<String> selected = Optional.ofNullable(series).filter(text -> !text.isEmpty());
+    if (mediaType.equals(CsvRequests.CSV)) {
+      return csv(
+          exchange,
+          namespace,
+          label,
+          selected,
+          CsvRequests.format(exchange, "gaps", excel, separator));
     }
-    Report report = report(exchange, namespace, label, limit, Optional.ofNullable(pageToken));
-    return responses.json(exchange, HttpResponse.ok(GapReport.of(namespace, report)));
+    CsvRequests.rejectFormat(exchange);
+    Report report =
+        report(exchange, namespace, label, selected, limit, Optional.ofNullable(pageToken));
+    return responses.json(
+        exchange, HttpResponse.ok(GapReport.of(namespace, selected.orElse(null), report)));
   }
 
   /** Returns all gaps or fails, because a partial file is easily mistaken for a complete one. */
-  private HttpResponse<byte[]> csv(Exchange exchange, NamespaceName name, Optional<String> period)
+  private HttpResponse<byte[]> csv(
+      Exchange exchange,
+      NamespaceName name,
+      Optional<String> period,
+      Optional<String> series,
+      CsvFormat format)
       throws ApiErrorException {
-    for (String paging : List.of("limit", "page_token")) {
-      if (exchange.parameter(paging).isPresent()) {
-        throw ApiError.invalid(paging, "is not supported for CSV, which lists all gaps; remove it")
-            .asException();
-      }
-    }
-    CsvText csv =
-        new CsvText("first", "last", "count", "cause", "reason", "time", "by", "transaction");
+    CsvTable<Gap> table = CsvTable.gaps(format);
+    StringBuilder csv = new StringBuilder(table.header());
     Optional<String> next = Optional.empty();
     int pages = 0;
     do {
@@ -110,31 +125,22 @@ final class GapsResource {
                     .formatted(CSV_PAGES_MAX * Gaps.PAGE_MAX))
             .asException();
       }
-      Report report = report(exchange, name, period, Gaps.PAGE_MAX, next);
-      for (Gap gap : report.gaps()) {
-        csv.row(
-            gap.first(),
-            gap.last(),
-            Long.toString(gap.count()),
-            gap.cause(),
-            gap.reason(),
-            gap.time().toString(),
-            gap.by(),
-            gap.transaction());
-      }
+      Report report = report(exchange, name, period, series, Gaps.PAGE_MAX, next);
+      csv.append(table.rows(report.gaps().stream().map(Gap::of).toList()));
       next = report.nextPageToken();
     } while (next.isPresent());
-    return responses.text(exchange, CSV + "; charset=utf-8", csv.toString());
+    return responses.text(exchange, CsvRequests.CONTENT_TYPE, csv.toString());
   }
 
   private Report report(
       Exchange exchange,
       NamespaceName name,
       Optional<String> period,
+      Optional<String> series,
       int limit,
       Optional<String> pageToken)
       throws ApiErrorException {
     return valueOrThrow(
-        services.open().gaps().report(exchange.context(), name, period, limit, pageToken));
+        services.open().gaps().report(exchange.context(), name, period, series, limit, pageToken));
   }
 }

@@ -3,10 +3,12 @@ package io.tidemark.http.resource.namespace;
 import static io.tidemark.http.problem.ApiError.valueOrThrow;
 
 import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Delete;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
+import io.micronaut.http.annotation.Post;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -15,6 +17,7 @@ import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.id.Document;
 import io.tidemark.http.api.id.ErasedDocumentName;
+import io.tidemark.http.api.transaction.Reason;
 import io.tidemark.http.edge.EmptyBody;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
@@ -22,13 +25,16 @@ import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.service.Documents;
 import io.tidemark.node.service.request.Problem.Code;
+import java.util.Objects;
 
 /** {@code /v1/namespaces/{name}/refs}: the numbers of documents. */
 @Controller(value = "/v1/namespaces", consumes = MediaType.ALL, produces = MediaType.ALL)
 @Tag(name = "IDs")
 final class RefsResource {
 
+  private static final String NAMESPACES = "/v1/namespaces/";
   private static final String REFS = "/refs/";
+  private static final String CANCEL = "/cancel";
 
   private final Services services;
 
@@ -36,7 +42,7 @@ final class RefsResource {
     this.services = services;
   }
 
-  /** Get a document's number. */
+  /** Get a document's ID and state. */
   @Get("/{name}/refs/{+ref}")
   @RequiresPermission(Permission.ISSUE)
   @Parameter(
@@ -48,6 +54,24 @@ final class RefsResource {
     Documents documents = services.open().documents();
     return Document.of(
         valueOrThrow(documents.find(exchange.context(), Requests.namespace(name), ref(exchange))));
+  }
+
+  /** Cancel a document. Its ID is never issued again, and repeating the request changes nothing. */
+  @Post("/{name}/refs/{+ref}/cancel")
+  @RequiresPermission(Permission.ISSUE)
+  @Parameter(
+      name = "ref",
+      in = ParameterIn.PATH,
+      description = "the document's reference, which may have slashes")
+  @Errors({Code.NAMESPACE_NOT_FOUND, Code.REF_NOT_FOUND, Code.UNKNOWN_FEATURE})
+  Document cancelDocument(Exchange exchange, @PathVariable String name, @Body Reason body)
+      throws ApiErrorException {
+    String rest = ref(exchange);
+    String ref = rest.substring(0, rest.lastIndexOf(CANCEL));
+    String reason = Objects.requireNonNullElse(body.reason(), "");
+    Documents documents = services.open().documents();
+    return Document.of(
+        valueOrThrow(documents.cancel(exchange.context(), Requests.namespace(name), ref, reason)));
   }
 
   /** Erase a document's reference; its number stays assigned. */
@@ -69,6 +93,6 @@ final class RefsResource {
   /** Reads the raw path, because Micronaut decodes a plus as a space, as in form data. */
   private static String ref(Exchange exchange) {
     String path = exchange.getUri().getPath();
-    return path.substring(path.indexOf(REFS) + REFS.length());
+    return path.substring(path.indexOf(REFS, NAMESPACES.length()) + REFS.length());
   }
 }

@@ -1,0 +1,49 @@
+package io.tidemark.tools.document;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.tidemark.http.api.id.DocumentPage;
+import io.tidemark.http.api.id.ListedDocument;
+import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.output.Pages;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Prints documents. */
+@Command(
+    name = "list",
+    description = {
+      "List documents in the order of issue.",
+      "For a long list, use 'tidemark documents export', which streams."
+    },
+    footer = {"", "Example:", "  tidemark documents list invoices --period 2026 --state cancelled"})
+final class DocumentsListCommand implements Callable<Integer> {
+  private static final List<String> HEADER =
+      List.of("ID", "REF", "TRANSACTION", "SERIES", "PERIOD", "DATE", "STATE", "ISSUED", "BY");
+
+  @Spec private CommandSpec spec;
+  @Mixin private ClientOptions client;
+  @Mixin private DocumentSelection selection;
+
+  @Override
+  public Integer call() throws JsonProcessingException {
+    return Pages.print(
+        spec, client, selection.path(), DocumentPage.class, HEADER, DocumentsListCommand::row);
+  }
+
+  private static List<String> row(ListedDocument document) {
+    return Pages.cells(
+        document.id(),
+        document.ref(),
+        document.transaction(),
+        document.series(),
+        document.period(),
+        document.date(),
+        document.state(),
+        document.issuedAt(),
+        document.by());
+  }
+}

@@ -1,0 +1,109 @@
+package io.tidemark.http.csv;
+
+import de.siegmar.fastcsv.writer.CsvWriter;
+import de.siegmar.fastcsv.writer.LineDelimiter;
+import io.tidemark.http.api.id.ListedDocument;
+import io.tidemark.http.api.namespace.Gap;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a list as CSV, in parts: the header, then any number of batches of rows.
+ *
+ * @param <T> the items of the list
+ */
+public final class CsvTable<T> {
+
+  /** The characters that can start a formula. */
+  private static final String FORMULAS = "=+-@\t\r";
+
+  /** Spreadsheets round numbers to 15 digits. */
+  private static final long EXACT_MAX = 999_999_999_999_999L;
+
+  private final CsvFormat format;
+  private final List<String> columns;
+  private final Function<T, List<String>> row;
+
+  private CsvTable(CsvFormat format, List<String> columns, Function<T, List<String>> row) {
+    this.format = format;
+    this.columns = columns;
+    this.row = row;
+  }
+
+  /** Returns the table of documents. Plain cells are exact, so that they can be imported. */
+  public static CsvTable<ListedDocument> documents(CsvFormat format) {
+    return new CsvTable<>(
+        format,
+        List.of("id", "ref", "transaction", "series", "period", "date", "state", "issued_at", "by"),
+        document ->
+            Stream.<@Nullable Object>of(
+                    document.id(),
+                    document.ref(),
+                    document.transaction(),
+                    document.series(),
+                    document.period(),
+                    document.date(),
+                    document.state(),
+                    document.issuedAt(),
+                    document.by())
+                .map(value -> format.text(Objects.toString(value, "")))
+                .toList());
+  }
+
+  /** Returns the table of gaps. A plain cell that looks like a formula gets an apostrophe. */
+  public static CsvTable<Gap> gaps(CsvFormat format) {
+    return new CsvTable<>(
+        format,
+        List.of("first", "last", "count", "cause", "reason", "time", "by", "transaction"),
+        gap ->
+            List.of(
+                escaped(format, gap.first()),
+                escaped(format, gap.last()),
+                gap.count() <= EXACT_MAX
+                    ? Long.toString(gap.count())
+                    : escaped(format, gap.count()),
+                gap.cause(),
+                escaped(format, gap.reason()),
+                escaped(format, gap.time()),
+                escaped(format, gap.by()),
+                escaped(format, gap.transaction())));
+  }
+
+  private static String escaped(CsvFormat format, @Nullable Object value) {
+    String text = Objects.toString(value, "");
+    return !format.excel() && !text.isEmpty() && FORMULAS.indexOf(text.charAt(0)) >= 0
+        ? "'" + text
+        : format.text(text);
+  }
+
+  /** Returns the beginning of the file. */
+  public String header() {
+    return format.preamble() + lines(List.of(columns));
+  }
+
+  /** Returns one line for each item. */
+  public String rows(List<T> items) {
+    return lines(items.stream().map(row).toList());
+  }
+
+  private String lines(List<List<String>> records) {
+    StringWriter text = new StringWriter();
+    try (CsvWriter writer =
+        CsvWriter.builder()
+            .fieldSeparator(format.separator())
+            .lineDelimiter(LineDelimiter.CRLF)
+            .commentCharacter('\0') // The default would quote IDs that begin with '#'.
+            .build(text)) {
+      records.forEach(writer::writeRecord);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,54 @@
+package io.tidemark.http.resource.namespace;
+
+import io.tidemark.http.csv.CsvFormat;
+import io.tidemark.http.edge.Exchange;
+import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.ApiErrorException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the query of a list that is available as JSON pages and as one CSV file. */
+final class CsvRequests {
+
+  static final String CSV = "text/csv";
+  static final String CONTENT_TYPE = CSV + "; charset=utf-8";
+
+  private CsvRequests() {}
+
+  /**
+   * Returns the format of a CSV request, and rejects paging.
+   *
+   * @param items what the file lists, for messages
+   */
+  static CsvFormat format(
+      Exchange exchange, String items, @Nullable String excel, @Nullable String separator)
+      throws ApiErrorException {
+    reject(
+        exchange,
+        List.of("limit", "page_token"),
+        "is not supported for CSV, which lists all %s; remove it".formatted(items));
+    if (excel != null && !excel.equals("true") && !excel.equals("false")) {
+      throw ApiError.invalid("excel", "must be true or false").asException();
+    }
+    return new CsvFormat(
+        CsvFormat.separatorOf(separator == null ? "comma" : separator)
+            .orElseThrow(
+                () ->
+                    ApiError.invalid("separator", "must be " + CsvFormat.SEPARATORS).asException()),
+        "true".equals(excel));
+  }
+
+  /** Rejects the CSV options in a request for JSON. */
+  static void rejectFormat(Exchange exchange) throws ApiErrorException {
+    reject(exchange, List.of("excel", "separator"), "applies only to CSV; send Accept: " + CSV);
+  }
+
+  private static void reject(Exchange exchange, List<String> parameters, String message)
+      throws ApiErrorException {
+    for (String parameter : parameters) {
+      if (exchange.parameter(parameter).isPresent()) {
+        throw ApiError.invalid(parameter, message).asException();
+      }
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package io.tidemark.http.resource.namespace;
+
+import static io.tidemark.http.problem.ApiError.valueOrThrow;
+
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.PathVariable;
+import io.micronaut.http.annotation.QueryValue;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import io.tidemark.access.Permission;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.RequiresPermission;
+import io.tidemark.http.api.id.DocumentPage;
+import io.tidemark.http.csv.CsvFormat;
+import io.tidemark.http.csv.CsvTable;
+import io.tidemark.http.edge.Exchange;
+import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.ResponseFactory;
+import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.resource.Services;
+import io.tidemark.node.service.Documents;
+import io.tidemark.node.service.request.Problem.Code;
+import io.tidemark.node.service.request.Result;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** {@code /v1/namespaces/{name}/documents}: the register of a namespace. */
+@Controller(value = "/v1/namespaces", consumes = MediaType.ALL, produces = MediaType.ALL)
+@Tag(name = "IDs")
+final class DocumentsResource {
+
+  private final Services services;
+  private final ResponseFactory responses;
+
+  DocumentsResource(Services services, ResponseFactory responses) {
+    this.services = services;
+    this.responses = responses;
+  }
+
+  /**
+   * List documents in the order of issue. CSV is streamed, and contains all pages.
+   *
+   * @param period only documents of this period, such as {@code 2026-12}
+   * @param series only documents of this series
+   * @param state only documents in this state
+   * @param from the first document date, such as {@code 2026-12-01}
+   * @param to the last document date, inclusive
+   * @param excel {@code true} for CSV that spreadsheets show unchanged
+   * @param separator of CSV: comma (the default), semicolon, tab or pipe
+   * @param limit the maximum number of items to return
+   * @param pageToken {@code next_page_token} of the previous page; omit for the first page
+   */
+  @Get("/{name}/documents")
+  @RequiresPermission(Permission.READ)
+  @ApiResponse(
+      responseCode = "200",
+      content = {
+        @Content(
+            mediaType = ResponseFactory.JSON,
+            schema = @Schema(implementation = DocumentPage.class)),
+        @Content(mediaType = CsvRequests.CSV, schema = @Schema(type = "string"))
+      })
+  @Errors({
+    Code.NAMESPACE_NOT_FOUND,
+    Code.WRONG_KIND,
+    Code.SERIES_INVALID,
+    Code.PAGE_TOKEN_INVALID,
+    Code.UNKNOWN_FEATURE
+  })
+  HttpResponse<?> listDocuments(
+      Exchange exchange,
+      @PathVariable String name,
+      @QueryValue @Nullable String period,
+      @QueryValue @Nullable String series,
+      @QueryValue
+          @Nullable
+          @Schema(
+              type = "string",
+              allowableValues = {"issued", "cancelled"})
+          String state,
+      @QueryValue @Nullable String from,
+      @QueryValue @Nullable String to,
+      @QueryValue @Nullable String excel,
+      @QueryValue @Nullable String separator,
+      @QueryValue(defaultValue = "100") @Min(1) @Max(Documents.PAGE_MAX) int limit,
+      @QueryValue("page_token") @Nullable String pageToken)
+      throws ApiErrorException {
+    String mediaType =
+        responses.negotiate(exchange, List.of(ResponseFactory.JSON, CsvRequests.CSV));
+    NamespaceName namespace = Requests.namespace(name);
+    Documents.Filter filter =
+        new Documents.Filter(
+            given(period), given(series), state(state), day("from", from), day("to", to));
+    if (filter.from() != null && filter.to() != null && filter.to().isBefore(filter.from())) {
+      throw ApiError.invalid("to", "must not be earlier than from").asException();
+    }
+    Documents documents = services.open().documents();
+    if (mediaType.equals(ResponseFactory.JSON)) {
+      CsvRequests.rejectFormat(exchange);
+      Optional<String> token = Optional.ofNullable(given(pageToken));
+      Documents.Page page =
+          valueOrThrow(documents.list(exchange.context(), namespace, filter, limit, token));
+      return responses.json(exchange, HttpResponse.ok(DocumentPage.of(page)));
+    }
+    CsvFormat format = CsvRequests.format(exchange, "documents", excel, separator);
+    Function<Optional<String>, Result<Documents.Page>> pages =
+        token -> documents.list(exchange.context(), namespace, filter, Documents.PAGE_MAX, token);
+    // The first page is read now, while an error can still be returned as one.
+    Documents.Page first = valueOrThrow(pages.apply(Optional.empty()));
+    return responses.stream(
+        exchange,
+        CsvRequests.CONTENT_TYPE,
+        new DocumentExport(CsvTable.documents(format), first, pages));
+  }
+
+  /** An empty parameter counts as absent, as in the query that a form sends. */
+  private static @Nullable String given(@Nullable String text) {
+    return text == null || text.isEmpty() ? null : text;
+  }
+
+  private static Documents.@Nullable State state(@Nullable String text) throws ApiErrorException {
+    return switch (text) {
+      case null -> null;
+      case "" -> null;
+      case "issued" -> Documents.State.ISSUED;
+      case "cancelled" -> Documents.State.CANCELLED;
+      default -> throw ApiError.invalid("state", "must be issued or cancelled").asException();
+    };
+  }
+
+  private static @Nullable LocalDate day(String parameter, @Nullable String text)
+      throws ApiErrorException {
+    try {
+      return text == null || text.isEmpty() ? null : LocalDate.parse(text);
+    } catch (DateTimeParseException e) {
+      throw ApiError.invalid(parameter, "must be a date such as 2026-12-31").asException();
+    }
+  }
+}

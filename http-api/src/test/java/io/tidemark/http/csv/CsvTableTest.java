@@ -1,0 +1,53 @@
+package io.tidemark.http.csv;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.tidemark.http.api.id.ListedDocument;
+import io.tidemark.http.api.namespace.Gap;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class CsvTableTest {
+
+  private static final CsvFormat EXCEL = new CsvFormat(';', true);
+  private static final Instant TIME = Instant.parse("2026-12-18T12:00:00Z");
+
+  @Test
+  void plainGapsAreQuotedOnlyWhereNeededAndEscapeFormulas() {
+    Gap gap = new Gap("#1", "-2", 2, "voided", "a\nb", TIME, " x; ", "\t\"");
+    assertEquals(
+        "#1,'-2,2,voided,\"a\nb\",2026-12-18T12:00:00Z, x; ,\"'\t\"\"\"\r\n",
+        CsvTable.gaps(CsvFormat.PLAIN).rows(List.of(gap)));
+  }
+
+  @Test
+  void plainDocumentsAreExact() {
+    ListedDocument document =
+        new ListedDocument(
+            "-001", "=a,b", "t", "B", "2026", "2026-12-18", "cancelled", TIME, "shop");
+    assertEquals(
+        "-001,\"=a,b\",t,B,2026,2026-12-18,cancelled,2026-12-18T12:00:00Z,shop\r\n",
+        CsvTable.documents(CsvFormat.PLAIN).rows(List.of(document)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"000001", "2026-01", "MAR-1", "1E5", "TRUE", "=A1", "+a", "-a", "@a", " =a"})
+  void whatASpreadsheetWouldConvertBecomesAStringConstant(String text) {
+    assertEquals("=\"" + text + "\"", EXCEL.text(text));
+  }
+
+  @Test
+  void aQuoteCannotEndTheConstant() {
+    assertEquals("=\"\"\"&A1&\"\"\"", EXCEL.text("\"&A1&\""));
+  }
+
+  @Test
+  void longConstantsAreSplitBetweenCharacters() {
+    String start = "1".repeat(254);
+    assertEquals("=\"" + start + "\"&\"😀\"", EXCEL.text(start + "😀"));
+  }
+}

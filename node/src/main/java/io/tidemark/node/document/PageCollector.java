@@ -1,0 +1,68 @@
+package io.tidemark.node.document;
+
+import io.tidemark.core.registry.Document;
+import io.tidemark.core.registry.Position;
+import io.tidemark.core.registry.Register;
+import io.tidemark.node.service.Documents;
+import io.tidemark.node.service.Documents.Filter;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Collects one page from a scan of the register, with bounded work however few entries match. */
+final class PageCollector implements Register.Visitor {
+
+  /** How many entries one page examines. */
+  static final int SCANNED_MAX = 10_000;
+
+  private final DocumentPrinting printing;
+  private final Filter filter;
+  private final int limit;
+  private final PageToken start;
+  private final List<Documents.Document> found = new ArrayList<>();
+  private int scanned;
+  private Optional<PageToken> next = Optional.empty();
+
+  PageCollector(DocumentPrinting printing, Filter filter, int limit, PageToken start) {
+    this.printing = printing;
+    this.filter = filter;
+    this.limit = limit;
+    this.start = start;
+  }
+
+  @Override
+  public boolean visit(Position position, @Nullable Document entry) {
+    if (++scanned > SCANNED_MAX) {
+      next = Optional.of(new PageToken(position, 0));
+    } else if (entry != null && matches(entry)) {
+      int from = position.equals(start.position()) ? Math.min(start.offset(), entry.count()) : 0;
+      int to = from + Math.min(entry.count() - from, limit - found.size());
+      if (from < to) {
+        found.addAll(printing.documents(entry, from, to));
+      }
+      if (to < entry.count()) {
+        next = Optional.of(new PageToken(position, to));
+      }
+    }
+    return next.isEmpty();
+  }
+
+  /** Checks the filters that the scan doesn't. */
+  private boolean matches(Document entry) {
+    if (filter.state() != null && filter.state() != DocumentPrinting.state(entry)) {
+      return false;
+    }
+    if (filter.from() == null && filter.to() == null) {
+      return true;
+    }
+    LocalDate day = printing.date(entry).day();
+    return (filter.from() == null || !day.isBefore(filter.from()))
+        && (filter.to() == null || !day.isAfter(filter.to()));
+  }
+
+  Documents.Page page() {
+    return new Documents.Page(List.copyOf(found), next.map(PageToken::text));
+  }
+}
